@@ -102,6 +102,14 @@ public final class LinkMesh implements Network, AutoCloseable {
     }
   }
 
+  /** Creates the proxies for the ports that the layout has gained. No fault may be active. */
+  public synchronized void addPorts() {
+    proxies.create(control, layout);
+    if (isJoint) {
+      control.one("configuring the link proxies", this::keepEnds);
+    }
+  }
+
   private boolean keepEnds() throws IOException {
     joint.keepEnds(proxies.byName().keySet());
     return true;

@@ -33,7 +33,7 @@ final class LinkProxies {
     }
   }
 
-  /** Creates the proxies for all links of the layout. */
+  /** Creates the proxies of the layout that do not exist yet. */
   void create(ControlApi control, LinkLayout layout) {
     var plans = new ArrayList<Plan>();
     for (String to : nodes) {
@@ -43,14 +43,16 @@ final class LinkProxies {
               from ->
                   layout.ports(to).forEach(port -> plans.add(new Plan(new Link(from, to), port))));
     }
+    plans.removeIf(plan -> byLink.getOrDefault(plan.link(), Map.of()).containsKey(plan.port()));
     var calls = new ArrayList<Callable<LinkProxy>>();
     plans.forEach(plan -> calls.add(() -> create(control, plan, layout)));
     var created = control.all("creating the link proxies", calls);
     for (int i = 0; i < plans.size(); i++) {
       var plan = plans.get(i);
-      byLink
-          .computeIfAbsent(plan.link(), link -> new LinkedHashMap<>())
-          .put(plan.port(), created.get(i));
+      // Other threads may be reading the ports of an existing link.
+      var ports = new LinkedHashMap<>(byLink.getOrDefault(plan.link(), Map.of()));
+      ports.put(plan.port(), created.get(i));
+      byLink.put(plan.link(), ports);
     }
   }
 

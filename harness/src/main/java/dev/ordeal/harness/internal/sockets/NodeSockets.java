@@ -60,7 +60,7 @@ public record NodeSockets(
   }
 
   /** Returns the ports on which the node listens. */
-  Set<Integer> ports() {
+  public Set<Integer> ports() {
     return sockets.stream()
         .filter(TcpSocket::isListening)
         .map(socket -> socket.local().getPort())

@@ -16,6 +16,7 @@ import dev.ordeal.harness.internal.links.LinkMeshes;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.Runner;
+import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
@@ -43,7 +47,8 @@ public final class ContainerNetwork implements LinkServer {
   private final String id = UUID.randomUUID().toString();
   private final Map<Machine, LinksContainer> servers = new ConcurrentHashMap<>();
   private final List<LinkMesh> meshes = new CopyOnWriteArrayList<>();
-  private final List<GenericContainer<?>> routers = new CopyOnWriteArrayList<>();
+  private final Map<String, Router> routers = new ConcurrentHashMap<>();
+  private final PortDiscovery discovery = new PortDiscovery(this::route);
   private volatile @Nullable SharedNetwork network;
   private boolean isClosed;
 
@@ -116,13 +121,15 @@ public final class ContainerNetwork implements LinkServer {
       servers.put(machine, server);
       starts.add(() -> start(machine, server));
     }
-    for (Router router : Router.of(parts.topology(), this::entrance)) {
-      var container = router.container(fleet.first());
-      var name = "router" + (routers.size() + 1);
-      add(container, name, name + "." + LinksContainer.ALIAS);
-      container.withNetworkAliases(router.hostNames().toArray(String[]::new));
-      routers.add(container);
-      starts.add(() -> Router.start(container));
+    for (ServiceSpec service : parts.topology().services()) {
+      if (Router.isNeeded(parts.topology(), service)) {
+        var router = new Router(fleet.first(), parts.topology(), service, this::entrance);
+        var name = "router" + (routers.size() + 1);
+        add(router.container(), name, name + "." + LinksContainer.ALIAS);
+        router.container().withNetworkAliases(router.hostNames());
+        routers.put(service.name(), router);
+        starts.add(router::start);
+      }
     }
     InParallel.run("starting the proxy containers", starts, Runnable::run);
   }
@@ -131,6 +138,26 @@ public final class ContainerNetwork implements LinkServer {
     server.start();
     fleet.measure(machine, server.access().gateway());
     meshes.add(LinkMesh.open(server.access().control(), parts.topology().nodes(), server));
+  }
+
+  /** Makes the ports on which a service's containers listen reachable by name, declared or not. */
+  public void discover(ServiceSpec service, Supplier<Set<Integer>> listening) {
+    if (routers.containsKey(service.name())) {
+      discovery.watch(service, listening);
+    }
+  }
+
+  public PortDiscovery discovery() {
+    return discovery;
+  }
+
+  private void route(ServiceSpec service, Set<Integer> numbers) {
+    var ports = new TreeMap<String, Integer>();
+    // No declared port can have such a name.
+    numbers.forEach(number -> ports.put(number.toString(), number));
+    servers.values().forEach(server -> server.addPorts(service, ports));
+    meshes.forEach(LinkMesh::addPorts);
+    Objects.requireNonNull(routers.get(service.name())).add(ports);
   }
 
   /** Makes a node's container join the network, under no name that would bypass the proxies. */
@@ -208,8 +235,8 @@ public final class ContainerNetwork implements LinkServer {
   public Optional<String> broken() {
     return Stream.concat(
             servers.values().stream().flatMap(server -> server.ended().stream()),
-            routers.stream()
-                .filter(router -> !router.isRunning())
+            routers.values().stream()
+                .filter(router -> !router.container().isRunning())
                 .map(router -> "for host names ended"))
         .findFirst()
         .map(
@@ -227,6 +254,7 @@ public final class ContainerNetwork implements LinkServer {
       return;
     }
     isClosed = true;
+    discovery.cancel();
     servers.values().forEach(LinksContainer::disconnect);
     try {
       new LinkMeshes(meshes).close();

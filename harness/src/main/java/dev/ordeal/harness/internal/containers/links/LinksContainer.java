@@ -8,13 +8,18 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.Runner;
+import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
 import dev.ordeal.toxiproxy.internal.shared.GatewayMain;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
@@ -41,6 +46,11 @@ public final class LinksContainer implements LinkLayout {
   /** The first port of the tunnels to nodes that are not containers. */
   private static final int TUNNELS_PORT = 27_000;
 
+  /** The ports of the proxies for discovered ports. They end where the ephemeral ports begin. */
+  private static final int DISCOVERED_PORT = 28_000;
+
+  private static final int DISCOVERED_MAX = 32_768 - DISCOVERED_PORT;
+
   private final String alias;
   private final List<String> nodes;
   private final Set<String> here;
@@ -48,6 +58,8 @@ public final class LinksContainer implements LinkLayout {
   private final Topology topology;
   private final boolean mayBeDirect;
   private final ProxyContainer server;
+  private final Map<String, Map<String, Integer>> discovered = new ConcurrentHashMap<>();
+  private final Map<List<String>, Integer> discoveredProxies = new HashMap<>();
   private volatile @Nullable NetworkAccess access;
 
   /**
@@ -144,7 +156,9 @@ public final class LinksContainer implements LinkLayout {
 
   @Override
   public void clientsRefused(String node, boolean isRefused) {
-    ports(node)
+    topology
+        .of(node)
+        .ports()
         .forEach(port -> access().mirrorRefusal(port(LinkMesh.CLIENTS, node, port), isRefused));
   }
 
@@ -155,12 +169,35 @@ public final class LinksContainer implements LinkLayout {
 
   /** Computes a proxy's port. For named ports, clients use the slot of a node's link to itself. */
   private int port(String from, String to, String port) {
+    if (discovered(to).containsKey(port)) {
+      return discoveredProxy(List.of(from, to, port));
+    }
     int end = nodes.indexOf(to);
     int block = ports(to).indexOf(port) * NODES_MAX * NODES_MAX;
     if (!from.equals(LinkMesh.CLIENTS)) {
       return LINKS_PORT + block + nodes.indexOf(from) * NODES_MAX + end;
     }
     return block == 0 ? CLIENTS_PORT + end : LINKS_PORT + block + end * NODES_MAX + end;
+  }
+
+  private synchronized int discoveredProxy(List<String> key) {
+    if (discoveredProxies.size() == DISCOVERED_MAX && !discoveredProxies.containsKey(key)) {
+      throw new SetupFailure(
+          ("the containers listen on too many ports: their links would need more than %d further"
+                  + " proxies. Test fewer services, or bind unused ports to 127.0.0.1")
+              .formatted(DISCOVERED_MAX));
+    }
+    int next = DISCOVERED_PORT + discoveredProxies.size();
+    return discoveredProxies.computeIfAbsent(key, any -> next);
+  }
+
+  /** Adds ports, given by name and number, to the layout of a service. */
+  void addPorts(ServiceSpec service, Map<String, Integer> ports) {
+    discovered.computeIfAbsent(service.name(), any -> new ConcurrentHashMap<>()).putAll(ports);
+  }
+
+  private Map<String, Integer> discovered(String node) {
+    return discovered.getOrDefault(topology.of(node).name(), Map.of());
   }
 
   @Override
@@ -170,7 +207,8 @@ public final class LinksContainer implements LinkLayout {
 
   @Override
   public List<String> ports(String to) {
-    return topology.of(to).ports();
+    return Stream.concat(topology.of(to).ports().stream(), discovered(to).keySet().stream())
+        .toList();
   }
 
   @Override
@@ -191,7 +229,8 @@ public final class LinksContainer implements LinkLayout {
   @Override
   public HostPort upstream(String to, String port) {
     return isContainer(to)
-        ? new HostPort(hostName(topology, to), topology.of(to).number(port))
+        ? new HostPort(
+            hostName(topology, to), discovered(to).getOrDefault(port, topology.of(to).number(port)))
         : new HostPort(
             GatewayMain.API.host(),
             TUNNELS_PORT + ports(to).indexOf(port) * NODES_MAX + nodes.indexOf(to));

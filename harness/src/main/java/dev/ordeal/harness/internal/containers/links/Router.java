@@ -1,5 +1,7 @@
 package dev.ordeal.harness.internal.containers.links;
 
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -9,94 +11,139 @@ import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
 import dev.ordeal.toxiproxy.internal.shared.RouterMain;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
- * A container that has the host names of some services, so that {@code db:5432} works in other
+ * A container that has the host names of a service, so that {@code db:5432} works in other
  * containers as it does in a Compose network. It passes each connection to the proxy of the link
- * from the sender. Services share a router unless they have a port number in common.
+ * from the sender. Services cannot share a router, because they may open the same port later.
  */
 final class Router {
-  private final List<String> hostNames = new ArrayList<>();
-  private final Set<Integer> ports = new HashSet<>();
-  private final List<String> routes = new ArrayList<>();
+  private final Engine engine;
+  private final Topology topology;
+  private final ServiceSpec service;
+  private final BiFunction<Link, String, HostPort> entrances;
+  private final GenericContainer<?> container;
 
   /**
-   * Returns the routers that a cluster needs.
+   * Configures the container.
    *
    * @param entrances returns the proxy of a link and a port
    */
-  static List<Router> of(Topology topology, BiFunction<Link, String, HostPort> entrances) {
-    var routers = new ArrayList<Router>();
-    var senders = topology.nodes(Runner.Kind.CONTAINERS);
-    for (ServiceSpec service : topology.isNamed() ? topology.services() : List.<ServiceSpec>of()) {
-      var numbered =
-          service.ports().stream()
-              .filter(port -> service.number(port) != ServiceSpec.UNNUMBERED)
-              .toList();
-      if (numbered.isEmpty() || senders.equals(List.of(service.name()))) {
-        continue;
-      }
-      var router = withRoomFor(numbered.stream().map(service::number).toList(), routers);
-      router.hostNames.add(service.name());
-      router.hostNames.addAll(service.aliases());
-      for (String port : numbered) {
-        int number = service.number(port);
-        for (String from : senders) {
-          var sender = LinksContainer.hostName(topology, from);
-          for (String to : service.nodeNames()) {
-            var next =
-                from.equals(to)
-                    ? new HostPort(sender, number)
-                    : entrances.apply(new Link(from, to), port);
-            router.routes.add(RouterMain.route(number, sender, next.host(), next.port()));
-          }
+  Router(
+      Engine engine,
+      Topology topology,
+      ServiceSpec service,
+      BiFunction<Link, String, HostPort> entrances) {
+    this.engine = engine;
+    this.topology = topology;
+    this.service = service;
+    this.entrances = entrances;
+    var command =
+        Stream.concat(Stream.of(RouterMain.class.getName()), routes(numbered(service)).stream());
+    this.container =
+        Images.container(ProxyContainer.image(engine))
+            .withCommand(command.toArray(String[]::new))
+            .withCreateContainerCmdModifier(
+                created ->
+                    ProxyContainer.limitLookups(
+                        Objects.requireNonNull(created.withStdinOpen(true).getHostConfig())))
+            .waitingFor(Wait.forLogMessage(RouterMain.READY + "\\s*", 1));
+  }
+
+  /** Returns whether other containers can connect to a service by name. */
+  static boolean isNeeded(Topology topology, ServiceSpec service) {
+    return topology.isNamed()
+        && !numbered(service).isEmpty()
+        && !topology.nodes(Runner.Kind.CONTAINERS).equals(List.of(service.name()));
+  }
+
+  private static Map<String, Integer> numbered(ServiceSpec service) {
+    return service.ports().stream()
+        .filter(port -> service.number(port) != ServiceSpec.UNNUMBERED)
+        .collect(Collectors.toMap(port -> port, service::number));
+  }
+
+  private List<String> routes(Map<String, Integer> ports) {
+    var routes = new ArrayList<String>();
+    for (var port : ports.entrySet()) {
+      for (String from : topology.nodes(Runner.Kind.CONTAINERS)) {
+        var sender = LinksContainer.hostName(topology, from);
+        for (String to : service.nodeNames()) {
+          var next =
+              from.equals(to)
+                  ? new HostPort(sender, port.getValue())
+                  : entrances.apply(new Link(from, to), port.getKey());
+          routes.add(RouterMain.route(port.getValue(), sender, next.host(), next.port()));
         }
       }
     }
-    return routers;
+    return routes;
   }
 
-  private static Router withRoomFor(List<Integer> numbers, List<Router> routers) {
-    var router =
-        routers.stream()
-            .filter(one -> Collections.disjoint(one.ports, numbers))
-            .findFirst()
-            .orElseGet(Router::new);
-    if (router.ports.isEmpty()) {
-      routers.add(router);
-    }
-    router.ports.addAll(numbers);
-    return router;
+  String[] hostNames() {
+    return Stream.concat(Stream.of(service.name()), service.aliases().stream())
+        .toArray(String[]::new);
   }
 
-  List<String> hostNames() {
-    return hostNames;
+  GenericContainer<?> container() {
+    return container;
   }
 
-  GenericContainer<?> container(Engine engine) {
-    var command = Stream.concat(Stream.of(RouterMain.class.getName()), routes.stream());
-    return Images.container(ProxyContainer.image(engine))
-        .withCommand(command.toArray(String[]::new))
-        .withCreateContainerCmdModifier(
-            created -> ProxyContainer.limitLookups(Objects.requireNonNull(created.getHostConfig())))
-        .waitingFor(Wait.forLogMessage(RouterMain.READY + "\\s*", 1));
-  }
-
-  static void start(GenericContainer<?> container) {
+  void start() {
     try {
       container.start();
     } catch (RuntimeException failure) {
       throw new SetupFailure("the container for host names failed to start: " + failure, failure);
     }
+  }
+
+  /** Returns when the router listens on further ports, given by name and number. */
+  void add(Map<String, Integer> ports) {
+    String line = String.join(" ", routes(ports)) + "\n";
+    String response =
+        engine.call(
+            "routing the ports " + ports.values() + " of " + service.name(), () -> send(line));
+    if (!response.strip().equals(RouterMain.READY)) {
+      throw new SetupFailure(
+          "the container for host names cannot open the ports %s of %s: %s"
+              .formatted(ports.values(), service.name(), container.getLogs().strip()));
+    }
+  }
+
+  /** Uses the router's standard input, which no node can reach. */
+  private String send(String line) throws IOException, InterruptedException {
+    var response = new StringBuffer();
+    try (var output =
+        new ResultCallback.Adapter<Frame>() {
+          @Override
+          public void onNext(Frame frame) {
+            response.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
+            if (response.indexOf("\n") >= 0) {
+              onComplete();
+            }
+          }
+        }) {
+      engine
+          .client()
+          .attachContainerCmd(container.getContainerId())
+          .withStdIn(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)))
+          .withStdOut(true)
+          .withFollowStream(true)
+          .exec(output)
+          .awaitCompletion();
+    }
+    return response.toString();
   }
 }

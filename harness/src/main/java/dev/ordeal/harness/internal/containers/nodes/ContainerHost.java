@@ -114,6 +114,7 @@ final class ContainerHost extends StartingHost {
       containers.put(name, new NodeContainer(engine, name, () -> configured(name), log));
     }
     InParallel.run("starting " + nodes, nodes, this::spawn);
+    network().discover(spec(), () -> ContainerSockets.listening(containers));
   }
 
   @Override
@@ -154,6 +155,7 @@ final class ContainerHost extends StartingHost {
 
   @Override
   protected void opened() {
+    network().discovery().finish();
     if (has(Option.PACKETS)) {
       var clients = parts().wiring().mesh();
       packets =
@@ -230,6 +232,7 @@ final class ContainerHost extends StartingHost {
 
   @Override
   public void ready(Node node) {
+    network().discovery().look();
     parts().agents().starting(node.name(), false);
     clocks.ifPresent(clock -> clock.started(node));
     if (container(node).ready()) {

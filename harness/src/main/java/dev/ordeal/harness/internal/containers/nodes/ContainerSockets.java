@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,13 @@ public final class ContainerSockets {
         containers.entrySet(),
         node -> sockets.put(node.getKey(), of(proc, node.getValue())));
     return sockets;
+  }
+
+  /** Returns the ports on which any of the containers accepts connections from others. */
+  static Set<Integer> listening(Map<String, NodeContainer> containers) {
+    return of(Proc.LOCAL, containers).values().stream()
+        .flatMap(sockets -> sockets.ports().stream())
+        .collect(Collectors.toSet());
   }
 
   private static NodeSockets of(Proc proc, NodeContainer container) {

@@ -1,20 +1,25 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Listens on the ports of some services in a container network, and passes each connection on to an
@@ -30,7 +35,7 @@ public final class RouterMain {
   private final Sockets sockets = new Sockets();
 
   private final Map<InetAddress, String> lastSeen = new ConcurrentHashMap<>();
-  private final List<Route> routes;
+  private final List<Route> routes = new CopyOnWriteArrayList<>();
 
   private record Route(int port, String sender, String host, int hostPort, AtomicLong uses) {
     static Route parse(String argument) {
@@ -44,9 +49,12 @@ public final class RouterMain {
     }
   }
 
-  private RouterMain(List<String> arguments) throws IOException {
-    routes = arguments.stream().map(Route::parse).toList();
-    for (int port : routes.stream().map(Route::port).distinct().toList()) {
+  private RouterMain() {}
+
+  private void add(String... arguments) throws IOException {
+    var added = Stream.of(arguments).map(Route::parse).toList();
+    routes.addAll(added);
+    for (int port : added.stream().map(Route::port).distinct().toList()) {
       var listener = new ServerSocket(port, Sockets.BACKLOG);
       var unused = sockets.accept(listener, client -> sockets.run(() -> pass(client)));
     }
@@ -57,11 +65,20 @@ public final class RouterMain {
     return port + "," + sender + "," + host + "," + hostPort;
   }
 
-  /** Runs until the container is removed; each argument is a {@link #route}. */
+  /**
+   * Runs until the container is removed. Each argument is a {@link #route}. Each line of the input
+   * has the routes of further ports, separated by spaces, and is confirmed with {@link #READY}.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     GatewayMain.disableDnsCache();
-    var unused = new RouterMain(List.of(args));
+    var router = new RouterMain();
+    router.add(args);
     System.out.println(READY);
+    var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line; (line = input.readLine()) != null; ) {
+      router.add(line.split(" ", -1));
+      System.out.println(READY);
+    }
     new CountDownLatch(1).await();
   }
 
