@@ -50,7 +50,7 @@ public final class Compose {
     try {
       var services = new ArrayList<Service>();
       for (ServiceSpec spec : ComposeProject.services(cli)) {
-        ServiceNames.checked(spec.name());
+        requireName(spec.name());
         services.add(spec.name().equals(entry) ? 0 : services.size(), new Service(spec, List.of()));
       }
       var stack = new Stack(services);
@@ -58,6 +58,16 @@ public final class Compose {
       return stack;
     } catch (IllegalArgumentException invalid) {
       throw new SetupFailure(cli + ": " + invalid.getMessage(), invalid);
+    }
+  }
+
+  private static void requireName(String service) {
+    try {
+      ServiceNames.checked(service);
+    } catch (IllegalArgumentException invalid) {
+      throw new IllegalArgumentException(
+          invalid.getMessage() + ". Rename the service, and keep its host name as a network alias",
+          invalid);
     }
   }
 }

@@ -44,7 +44,7 @@ public final class Caller implements AutoCloseable {
     new Thread(this::serve).start();
   }
 
-  /** Takes a name, a host and a port. It exits unless the service at {@code $NEEDS} responds. */
+  /** Takes a name, a host and ports. It exits unless the service at {@code $NEEDS} responds. */
   public static void main(String[] args) throws IOException {
     var needs = System.getenv("NEEDS");
     if (needs != null && ask(needs, "name").equals(UNREACHABLE)) {
@@ -54,7 +54,9 @@ public final class Caller implements AutoCloseable {
     WORKER.setDaemon(true);
     WORKER.start();
     STARTED.acquireUninterruptibly();
-    var unused = new Caller(args[0], args[1], Integer.parseInt(args[2]));
+    for (int i = args.length - 1; i >= 2; i--) {
+      var unused = new Caller(args[0], args[1], Integer.parseInt(args[i]));
+    }
     System.out.println("listening");
   }
 
@@ -86,7 +88,7 @@ public final class Caller implements AutoCloseable {
             case "resets" -> resets(words[1].split(":", -1));
             case "exit" -> exit();
             case "env" -> variable(words[1]);
-            case "read" -> Files.readString(Path.of(words[1]));
+            case "read" -> String.join(" ", Files.readAllLines(Path.of(words[1])));
             case "write" -> Files.writeString(Path.of(words[1]), name).toString();
             default -> name;
           };

@@ -161,7 +161,7 @@ class ComposeIT {
   }
 
   @Test
-  void all_unsupported_settings_are_named() throws IOException {
+  void each_unsupported_setting_has_a_reason_and_a_fix() throws IOException {
     var compose =
         compose(
             """
@@ -169,24 +169,47 @@ class ComposeIT {
               app:
                 image: app
                 network_mode: host
-                volumes: ["shared:/a"]
-                depends_on:
-                  migrate: {condition: service_completed_successfully}
-              migrate:
-                image: app
-                privileged: true
-                volumes: ["shared:/a"]
-            volumes:
-              shared: {external: true}
+                pid: host
+                extra_hosts: ["db:10.0.0.9"]
+                secrets: [token]
+              db:
+                image: db
+                volumes_from: [app]
+                networks: {outer: {ipv4_address: 10.0.0.9}}
+                deploy: {resources: {reservations: {devices: [{capabilities: [gpu]}]}}}
+            networks: {outer: {external: true}}
+            secrets: {token: {external: true}}
             """);
 
     assertThatThrownBy(() -> compose.stack("app"))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContainingAll(
-            "services.app.network_mode",
-            "services.migrate.privileged",
-            "volumes.shared.external",
-            "volumes.shared in several containers");
+            "services.app.network_mode: Ordeal injects network faults only",
+            "services.app.pid: Ordeal does not apply this key; unset it with !reset",
+            "services.app.extra_hosts: an entry hides the name of a service",
+            "secrets.token.external: only a swarm",
+            "services.db.volumes_from: list the same named volumes",
+            "services.db.networks.outer.ipv4_address: traffic to a fixed address",
+            "networks.outer.external: a trial has a network of its own",
+            "services.db.deploy.resources.reservations.devices: a trial must not");
+  }
+
+  @Test
+  void a_missing_source_of_a_mount_is_named() throws IOException {
+    for (String mount :
+        List.of(
+            "volumes: ['./absent:/a:ro']",
+            "volumes: [{type: bind, source: ./absent, target: /a}]",
+            "configs: [settings]")) {
+      var text =
+          "{services: {app: {image: x, expose: [80], %s}}, configs: {settings: {file: absent}}}";
+      var stack = compose(text.formatted(mount)).stack("app");
+
+      assertThatThrownBy(() -> Callers.open(stack, folder))
+          .isInstanceOf(SetupFailure.class)
+          .hasMessageContainingAll(
+              "services.app.", folder.resolve("absent") + ", which does not exist");
+    }
   }
 
   @Test
@@ -195,6 +218,8 @@ class ComposeIT {
         .hasMessageContaining("there is no Compose file");
     assertThatThrownBy(() -> compose("services: {app: {imag: x}}").stack("app"))
         .hasMessageContainingAll("docker compose config failed", "imag");
+    assertThatThrownBy(() -> compose("services: {app: {image: '${ORDEAL_UNSET:?}'}}").stack("app"))
+        .hasMessageContainingAll("ORDEAL_UNSET", "Compose.environment");
     var portless = compose("services: {app: {image: '" + Callers.IMAGE.build() + "'}}");
     assertThatThrownBy(() -> portless.stack("shop")).hasMessageContaining("the services are [app]");
     assertThatThrownBy(() -> Callers.open(portless.stack("app"), folder))

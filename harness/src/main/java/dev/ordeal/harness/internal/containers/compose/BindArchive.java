@@ -34,7 +34,7 @@ final class BindArchive {
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
     for (int index = 0; index < sources.size(); index++) {
       Path source = sources.get(index);
-      if (!Files.exists(source)) {
+      if (Files.notExists(source)) {
         tar.putArchiveEntry(new TarArchiveEntry(index + "/"));
         tar.closeArchiveEntry();
         continue;

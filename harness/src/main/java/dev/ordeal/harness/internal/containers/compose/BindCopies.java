@@ -11,14 +11,12 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
-import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Replaces the writable bind mounts of a Compose project with copies, so that no trial changes the
@@ -29,36 +27,21 @@ import java.util.stream.Stream;
 final class BindCopies {
   private static final String TARGET = "/ordeal-binds";
 
-  /** These hold the interfaces of the kernel and of daemons, not data. */
-  private static final List<String> SYSTEM =
-      List.of("/dev", Proc.LOCAL.root().toString(), "/sys", "/run", "/var/run");
-
   /** The files and folders to copy. None contains another. */
   private final List<Path> sources;
 
-  BindCopies(Setting services) {
+  /** Takes the sources of the writable bind mounts. Sockets and devices are not copied. */
+  BindCopies(List<String> writable) {
     var all =
-        services.keys().stream()
-            .flatMap(name -> services.get(name).get("volumes").items().stream())
-            .filter(volume -> volume.get("type").is("bind"))
-            .flatMap(BindCopies::copied)
-            .distinct()
-            .toList();
+        writable.stream().map(BindCopies::real).filter(one -> !isSpecial(one)).distinct().toList();
     sources =
         all.stream()
             .filter(one -> all.stream().noneMatch(top -> !one.equals(top) && one.startsWith(top)))
             .toList();
   }
 
-  private static Stream<Path> copied(Setting bind) {
-    String text = bind.get("source").text().orElseThrow();
-    Path source = real(text);
-    boolean isData = Files.isDirectory(source) || Files.isRegularFile(source);
-    boolean isCopied =
-        SYSTEM.stream().noneMatch(Path.of(text)::startsWith)
-            && !bind.get("read_only").is("true")
-            && (isData || Files.notExists(source));
-    return isCopied ? Stream.of(source) : Stream.empty();
+  private static boolean isSpecial(Path source) {
+    return Files.exists(source) && !Files.isDirectory(source) && !Files.isRegularFile(source);
   }
 
   private static Path real(String source) {

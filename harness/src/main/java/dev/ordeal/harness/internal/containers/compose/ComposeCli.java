@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,23 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
     return JsonParser.parseString(run(QUICK, "config", "--format", "json")).getAsJsonObject();
   }
 
+  /** Returns a variable as the files see it, which includes those of a {@code .env} file. */
+  Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.getOrDefault(name, System.getenv(name)))
+        .or(
+            () ->
+                run(QUICK, "config", "--environment")
+                    .lines()
+                    .filter(line -> line.startsWith(name + "="))
+                    .map(line -> line.substring(name.length() + 1))
+                    .findFirst());
+  }
+
+  /** Returns the folder to which the paths in the files are relative. */
+  Path folder() {
+    return files.get(0).toAbsolutePath().normalize().resolveSibling("");
+  }
+
   /** Builds the image of a service. */
   void build(String service) {
     run(BUILD, "build", service);
@@ -46,17 +64,19 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
     command.addAll(List.of(arguments));
     var result = execute(command, limit);
     if (!result.isSuccess()) {
-      var lines = result.text().lines().toList();
       throw new SetupFailure(
           "docker compose %s failed for %s: %s"
-              .formatted(
-                  arguments[0],
-                  this,
-                  String.join(
-                      "\n  ",
-                      lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()))));
+              .formatted(arguments[0], this, cause(result.text())));
     }
     return result.output();
+  }
+
+  private static String cause(String printed) {
+    var lines = printed.lines().filter(line -> !line.contains(" level=warning ")).toList();
+    return String.join("\n  ", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()))
+        + (printed.contains("required variable")
+            ? ". Set a variable with Compose.environment(name, value)"
+            : "");
   }
 
   private List<String> program() {

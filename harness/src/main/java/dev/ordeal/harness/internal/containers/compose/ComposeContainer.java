@@ -1,91 +1,61 @@
 package dev.ordeal.harness.internal.containers.compose;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.Mount;
-import com.github.dockerjava.api.model.MountType;
-import com.github.dockerjava.api.model.Ulimit;
+import com.github.dockerjava.api.model.Link;
 import dev.ordeal.harness.internal.containers.engine.Labels;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /** Applies the settings of a Compose service to a container. */
-record ComposeContainer(Setting service, BindCopies binds)
+record ComposeContainer(ComposeCli cli, Setting project, Setting service, ComposeMounts mounts)
     implements Consumer<GenericContainer<?>> {
   @Override
   public void accept(GenericContainer<?> container) {
-    container.withLabels(mapping(service.get("labels")));
+    container.withLabels(service.get("labels").mapping());
     service.get("working_dir").text().ifPresent(container::setWorkingDirectory);
-    number(service.get("shm_size")).ifPresent(container::setShmSize);
-    container.withCreateContainerCmdModifier(
-        command ->
-            configure(command, Objects.requireNonNull(container.getLabels().get(Labels.CLUSTER))));
+    ComposeFile.of(project, service).forEach(file -> file.addTo(container, cli));
+    container.withCreateContainerCmdModifier(command -> configure(command, container));
   }
 
-  /** Returns the entries of a mapping that have a value. */
-  static Map<String, String> mapping(Setting setting) {
-    var all = new LinkedHashMap<String, String>();
-    setting.keys().forEach(key -> setting.get(key).text().ifPresent(value -> all.put(key, value)));
-    return all;
-  }
-
-  private static Optional<Long> number(Setting setting) {
-    return setting.text().map(Long::parseLong);
-  }
-
-  private void configure(CreateContainerCmd command, String cluster) {
-    String image = Objects.requireNonNull(command.getImage());
-    UnaryOperator<String> copy = source -> binds.replacing(source, cluster, image);
+  private void configure(CreateContainerCmd command, GenericContainer<?> container) {
     if (service.get("entrypoint").isPresent()) {
       command.withEntrypoint(service.get("entrypoint").texts());
     }
     service.get("user").text().ifPresent(command::withUser);
+    service.get("stop_signal").text().ifPresent(command::withStopSignal);
+    service.get("platform").text().ifPresent(command::withPlatform);
+    // A terminal would change the log's format. An open input suffices to keep a shell running.
+    command.withStdinOpen(service.get("stdin_open").is("true") || service.get("tty").is("true"));
+
     var host = Objects.requireNonNull(command.getHostConfig());
-    number(service.get("mem_limit")).ifPresent(host::withMemory);
-    if (service.get("init").is("true")) {
-      host.withInit(true);
+    HostSettings.apply(service, host);
+    String cluster = Objects.requireNonNull(container.getLabels().get(Labels.CLUSTER));
+    host.withMounts(mounts.of(service, cluster, Objects.requireNonNull(command.getImage())));
+    var links = links(container.getNetworkAliases().get(0));
+    if (!links.isEmpty()) {
+      host.withLinks(links);
     }
-    host.withReadonlyRootfs(service.get("read_only").is("true"))
-        .withCapAdd(capabilities("cap_add"))
-        .withCapDrop(capabilities("cap_drop"))
-        .withUlimits(service.get("ulimits").keys().stream().map(this::limit).toList())
-        .withMounts(service.get("volumes").items().stream().map(one -> mount(one, copy)).toList())
-        .withTmpFs(
-            service.get("tmpfs").texts().stream()
-                .map(entry -> (entry + ":").split(":", -1))
-                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1])));
   }
 
-  private Capability[] capabilities(String key) {
-    return service.get(key).texts().stream()
-        .map(name -> Capability.valueOf(name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "")))
-        .toArray(Capability[]::new);
-  }
-
-  private Ulimit limit(String name) {
-    var limit = service.get("ulimits").get(name);
-    long both = number(limit).orElse(0L);
-    return new Ulimit(
-        name, number(limit.get("soft")).orElse(both), number(limit.get("hard")).orElse(both));
-  }
-
-  /** A named volume becomes an anonymous one, so that a trial neither sees nor changes its data. */
-  private static Mount mount(Setting volume, UnaryOperator<String> copy) {
-    var type = MountType.valueOf(volume.get("type").text().orElseThrow().toUpperCase(Locale.ROOT));
-    var mount =
-        new Mount()
-            .withType(type)
-            .withTarget(volume.get("target").text().orElseThrow())
-            .withReadOnly(type != MountType.VOLUME && volume.get("read_only").is("true"));
-    return type == MountType.BIND
-        ? mount.withSource(copy.apply(volume.get("source").text().orElseThrow()))
-        : mount;
+  /**
+   * Returns the host names that only this container resolves. Those of {@code links} lead to the
+   * router of their service. Its own names lead to the container itself, so that it can listen on
+   * them. Podman has no links, so only those are returned that the service may need.
+   */
+  private List<Link> links(String ownHostName) {
+    var own =
+        ComposeAddresses.names(service)
+            .skip(1)
+            .filter(name -> ComposeAddresses.mentions(service, name))
+            .map(name -> new Link(ownHostName, name));
+    var others =
+        service.get("links").texts().stream()
+            .map(entry -> entry.split(":", 2))
+            .filter(parts -> parts.length == 2 && !parts[0].equals(parts[1]))
+            .map(parts -> new Link(parts[0], parts[1]));
+    return Stream.concat(own, others).toList();
   }
 }

@@ -2,26 +2,34 @@ package dev.ordeal.harness.internal.containers.compose;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.containers.links.LinksContainer;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.containers.nodes.ImageSource;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceSpec;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Translates the services of a Compose file. */
 public final class ComposeProject {
-  private static final Pattern TCP_PORTS = Pattern.compile("(\\d+)(?:-(\\d+))?(?:/tcp)?");
+  private final ComposeCli cli;
+  private final Setting project;
+  private final List<Setting> services;
+  private final ComposeMounts mounts;
 
-  private ComposeProject() {}
+  private ComposeProject(ComposeCli cli, Setting project) {
+    this.cli = cli;
+    this.project = project;
+    this.services =
+        project.get("services").values().stream()
+            .filter(one -> ComposeKeys.replicas(one) > 0)
+            .toList();
+    this.mounts = new ComposeMounts(project, cli.folder());
+  }
 
   /**
    * Returns the services of a Compose file.
@@ -29,41 +37,74 @@ public final class ComposeProject {
    * @throws SetupFailure if it cannot be read, or has unsupported settings
    */
   public static List<ServiceSpec> services(ComposeCli cli) {
-    var project = new Setting("", cli.config());
-    var services = project.get("services");
-    var unsupported = new ArrayList<>(ComposeKeys.unsupported(project));
-    unsupported.addAll(ComposeKeys.sharedVolumes(services));
+    var settings = Setting.of(cli.config());
+    var unsupported = ComposeKeys.unsupported(settings);
     if (!unsupported.isEmpty()) {
       throw new SetupFailure(
-          ("%s has settings that Ordeal does not support: %s. Remove them, or unset them"
-                  + " with !reset in an override file")
-              .formatted(cli, String.join(", ", unsupported)));
+          cli
+              + " has settings that Ordeal does not support:\n  "
+              + String.join("\n  ", unsupported));
     }
-    var names =
-        services.keys().stream()
-            .filter(name -> ComposeKeys.replicas(services.get(name)) > 0)
-            .toList();
-    if (names.isEmpty()) {
+    var project = new ComposeProject(cli, settings);
+    if (project.services.isEmpty()) {
       throw new SetupFailure(cli + " has no services");
     }
-    var prefix = project.get("name").text().orElse("") + "-";
-    var binds = new BindCopies(services);
-    return names.stream()
-        .map(name -> service(cli, name, services.get(name), prefix, names, binds))
-        .map(spec -> isJob(spec.name(), services) ? spec.asJob() : spec)
-        .map(spec -> spec.possiblyJob(!isServer(spec.name(), services)))
-        .toList();
+    return project.services.stream().map(project::service).toList();
   }
 
-  private static boolean isJob(String name, Setting services) {
-    return services.keys().stream()
-        .map(other -> services.get(other).get("depends_on").get(name).get("condition"))
+  private ServiceSpec service(Setting service) {
+    var image =
+        service
+            .get("image")
+            .text()
+            .orElse(project.get("name").text().orElse("") + "-" + service.key());
+    var source =
+        new ComposeSource(
+            new ImageSource(
+                obtain(service, image), new ComposeContainer(cli, project, service, mounts)),
+            ComposeAddresses.mentionedPorts(service, services));
+    var base = ContainerRunner.service(ComposeKeys.replicas(service), image, source);
+    var command = service.get("command").texts();
+    var environment = service.get("environment").mapping();
+    var ports = ports(service);
+    var names = services.stream().map(Setting::key).toList();
+    var spec =
+        base.named(service.key())
+            .with(
+                restarts(service) ? base.nodes().with(NodeSettings.Option.RESTARTS) : base.nodes())
+            .with(((ContainerRunner) base.runner()).withHealthCheck(healthCheck(service)))
+            .withCommand(place -> command)
+            .withEnvironment(place -> environment)
+            .withPort(LinkLayout.FIRST, ports.isEmpty() ? ServiceSpec.UNNUMBERED : ports.get(0))
+            .withPortNumbers(ports)
+            .withAliases(ComposeAddresses.names(service).skip(1).toList())
+            .dependingOn(
+                service.get("depends_on").keys().stream().filter(names::contains).toList());
+    return (isJob(service) ? spec.asJob() : spec).possiblyJob(!isServer(service));
+  }
+
+  /**
+   * Returns the declared ports, or else those at which its dependents address the service. Those
+   * beyond the limit are discovered like undeclared ones.
+   */
+  private List<Integer> ports(Setting service) {
+    var declared =
+        ComposeAddresses.declaredPorts(service).limit(LinksContainer.PORTS_MAX + 1).toList();
+    var dependents =
+        services.stream().filter(other -> other.get("depends_on").get(service.key()).isPresent());
+    return declared.isEmpty()
+        ? ComposeAddresses.mentionedPorts(service, dependents.toList()).stream().limit(1).toList()
+        : declared;
+  }
+
+  private boolean isJob(Setting service) {
+    return services.stream()
+        .map(other -> other.get("depends_on").get(service.key()).get("condition"))
         .anyMatch(condition -> condition.is("service_completed_successfully"));
   }
 
   /** Returns whether the file shows that a service is meant to keep running. */
-  private static boolean isServer(String name, Setting services) {
-    var service = services.get(name);
+  private boolean isServer(Setting service) {
     boolean restartsOnlyOnFailure =
         Stream.of(
                 service.get("restart"),
@@ -73,46 +114,9 @@ public final class ComposeProject {
         || !service.get("expose").items().isEmpty()
         || !healthCheck(service).isEmpty()
         || (restarts(service) && !restartsOnlyOnFailure)
-        || services.keys().stream()
-            .anyMatch(other -> !other.equals(name) && hasAddressOf(name, services.get(other)));
-  }
-
-  private static boolean hasAddressOf(String host, Setting service) {
-    var address =
-        Pattern.compile(
-            "(?<![\\w.-])%1$s:\\d|(?://|@)%1$s(?![\\w.:@-])".formatted(Pattern.quote(host)));
-    return Stream.concat(
-            service.get("command").texts().stream(),
-            ComposeContainer.mapping(service.get("environment")).values().stream())
-        .anyMatch(address.asPredicate());
-  }
-
-  private static ServiceSpec service(
-      ComposeCli cli,
-      String name,
-      Setting service,
-      String prefix,
-      List<String> names,
-      BindCopies binds) {
-    var image = service.get("image").text().orElse(prefix + name);
-    Function<Engine, String> obtain =
-        service.get("build").isPresent()
-            ? built(cli, name, image)
-            : ImageSource.named(image).image();
-    var source = new ImageSource(obtain, new ComposeContainer(service, binds));
-    var spec = ContainerRunner.service(ComposeKeys.replicas(service), image, source);
-    var command = service.get("command").texts();
-    var environment = ComposeContainer.mapping(service.get("environment"));
-    var ports = ports(service);
-    return spec.named(name)
-        .with(restarts(service) ? spec.nodes().with(NodeSettings.Option.RESTARTS) : spec.nodes())
-        .with(((ContainerRunner) spec.runner()).withHealthCheck(healthCheck(service)))
-        .withCommand(place -> command)
-        .withEnvironment(place -> environment)
-        .withPort(LinkLayout.FIRST, ports.isEmpty() ? ServiceSpec.UNNUMBERED : ports.get(0))
-        .withPortNumbers(ports)
-        .withAliases(aliases(service))
-        .dependingOn(service.get("depends_on").keys().stream().filter(names::contains).toList());
+        || services.stream()
+            .anyMatch(
+                other -> !other.equals(service) && ComposeAddresses.hasAddressOf(service, other));
   }
 
   private static boolean restarts(Setting service) {
@@ -122,46 +126,21 @@ public final class ComposeProject {
         : service.get("restart").isPresent() && !service.get("restart").is("no");
   }
 
-  /** Returns a function that builds an image at its first call. */
-  private static Function<Engine, String> built(ComposeCli cli, String service, String image) {
+  /** Returns a function that checks the mounts, and then pulls the image or builds it once. */
+  private Function<Engine, String> obtain(Setting service, String image) {
     var builds = new ConcurrentHashMap<Engine, String>();
-    return engine ->
-        builds.computeIfAbsent(
-            engine,
-            any -> {
-              cli.build(service);
-              return image;
-            });
-  }
-
-  /** Returns the TCP ports inside the container: the published ones, and then the exposed ones. */
-  private static List<Integer> ports(Setting service) {
-    var published =
-        service.get("ports").items().stream()
-            .filter(port -> !port.get("protocol").is("udp"))
-            .flatMap(port -> port.get("target").text().stream());
-    return Stream.concat(published, service.get("expose").texts().stream())
-        .map(TCP_PORTS::matcher)
-        .filter(Matcher::matches)
-        .flatMap(
-            range ->
-                IntStream.rangeClosed(
-                        Integer.parseInt(range.group(1)),
-                        Integer.parseInt(
-                            Objects.requireNonNullElse(range.group(2), range.group(1))))
-                    .boxed())
-        .distinct()
-        .toList();
-  }
-
-  private static List<String> aliases(Setting service) {
-    var networks = service.get("networks");
-    return Stream.concat(
-            Stream.of("container_name", "hostname")
-                .flatMap(key -> service.get(key).text().stream()),
-            networks.keys().stream()
-                .flatMap(name -> networks.get(name).get("aliases").texts().stream()))
-        .toList();
+    return engine -> {
+      mounts.requireSources(service);
+      if (!service.get("build").isPresent()) {
+        return new Images(engine).require(image, service.get("platform").text());
+      }
+      return builds.computeIfAbsent(
+          engine,
+          any -> {
+            cli.build(service.key());
+            return image;
+          });
+    };
   }
 
   private static List<String> healthCheck(Setting service) {

@@ -12,6 +12,7 @@ import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.ResponseItem;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Transfer.Timeouts;
+import dev.ordeal.harness.internal.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -118,7 +120,7 @@ public final class Images {
       return false;
     }
     try {
-      pull(name);
+      pull(name, Optional.empty());
       return true;
     } catch (SetupFailure unreachable) {
       engine.cannotObtain(name);
@@ -133,34 +135,56 @@ public final class Images {
    * @throws SetupFailure if the image is missing and cannot be pulled
    */
   public String require(String image) {
+    return require(image, Optional.empty());
+  }
+
+  /** Also pulls an image that the engine has only for another platform, such as linux/arm64. */
+  public String require(String image, Optional<String> platform) {
     var name = named(image);
-    obtainNamed(name);
+    if (!present(name) || platform.filter(wanted -> !isFor(name, wanted)).isPresent()) {
+      pull(name, platform);
+    }
     return name;
+  }
+
+  private boolean isFor(String name, String platform) {
+    var image =
+        engine.call(
+            "inspecting the image " + name, () -> engine.client().inspectImageCmd(name).exec());
+    var built = Architecture.named(String.valueOf(image.getArch()));
+    return platform.equals(image.getOs())
+        || Stream.of(platform.split("/"))
+            .anyMatch(
+                part ->
+                    part.equals(image.getArch())
+                        || (built != Architecture.OTHER && Architecture.named(part) == built));
   }
 
   /** Pulls an image by its exact name if the engine does not have it. */
   public void obtainNamed(String name) {
     if (!present(name)) {
-      pull(name);
+      pull(name, Optional.empty());
     }
   }
 
-  private void pull(String name) {
+  private void pull(String name, Optional<String> platform) {
     var image = DockerImageName.parse(name);
+    var wanted = name + platform.map(one -> " for " + one).orElse("");
     var progress = new PullProgress();
     var transfer = new Transfer();
     ResultCallback.Adapter<PullResponseItem> callback = messages(transfer, progress::update);
     try (callback) {
       var command = engine.client().pullImageCmd(image.getUnversionedPart());
+      platform.ifPresent(command::withPlatform);
       command.withTag(image.getVersionPart()).exec(callback);
       Runnable report = () -> reports.accept("pulling " + name + ": " + progress.describe());
       if (!transfer.await(pullTimeouts, report)) {
         throw transfer.hasBegun()
             ? stalled(name, progress)
-            : absent(name, "no registry responded within " + seconds(pullTimeouts.first()), null);
+            : absent(wanted, "no registry responded within " + seconds(pullTimeouts.first()), null);
       }
     } catch (ExecutionException | IOException failure) {
-      throw absent(name, reason(failure), failure);
+      throw absent(wanted, reason(failure), failure);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();
       throw absent(name, "the pull was interrupted", interrupt);

@@ -44,11 +44,12 @@ record SharedFolder(Mount mount) {
   static Optional<String> unseen(String words) {
     return words.contains(NOT_THERE)
         ? Optional.of(
-            "the engine cannot access this machine's files ("
+            "the engine cannot find a file to mount ("
                 + words
-                + "): disk and clock faults, and points, require an engine on this machine. If the"
-                + " tests run in a container, mount its temporary folder from the engine's machine"
-                + " at the same path. Otherwise remove .withDisks() and .withClocks()")
+                + "): it does not exist, or the engine cannot access this machine's files. Bind"
+                + " mounts, secrets, points, .withDisks() and .withClocks() require an engine on"
+                + " this machine. If the tests run in a container, mount their project and"
+                + " temporary folders from the engine's machine at the same paths")
         : Optional.empty();
   }
 }
