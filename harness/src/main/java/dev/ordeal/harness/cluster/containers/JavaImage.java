@@ -73,7 +73,7 @@ public record JavaImage(
    * includes the libraries that the jar's {@code Class-Path} names by relative paths. The runtime
    * has all modules of a JRE, and the heap has 256 MiB.
    *
-   * @throws SetupFailure if the jar has not been built, or has no {@code Main-Class}
+   * @throws IllegalArgumentException if the jar has not been built, or has no {@code Main-Class}
    */
   public static JavaImage jar(Path jar) {
     var executable = ExecutableJar.of(jar);

@@ -67,7 +67,7 @@ public record JavaCommand(
    * Returns a command that runs an executable jar, such as that of a Spring Boot application, with
    * {@code java -jar}. It uses no class data sharing archive.
    *
-   * @throws SetupFailure if the jar has not been built, or has no {@code Main-Class}
+   * @throws IllegalArgumentException if the jar has not been built, or has no {@code Main-Class}
    */
   public static JavaCommand jar(Path jar) {
     var executable = ExecutableJar.of(jar);

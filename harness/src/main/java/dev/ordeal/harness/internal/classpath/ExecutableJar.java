@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.classpath;
 
-import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +18,12 @@ public record ExecutableJar(Path file, String mainClass) {
   /**
    * Reads the manifest of a jar.
    *
-   * @throws SetupFailure if the jar is missing or unreadable, or has no main class
+   * @throws IllegalArgumentException if the jar is missing or unreadable, or has no main class
    */
   public static ExecutableJar of(Path jar) {
     Path file = jar.toAbsolutePath().normalize();
     if (!Files.isRegularFile(file)) {
-      throw new SetupFailure(
+      throw new IllegalArgumentException(
           "there is no jar "
               + file
               + ": build it before the test. With Maven, name the test *IT and run it with mvn"
@@ -36,13 +35,13 @@ public record ExecutableJar(Path file, String mainClass) {
           mainClass(file)
               .orElseThrow(
                   () ->
-                      new SetupFailure(
+                      new IllegalArgumentException(
                           file
                               + " has no Main-Class in its manifest: pass the executable jar, such"
                               + " as the one that Spring Boot repackages, or pass the main"
                               + " class")));
     } catch (IOException unreadable) {
-      throw new SetupFailure(
+      throw new IllegalArgumentException(
           file + " is not a readable jar: " + unreadable + "; build it again", unreadable);
     }
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
-import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.containers.JavaImage;
 import dev.ordeal.harness.internal.classpath.FolderJar;
 import dev.ordeal.harness.internal.containers.images.JavaImageBuilder;
@@ -77,7 +76,7 @@ class ApplicationIT {
     Path text = Files.writeString(folder.resolve("text.jar"), "text");
 
     assertThatThrownBy(() -> Service.java("app", folder.resolve("absent.jar")))
-        .isInstanceOf(SetupFailure.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("there is no jar", "absent.jar", "mvn verify");
     assertThatThrownBy(() -> JavaImage.jar(plain)).hasMessageContaining("has no Main-Class");
     assertThatThrownBy(() -> JavaImage.jar(text)).hasMessageContaining("is not a readable jar");

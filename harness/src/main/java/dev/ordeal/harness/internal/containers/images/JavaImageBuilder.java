@@ -47,7 +47,8 @@ public record JavaImageBuilder(
       List.of("java.base", "java.instrument", "java.logging", "jdk.unsupported");
   private static final Pattern TOOLS =
       Pattern.compile(
-          "jdk\\.(incubator|internal|graal|hotspot|compiler|editpad|jartool|javadoc|jconsole|jdeps|jdi|jlink|jpackage|jshell|jstatd).*");
+          "jdk\\.(incubator|internal|graal|hotspot|compiler|editpad|jartool|javadoc|jconsole"
+              + "|jdeps|jdi|jlink|jpackage|jshell|jstatd).*");
 
   /** Returns a builder with the default modules and JVM options. */
   public static JavaImageBuilder of(List<Path> classPath) {
