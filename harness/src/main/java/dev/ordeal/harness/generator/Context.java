@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * @param seed the seed of the trial, mixed with this generator's position among the generators that
  *     enclose it
  * @param disturbed when the nemesis last started or completed an operation, in nanoseconds since
- *     the trial began; 0 if it never did
+ *     the trial began; 0 if it never did. An operation that only logs a plan's progress is ignored.
  * @param finalPhase present while the final generator of a trial runs
  * @param load the factors by which the trial changes the load of its workload
  */
