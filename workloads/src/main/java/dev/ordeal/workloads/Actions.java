@@ -1,26 +1,30 @@
 package dev.ordeal.workloads;
 
 import dev.ordeal.checkers.actions.ActionCheckers;
-import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.HttpCall;
 import dev.ordeal.harness.client.http.HttpSession;
+import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.workloads.Effect.Named;
 import dev.ordeal.workloads.internal.actions.ActionConnector;
 import dev.ordeal.workloads.internal.actions.ActionKind;
 import dev.ordeal.workloads.internal.actions.Baseline;
+import dev.ordeal.workloads.internal.actions.HttpAction;
+import dev.ordeal.workloads.internal.actions.ObserverResults;
 import dev.ordeal.workloads.internal.actions.Settling;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +40,9 @@ import java.util.stream.Stream;
  * <p>An acknowledged action must eventually have all of its {@linkplain Effect effects}, a failed
  * one none, and an indeterminate one all or none. After the final heal, every kind of action must
  * succeed again. Instances are immutable.
+ *
+ * <p>The server may {@linkplain #generatesId(String) generate the id}, further {@linkplain #then
+ * steps} may follow on the same entity, and clients repeat actions that are {@link #idempotent}.
  */
 public final class Actions implements Workload.Builder {
   private static final double RATE = 50;
@@ -49,9 +56,16 @@ public final class Actions implements Workload.Builder {
     HttpCall create(HttpSession http, long id) throws Exception;
   }
 
+  /** Creates the HTTP request of a step. */
+  @FunctionalInterface
+  public interface StepRequest {
+    /** Returns the request for the entity with this id, a {@code Long} or a {@code String}. */
+    HttpCall create(HttpSession http, Object id) throws Exception;
+  }
+
   private record Kind(ActionKind action, List<Effect> effects) {}
 
-  private record Invariant(Rule rule, Named source) {}
+  private record Invariant(Rule rule, Named source, List<Object> parameters) {}
 
   private final List<Kind> kinds;
   private final List<Invariant> invariants;
@@ -84,19 +98,37 @@ public final class Actions implements Workload.Builder {
   public static Actions of(String name, Http http, Request request) {
     Objects.requireNonNull(request, "request");
     return of(
-        name,
-        http.connector(
-            session ->
-                op -> {
-                  long id = (Long) Objects.requireNonNull(op.value());
-                  // Even a GET may have effects here, so its timeout must be indeterminate.
-                  return request.create(session, id).changing().complete(op);
-                }));
+        name, new HttpAction(http, (session, id) -> request.create(session, number(name, id))));
+  }
+
+  private static long number(String action, Object id) {
+    if (ObservedIds.normalized(id) instanceof Long number
+        && number.toString().equals(id.toString())) {
+      return number;
+    }
+    throw new ClientContractException(
+        "the id %s is not a long: create the step %s with Actions.step".formatted(id, action));
+  }
+
+  /**
+   * Returns an HTTP action for {@link #then} or {@link #thenOneOf}, whose id may be a text, such as
+   * a generated UUID. Its timeout and statuses are those of {@link #of(String, Request)}.
+   */
+  public static Actions step(String name, StepRequest request) {
+    return step(name, Http.within(HTTP_TIMEOUT), request);
+  }
+
+  /**
+   * Returns an HTTP action whose id may be a text, with the given timeout, headers and statuses.
+   */
+  public static Actions step(String name, Http http, StepRequest request) {
+    return of(name, new HttpAction(http, Objects.requireNonNull(request, "request")::create));
   }
 
   /**
    * Returns a workload with one kind of action, which any client performs. The client receives
-   * operations whose function is {@code name} and whose value is the id, a {@code Long}.
+   * operations whose function is {@code name} and whose value is the id, a {@code Long}. A step
+   * receives the id of its entity, which is a {@code String} if the server generated a text.
    *
    * @throws IllegalArgumentException if the name is blank or begins with {@code observe:}
    */
@@ -105,7 +137,9 @@ public final class Actions implements Workload.Builder {
       throw new IllegalArgumentException(
           "name must not be blank or begin with " + Observers.PREFIX + ", but was '" + name + "'");
     }
-    var action = new ActionKind(name, Objects.requireNonNull(connector, "connector"), RATE);
+    var action =
+        new ActionKind(
+            Flows.Kind.plain(name), Objects.requireNonNull(connector, "connector"), RATE);
     return new Actions(
         List.of(new Kind(action, List.of())), List.of(), Optional.empty(), Optional.empty());
   }
@@ -135,13 +169,230 @@ public final class Actions implements Workload.Builder {
    * @throws IllegalStateException if this workload has several kinds of action
    */
   public Actions eventually(Effect... effects) {
+    Kind kind = only("effects belong");
+    return with(List.of(new Kind(kind.action, joined(kind.effects, List.of(effects)))));
+  }
+
+  private Kind only(String what) {
     if (kinds.size() > 1) {
       throw new IllegalStateException(
-          "effects belong to one kind of action: call eventually(...) on each kind before"
-              + " and(...)");
+          what
+              + " to one kind of action: declare that on each kind before and(...), then(...) or"
+              + " thenOneOf(...)");
     }
-    var kind = new Kind(kinds.get(0).action, joined(kinds.get(0).effects, List.of(effects)));
-    return new Actions(List.of(kind), invariants, observerTimeout, quietPeriod);
+    return kinds.get(0);
+  }
+
+  private Actions with(List<Kind> changed) {
+    return new Actions(changed, invariants, observerTimeout, quietPeriod);
+  }
+
+  private Actions withEach(UnaryOperator<ActionKind> change) {
+    return with(
+        kinds.stream().map(kind -> new Kind(change.apply(kind.action), kind.effects)).toList());
+  }
+
+  /**
+   * Returns a copy in which the server generates the entity's id. A client returns it as {@code
+   * op.ok(id)}, and an HTTP response as its whole body. See {@link #generatesId(String)}.
+   *
+   * @throws IllegalStateException if this workload has several kinds of action
+   */
+  public Actions generatesId() {
+    return generatesId("");
+  }
+
+  /**
+   * Returns a copy in which the server generates the entity's id. Steps receive that id, and the
+   * observers of effects return it. If a response is lost, the action is {@linkplain #matchedBy
+   * matched} by a field of its request, or else accounted for by count.
+   *
+   * @param field a field of the JSON response, a JSON Pointer, or a header such as {@code
+   *     Location}, whose last path segment is the id
+   * @throws IllegalStateException if this workload has several kinds of action, or if a field is
+   *     named although the action is not an HTTP request
+   */
+  public Actions generatesId(String field) {
+    Client.Connector clients = only("a generated id belongs").action.connector();
+    if (clients instanceof HttpAction http) {
+      return withEach(action -> action.generatingId(http.readingId(field)));
+    } else if (field.isEmpty()) {
+      return withEach(action -> action.generatingId(clients));
+    }
+    throw new IllegalStateException(
+        "only an HTTP response has the field "
+            + field
+            + ": call generatesId(), and make the client return op.ok(id)");
+  }
+
+  /**
+   * Returns a copy that finds the generated id of an action even if its response was lost. The
+   * observer returns one row for each entity: the generated id, and a field in which the request
+   * put the action's id, such as {@code customer-100001}. That row is also an exactly-once effect.
+   *
+   * @throws IllegalStateException unless this is one action that {@linkplain #generatesId generates
+   *     its id}
+   */
+  public Actions matchedBy(Observer entities) {
+    if (!only("matchedBy(...) belongs").action.role().generatesId()) {
+      throw new IllegalStateException(
+          "matchedBy(...) matches generated ids: call generatesId(...) first");
+    }
+    return eventually(new Effect(Rule.IDENTITY, Named.of(entities), List.of(), List.of()));
+  }
+
+  /**
+   * Returns a copy in which all actions and steps so far are idempotent. Clients repeat them after
+   * an indeterminate result, and also send some again after an acknowledgement or twice at once, to
+   * any node. All attempts together must have the effects of one. The request must depend only on
+   * the id, except for {@link HttpCall#idempotencyKey()}.
+   */
+  public Actions idempotent() {
+    return withEach(ActionKind::idempotent);
+  }
+
+  /**
+   * Returns a copy in which clients request a further step on most entities, once the last action
+   * so far is acknowledged. The step receives the entity's id, and has its own outcome and effects.
+   *
+   * @throws IllegalStateException if this workload has no single last action
+   * @throws IllegalArgumentException if the step generates an id, or combines several flows
+   */
+  public Actions then(Actions step) {
+    return thenOneOf(step);
+  }
+
+  /**
+   * Returns a copy with competing steps, of which at most one may take effect on an entity. Clients
+   * often request two of them at once. The server must reject the loser. See {@link #then}.
+   *
+   * @throws IllegalStateException if this workload has no single last action
+   * @throws IllegalArgumentException if there is no step, or if one generates an id or combines
+   *     several flows
+   */
+  public Actions thenOneOf(Actions... steps) {
+    Flows flows = flows();
+    var ends = names().stream().filter(name -> flows.next(name).isEmpty()).toList();
+    if (ends.size() > 1) {
+      throw new IllegalStateException(
+          "a step must follow one action, but could follow any of %s: call then(...) on that action first"
+              .formatted(ends));
+    } else if (steps.length == 0) {
+      throw new IllegalArgumentException("steps must not be empty");
+    }
+    Actions all = this;
+    for (Actions step : steps) {
+      step.requireOneFlow("a step");
+      if (step.kinds.get(0).action.role().generatesId()) {
+        throw new IllegalArgumentException(
+            "only the first action of a flow may generate an id, but the step %s does"
+                .formatted(step.names().get(0)));
+      }
+      all = all.and(step.withEach(one -> one.role().isRoot() ? one.after(ends.get(0)) : one));
+    }
+    return all;
+  }
+
+  /**
+   * Returns a copy in which each entity must end in the state of its last action that took effect.
+   *
+   * @param entities returns one row for each entity: its id and its state
+   * @param states the state that each action and step leads to, in the order of their declaration
+   * @throws IllegalArgumentException unless this is one flow, and each of its actions has a state
+   *     of its own
+   */
+  public Actions states(Observer entities, String... states) {
+    requireOneFlow("a workload with states(...)");
+    var names = names();
+    var values = distinct("states", states);
+    if (states.length != names.size()) {
+      throw new IllegalArgumentException(
+          "states must have one state for each of %s, but were %s".formatted(names, values));
+    }
+    String prefix = entities.name().isBlank() ? "state" : entities.name();
+    var changed = new ArrayList<Kind>();
+    for (Kind kind : kinds) {
+      var reached =
+          flows().from(kind.action.name()).stream()
+              .map(name -> values.get(names.indexOf(name)))
+              .toList();
+      var source = new Named(prefix + "-" + reached.get(0), entities);
+      changed.add(
+          new Kind(
+              kind.action,
+              joined(kind.effects, List.of(new Effect(Rule.STATE, source, List.of(), reached)))));
+    }
+    return with(changed);
+  }
+
+  private static List<Object> distinct(String parameter, String... names) {
+    var values = Stream.of(names).map(ObservedIds::normalized).toList();
+    if (Set.copyOf(values).size() < values.size()) {
+      throw new IllegalArgumentException(parameter + " must differ, but were " + values);
+    }
+    return values;
+  }
+
+  private void requireOneFlow(String what) {
+    if (kinds.stream().filter(kind -> kind.action.role().isRoot()).count() > 1) {
+      throw new IllegalArgumentException(
+          "%s must be one flow, but %s were combined with and(...)".formatted(what, names()));
+    }
+  }
+
+  private List<String> names() {
+    return kinds.stream().map(kind -> kind.action.name()).toList();
+  }
+
+  private Flows flows() {
+    return ActionKind.flows(kinds.stream().map(Kind::action).toList());
+  }
+
+  /**
+   * Returns a copy in which two views, such as a table and its read model, must have the same rows
+   * within the recovery time after the final heal. The order of the rows does not matter.
+   */
+  public Actions agree(Observer first, Observer second) {
+    boolean isNamed = !first.name().isBlank() && !second.name().isBlank();
+    Observer both = node -> ObserverResults.views(first.observe(node), second.observe(node));
+    return with(
+        new Invariant(
+            Rule.AGREEMENT,
+            new Named(isNamed ? first.name() + "/" + second.name() : "", both),
+            List.of()));
+  }
+
+  /**
+   * Returns a copy in which the events of each key must arrive in order. Only the first copy of an
+   * event counts, so duplicates and replays are allowed.
+   *
+   * @param events returns one row for each event, in the order of arrival: its key, and a number
+   *     such as a version, or a name
+   * @param names the names in their correct order, unless the events are numbered; other events are
+   *     ignored
+   * @throws IllegalArgumentException if there is only one name, or a name occurs twice
+   */
+  public Actions inOrder(Observer events, String... names) {
+    if (names.length == 1) {
+      throw new IllegalArgumentException(
+          "names must have at least two events, but had only " + names[0]);
+    }
+    return with(new Invariant(Rule.ORDER, Named.of(events), distinct("names", names)));
+  }
+
+  /**
+   * Returns a copy in which a job must keep running after the final heal, and must never overlap
+   * itself.
+   *
+   * @param runs returns one row for each run: its start and its end, as numbers or timestamps of
+   *     one clock. The end of an unfinished run is null. With only a start, overlaps are not
+   *     checked.
+   * @param period the longest regular time from the end of one run to the end of the next
+   * @throws IllegalArgumentException if the period is not positive
+   */
+  public Actions recurring(Observer runs, Duration period) {
+    long millis = positive("period", period).orElseThrow().toMillis();
+    return with(new Invariant(Rule.RECURRENCE, Named.of(runs), List.of(millis)));
   }
 
   /**
@@ -165,7 +416,7 @@ public final class Actions implements Workload.Builder {
    * The observer returns the offending items. The name appears in reports.
    */
   public Actions eventually(String name, Observer observer) {
-    return with(new Invariant(Rule.EVENTUALLY, new Named(name, observer)));
+    return with(new Invariant(Rule.EVENTUALLY, new Named(name, observer), List.of()));
   }
 
   /**
@@ -198,7 +449,7 @@ public final class Actions implements Workload.Builder {
    * returns the offending items, and must read them atomically. The name appears in reports.
    */
   public Actions always(String name, Observer observer) {
-    return with(new Invariant(Rule.ALWAYS, new Named(name, observer)));
+    return with(new Invariant(Rule.ALWAYS, new Named(name, observer), List.of()));
   }
 
   /**
@@ -216,7 +467,7 @@ public final class Actions implements Workload.Builder {
 
   /**
    * Returns a copy that begins this many actions per second, of each kind that it has so far. The
-   * default is 50.
+   * default is 50. Steps follow the first action of their flow, so they have no rate of their own.
    *
    * @throws IllegalArgumentException if the rate is not from 0.001 to 1,000,000
    */
@@ -225,8 +476,7 @@ public final class Actions implements Workload.Builder {
       throw new IllegalArgumentException(
           "perSecond must be from 0.001 to 1,000,000, but was " + perSecond);
     }
-    var all = kinds.stream().map(kind -> new Kind(kind.action.at(perSecond), kind.effects));
-    return new Actions(all.toList(), invariants, observerTimeout, quietPeriod);
+    return withEach(action -> action.at(perSecond));
   }
 
   /**
@@ -257,14 +507,10 @@ public final class Actions implements Workload.Builder {
    */
   @Override
   public Workload workload() {
-    var observers = new LinkedHashMap<Declaration, ActionConnector.Source>();
-    for (Kind kind : kinds) {
-      for (Effect effect : kind.effects) {
-        String name = declare(observers, effect.source, effect.rule, kind.action.name());
-        effect.compensations.forEach(one -> declare(observers, one, Rule.COMPENSATION, name));
-      }
-    }
-    invariants.forEach(one -> declare(observers, one.source, one.rule, ""));
+    var guarantees = new Guarantees();
+    kinds.forEach(kind -> kind.effects.forEach(one -> guarantees.add(one, kind.action.name())));
+    invariants.forEach(one -> guarantees.add(one.source, one.rule, "", one.parameters));
+    var observers = guarantees.observers();
     if (observers.isEmpty()) {
       throw new IllegalStateException(
           "the workload has nothing to check: add eventually(...) or always(...)");
@@ -278,21 +524,6 @@ public final class Actions implements Workload.Builder {
         Settling.of(actions, declared, quietPeriod),
         "actions",
         ActionCheckers.actions());
-  }
-
-  /** Adds an observer under a unique name, and returns that name. */
-  private static String declare(
-      Map<Declaration, ActionConnector.Source> all, Named source, Rule rule, String subject) {
-    String fallback =
-        rule.isInvariant() ? "invariant" : rule == Rule.COMPENSATION ? "compensation" : "effect";
-    String wanted = source.name().isBlank() ? fallback : source.name();
-    var taken = all.keySet().stream().map(Declaration::name).toList();
-    String name = wanted;
-    for (int number = 2; taken.contains(name); number++) {
-      name = wanted + "-" + number;
-    }
-    all.put(new Declaration(name, rule, subject), source.observer()::observe);
-    return name;
   }
 
   private static Optional<Duration> positive(String name, Duration time) {

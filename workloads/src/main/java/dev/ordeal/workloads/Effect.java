@@ -1,6 +1,8 @@
 package dev.ordeal.workloads;
 
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.harness.cluster.Node;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,18 +24,33 @@ import java.util.stream.Stream;
  */
 public final class Effect {
   /** An observer, and its name, which may be empty. */
-  record Named(String name, Observer observer) {
+  record Named(String name, Observer observer) implements Observer {
     Named {
       Objects.requireNonNull(name, "name");
       Objects.requireNonNull(observer, "observer");
+    }
+
+    static Named of(Observer observer) {
+      return new Named(observer.name(), observer);
+    }
+
+    @Override
+    public Collection<?> observe(Node node) throws Exception {
+      return observer.observe(node);
     }
   }
 
   final Rule rule;
   final Named source;
   final List<Named> compensations;
+  final List<Object> parameters;
 
   private Effect(Rule rule, Named source, List<Named> compensations) {
+    this(rule, source, compensations, List.of());
+  }
+
+  Effect(Rule rule, Named source, List<Named> compensations, List<Object> parameters) {
+    this.parameters = parameters;
     this.rule = rule;
     this.source = source;
     this.compensations = compensations;

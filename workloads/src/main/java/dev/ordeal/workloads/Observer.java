@@ -7,7 +7,8 @@ import java.util.Collection;
 /**
  * Reads the state of the system for {@link Actions}, bypassing the faults. The observer of an
  * effect returns one id for each occurrence of the effect, as numbers or strings. The observer of
- * an invariant returns the items that violate it.
+ * an invariant returns the items that violate it. Other observers return rows, each of which is a
+ * scalar, or a {@code List} if it has several columns.
  *
  * <p>An observer that throws or times out proves nothing, and is called again later. It is never
  * serialized: {@code Serializable} only reveals the name of a method reference for the report.
@@ -27,6 +28,11 @@ public interface Observer extends Serializable {
    */
   default String name() {
     return MethodNames.of(this);
+  }
+
+  /** Returns an observer that has the given name in reports. */
+  static Observer named(String name, Observer observer) {
+    return new Effect.Named(name, observer);
   }
 
   /** An observer that needs no address, such as {@code stub::charges}. */

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,8 +15,9 @@ public final class ActionCheckers {
 
   /**
    * Returns the checker named {@code actions}. It checks that each action has the effects that its
-   * outcome requires, that the invariants hold, and that actions succeed again after the final
-   * heal. The history declares the effects and invariants, so the checker has no parameters.
+   * outcome requires, that the invariants hold, that events are in order, that jobs recur, and that
+   * actions succeed again after the final heal. The history declares the effects and invariants, so
+   * the checker has no parameters.
    */
   public static Checker actions() {
     return ActionCheckers::check;
@@ -29,11 +31,18 @@ public final class ActionCheckers {
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("observers", new ObserverCheck(run).verdict());
+    if (!run.flows().kinds().isEmpty()) {
+      parts.put("flows", new FlowCheck(run).verdict());
+    }
     if (run.observers().stream().anyMatch(one -> !one.declared().rule().isInvariant())) {
       parts.put("effects", new EffectCheck(run).verdict());
     }
-    if (run.observers().stream().anyMatch(one -> one.declared().rule().isInvariant())) {
+    var rules = run.observers().stream().map(one -> one.declared().rule()).toList();
+    if (rules.stream().anyMatch(rule -> rule == Rule.ALWAYS || rule.isEventual())) {
       parts.put("invariants", new InvariantCheck(run).verdict());
+    }
+    if (rules.contains(Rule.ORDER) || rules.contains(Rule.RECURRENCE)) {
+      parts.put("logs", new LogCheck(run).verdict());
     }
     parts.put("progress", new ProgressCheck(run).verdict());
     if (run.end()

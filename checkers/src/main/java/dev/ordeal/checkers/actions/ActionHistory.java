@@ -1,7 +1,13 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.actions.internal.shared.Action;
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Entities;
+import dev.ordeal.checkers.actions.internal.shared.Entity;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.history.History;
@@ -13,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,31 +30,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The actions and the observations of a history. */
 final class ActionHistory {
-  /**
-   * One action.
-   *
-   * @param ops its invocation, and its completion if it has one
-   */
-  record Action(Object id, Op.Type outcome, List<Op> ops) {
-    Op invocation() {
-      return ops.get(0);
-    }
-
-    Op last() {
-      return ops.get(ops.size() - 1);
-    }
-
-    String kind() {
-      return invocation().f();
-    }
-  }
-
   private final History history;
-  private final Map<Object, Action> actions = new LinkedHashMap<>();
+  private final List<Attempt> attempts = new ArrayList<>();
   private final Map<String, Observed> observers = new LinkedHashMap<>();
   private final List<String> objections = new ArrayList<>();
   private final Optional<FinalWindow> end;
   private final FaultContext faults;
+  private final Flows flows;
+  private final Entities entities;
 
   ActionHistory(History history) {
     this.history = history;
@@ -61,9 +51,17 @@ final class ActionHistory {
               if (Observers.isObservation(invocation.f())) {
                 addObservation(invocation);
               } else {
-                addAction(invocation);
+                attempts.add(Attempt.of(history, invocation));
               }
             });
+    this.flows = flowsIn(history);
+    this.entities = readEntities();
+    for (Attempt stray : entities.strays()) {
+      String wanted = flows.kind(stray.kind()).isRoot() ? "a unique id" : "the id of an entity";
+      objections.add(
+          "the input of an action must be %s, but is not in %s"
+              .formatted(wanted, stray.invocation()));
+    }
     if (observers.isEmpty()) {
       objections.add(0, "the history has no observations: record it with the Actions workload");
     }
@@ -87,14 +85,29 @@ final class ActionHistory {
     return Optional.of(FinalWindow.in(history, heal, FinalHeal.in(history).orElse(whole)));
   }
 
-  private void addAction(Op invocation) {
-    Object id = ObservedIds.normalized(invocation.value());
-    var ops =
-        Stream.concat(Stream.of(invocation), history.completion(invocation).stream()).toList();
-    var action = new Action(id, history.outcome(invocation.index()), ops);
-    if (invocation.value() == null || actions.putIfAbsent(id, action) != null) {
-      objections.add("the input of an action must be a unique id, but is not in " + invocation);
+  private Flows flowsIn(History history) {
+    try {
+      return history
+          .invocations()
+          .filter(at -> Observers.isObservation(history.f(at)))
+          .mapToObj(at -> Flows.in(history.get(at)))
+          .findFirst()
+          .orElse(Flows.NONE);
+    } catch (IllegalArgumentException malformed) {
+      objections.add(String.valueOf(malformed.getMessage()));
+      return Flows.NONE;
     }
+  }
+
+  private Entities readEntities() {
+    var baseline = new HashMap<Declaration, Op>();
+    var latest = new HashMap<Declaration, Op>();
+    for (Observed observer : observers()) {
+      baseline(observer).forEach(result -> baseline.put(observer.declared(), result));
+      observer.results().forEach(result -> latest.put(observer.declared(), result));
+    }
+    var declared = observers().stream().map(Observed::declared).toList();
+    return new Entities(flows, declared, attempts, baseline, latest);
   }
 
   private void addObservation(Op invocation) {
@@ -105,7 +118,8 @@ final class ActionHistory {
       return;
     }
     var observer =
-        observers.computeIfAbsent(declared.name(), any -> new Observed(history, declared));
+        observers.computeIfAbsent(
+            declared.name(), any -> new Observed(history, declared, this::entities));
     if (!observer.declared().equals(declared)) {
       objections.add("an observer must keep its rule, but changes it in " + invocation);
     }
@@ -115,6 +129,10 @@ final class ActionHistory {
         .filter(one -> one.type() == Op.Type.OK && !(one.value() instanceof List))
         .ifPresent(
             one -> objections.add("an observation must return a list, but does not in " + one));
+    completion
+        .filter(one -> one.type() == Op.Type.OK)
+        .flatMap(one -> ObservedRows.problem(declared, ObservedIds.items(one.value())))
+        .ifPresent(text -> objections.add("in a result of " + declared.name() + ", " + text));
   }
 
   /** Returns why the history cannot be checked, if it is malformed. */
@@ -126,13 +144,26 @@ final class ActionHistory {
     return history;
   }
 
-  Collection<Action> actions() {
-    return actions.values();
+  Flows flows() {
+    return flows;
   }
 
-  /** Returns the action with an id, or null if no action of this run has it. */
+  Entities entities() {
+    return entities;
+  }
+
+  /** Returns the operations of the clients. A repeated action has several. */
+  List<Attempt> attempts() {
+    return attempts;
+  }
+
+  List<Action> actions() {
+    return entities.actions();
+  }
+
+  /** Returns the action that began a flow with an id, or null if no action of this run did. */
   @Nullable Action action(Object id) {
-    return actions.get(id);
+    return entities.entity(id).flatMap(Entity::first).orElse(null);
   }
 
   Collection<Observed> observers() {
@@ -146,7 +177,7 @@ final class ActionHistory {
   /** Returns the results of an observer from before the first action. */
   List<Op> baseline(Observed observer) {
     int first =
-        actions().stream().findFirst().map(one -> one.invocation().index()).orElse(history.size());
+        attempts.stream().findFirst().map(one -> one.invocation().index()).orElse(history.size());
     return observer.before(first);
   }
 

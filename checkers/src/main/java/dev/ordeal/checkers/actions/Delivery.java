@@ -1,13 +1,15 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.actions.ActionHistory.Action;
+import dev.ordeal.checkers.actions.internal.shared.Action;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.checkers.actions.internal.shared.Tracers;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -31,6 +33,9 @@ final class Delivery {
   /** The acknowledged actions of the final phase that have had half of the recovery time. */
   private final List<Action> finals;
 
+  /** The entities with unknown actions that arrived before any of the final phase was seen to. */
+  private final Set<Object> anonymous = new HashSet<>();
+
   Delivery(ActionHistory run, Observed observer, FinalWindow end) {
     this.run = run;
     this.observer = observer;
@@ -45,6 +50,12 @@ final class Delivery {
         acknowledged.stream()
             .filter(one -> !isOfLoad(one) && one.last().time() <= end.halfway())
             .toList();
+    observer.results().stream()
+        .map(result -> observer.counts(result).keySet())
+        .takeWhile(
+            ids -> ids.stream().map(run::action).allMatch(one -> one == null || isOfLoad(one)))
+        .forEach(anonymous::addAll);
+    anonymous.removeIf(id -> run.entities().anonymous(id).isEmpty());
   }
 
   private boolean isOfLoad(Action action) {
@@ -60,10 +71,12 @@ final class Delivery {
   }
 
   private long backlog(Op result) {
-    return -observer.counts(result).keySet().stream()
-        .map(run::action)
-        .filter(action -> action != null && isOfLoad(action))
-        .count();
+    return -observer.counts(result).keySet().stream().filter(this::mayBeOfLoad).count();
+  }
+
+  private boolean mayBeOfLoad(Object id) {
+    Action action = run.action(id);
+    return action == null ? anonymous.contains(id) : isOfLoad(action);
   }
 
   /** Returns whether actions of the load were still arriving. */

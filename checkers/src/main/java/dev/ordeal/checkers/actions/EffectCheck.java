@@ -1,20 +1,18 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.actions.ActionHistory.Action;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.EffectRules;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Effect;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Kind;
+import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Violation;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
-import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.checkers.actions.internal.shared.Entity;
+import dev.ordeal.checkers.actions.internal.shared.FlowRules;
 import dev.ordeal.checkers.internal.Findings;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
@@ -22,13 +20,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +46,7 @@ final class EffectCheck {
   private final Findings findings = new Findings();
   private final Doubts doubts = new Doubts();
   private final List<Gap> untested = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
-  private final Set<Object> preexisting = new HashSet<>();
-  private final Set<Declaration> unusable = new HashSet<>();
+  private final Map<String, Set<Object>> earlyIds = new HashMap<>();
   private final Map<Declaration, List<Op>> closing = new HashMap<>();
   private final Map<Declaration, List<Op>> secondHalf = new HashMap<>();
 
@@ -71,74 +67,41 @@ final class EffectCheck {
     }
     var observers =
         run.observers().stream().filter(one -> !one.declared().rule().isInvariant()).toList();
-    observers.forEach(
-        one -> run.baseline(one).forEach(op -> preexisting.addAll(one.counts(op).keySet())));
-    observers.forEach(one -> prepare(one, end));
-    var usable = usable(observers.stream().map(Observed::declared).toList());
-    var rules = new HashMap<String, EffectRules>();
-    // Actions that met a fault come first, because their witnesses explain the most.
-    run.actions().stream()
-        .filter(action -> !preexisting.contains(action.id()))
-        .sorted(Comparator.comparing(action -> !metFault(action)))
-        .forEach(
-            action ->
-                check(
-                    action,
-                    rules.computeIfAbsent(action.kind(), kind -> new EffectRules(kind, usable)),
-                    end));
+    var trust = new ObserverTrust(run, end, doubts);
+    observers.stream()
+        .filter(one -> !one.after(end.heal()).isEmpty())
+        .forEach(one -> prepare(one, trust, end));
+    var usable = trust.usable();
+    var observed =
+        usable.stream().map(run::observer).flatMap(one -> one.counts(one.last()).keySet().stream());
+    var entities = run.entities().including(observed);
+    var rules = new LinkedHashMap<String, FlowRules>();
+    entities.forEach(
+        one -> rules.computeIfAbsent(one.flow(), flow -> new FlowRules(run.flows(), flow, usable)));
+    // Entities that met a fault come first, because their witnesses explain the most.
+    entities.stream()
+        .filter(entity -> !run.entities().isPreexisting(entity.id()))
+        .sorted(Comparator.comparing(entity -> !metFault(entity)))
+        .forEach(entity -> check(entity, Objects.requireNonNull(rules.get(entity.flow())), end));
+    rules.forEach(
+        (flow, ofFlow) -> {
+          if (run.entities().isCounted(flow)) {
+            var anonymous =
+                entities.stream().filter(one -> one.flow().equals(flow) && one.actions().isEmpty());
+            count(flow, anonymous.toList(), ofFlow, end);
+          }
+        });
     Verdict verdict = doubts.verdict(findings).withEvidence(Evidence.missing(untested));
-    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
+    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), trust.notes()));
   }
 
-  private boolean metFault(Action action) {
-    return run.faults().isActive(action.invocation().time(), action.last().time());
+  private boolean metFault(Entity entity) {
+    return entity.actions().values().stream()
+        .anyMatch(one -> run.faults().isActive(one.invocation().time(), one.last().time()));
   }
 
-  /** Returns the observers without those whose net count is unknown. */
-  private List<Declaration> usable(List<Declaration> all) {
-    var names = new HashSet<String>();
-    unusable.forEach(
-        one -> names.add(one.rule() == Rule.COMPENSATION ? one.subject() : one.name()));
-    return all.stream().filter(one -> !names.contains(one.name())).toList();
-  }
-
-  private void prepare(Observed observer, FinalWindow end) {
+  private void prepare(Observed observer, ObserverTrust trust, FinalWindow end) {
     Declaration declared = observer.declared();
-    if (observer.after(end.heal()).isEmpty()) {
-      unusable.add(declared);
-      doubts.add(
-          Gap.Cause.OBSERVER_FAILED,
-          declared.name(),
-          declared.name() + " was not observed after the final heal");
-      return;
-    }
-    var last = observer.counts(observer.last());
-    var foreign =
-        last.keySet().stream()
-            .filter(id -> run.action(id) == null && !preexisting.contains(id))
-            .toList();
-    if (!foreign.isEmpty() && last.keySet().stream().allMatch(id -> run.action(id) == null)) {
-      unusable.add(declared);
-      doubts.add(
-          Gap.Cause.OBSERVER_MISMATCH,
-          declared.name(),
-          ("the observer %s returned no id of any action, but %s. Make it return the id"
-                  + " that the action received")
-              .formatted(declared.name(), ObservedIds.excerpt(foreign)));
-    } else if (isBlind(observer)) {
-      unusable.add(declared);
-      doubts.add(
-          Gap.Cause.OBSERVER_MISMATCH,
-          declared.name(),
-          ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
-                  + " reads. If it is right, the effect never occurred: check its consumer, or"
-                  + " raise the recovery time")
-              .formatted(declared.name()));
-    } else if (!foreign.isEmpty()) {
-      notes.add(
-          "Ids that no action of this run issued appeared in %s, and were ignored: %s."
-              .formatted(declared.name(), ObservedIds.excerpt(foreign)));
-    }
     closing.put(declared, observer.lasting(end, end.closing()));
     secondHalf.put(declared, observer.lasting(end, end.halfway()));
     var delivery = new Delivery(run, observer, end);
@@ -149,7 +112,7 @@ final class EffectCheck {
             + " quietPeriod";
     delivery
         .truncation()
-        .filter(any -> !unusable.contains(declared))
+        .filter(any -> trust.isTrusted(declared))
         .map(shown -> truncated.formatted(declared.name(), shown))
         .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, declared.name(), text));
     if (delivery.hasHardlyRunUnderFaults()) {
@@ -164,152 +127,146 @@ final class EffectCheck {
     }
   }
 
-  /** An observer that has never seen its effect proves neither a loss nor a lack of duplicates. */
-  private boolean isBlind(Observed observer) {
-    return observer.declared().rule() != Rule.COMPENSATION
-        && acknowledged(observer).findAny().isPresent()
-        && observer.results().stream()
-            .flatMap(result -> observer.counts(result).keySet().stream())
-            .allMatch(id -> run.action(id) == null || preexisting.contains(id));
-  }
-
-  private Stream<Action> acknowledged(Observed observer) {
-    return run.actions().stream()
-        .filter(one -> one.outcome() == Op.Type.OK)
-        .filter(one -> one.kind().equals(observer.declared().subject()));
-  }
-
   /** Returns the description of the stall that explains a violation, if there is one. */
-  private Optional<String> stall(Action action, Violation violation) {
+  private Optional<String> stall(Entity entity, Violation violation) {
     Observed observer = run.observer(violation.effect().observer());
     return Optional.ofNullable(stalls.get(observer.declared()))
         .filter(any -> violation.kind() == Kind.LOST || violation.kind() == Kind.PARTIAL)
-        .filter(any -> !observer.counts(observer.last()).containsKey(action.id()));
+        .filter(any -> !observer.counts(observer.last()).containsKey(entity.id()));
   }
 
-  private void check(Action action, EffectRules rules, FinalWindow end) {
-    var atEnd = violations(action, rules, one -> List.of(run.observer(one).last()));
+  private void check(Entity entity, FlowRules rules, FinalWindow end) {
+    var atEnd = rules.violations(entity, counts(entity, this::last));
     if (atEnd.isEmpty()) {
       return;
     }
-    boolean isOfLoad = action.invocation().index() < end.heal();
-    var proved = new ArrayList<>(violations(action, rules, closing::get));
+    boolean isOfLoad = isOfLoad(entity, end);
+    var proved = new ArrayList<>(rules.violations(entity, counts(entity, closing::get)));
     proved.removeIf(one -> !one.isIrreparable());
     if (isOfLoad) {
-      violations(action, rules, secondHalf::get).stream()
+      rules.violations(entity, counts(entity, secondHalf::get)).stream()
           .filter(one -> !mayBeBacklog(one))
           .forEach(proved::add);
     }
     for (Violation violation : proved) {
-      String name = name(action, violation);
-      findings.add(action.id(), name, () -> anomaly(action, rules, violation));
+      var witness = new EffectWitness(run, entity, rules, violation, stall(entity, violation));
+      findings.add(entity.id(), witness.name(), witness::anomaly);
     }
-    boolean hadTime = isOfLoad || action.last().time() < end.halfway();
+    boolean hadTime =
+        isOfLoad
+            || entity.actions().isEmpty()
+            || atEnd.stream()
+                .map(one -> entity.actions().get(one.action()))
+                .anyMatch(action -> action == null || action.last().time() < end.halfway());
     if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(Violation::isIrreparable))) {
-      doubts.add(
-          Gap.Cause.STILL_RECOVERING,
-          "",
-          ("the effects were not seen to settle within the recovery time: %s %s, and its"
-                  + " counts are %s. Raise the recovery time")
-              .formatted(title(action), outcome(action), places(action, rules)));
+      unsettled(new EffectWitness(run, entity, rules, atEnd.get(0), Optional.empty()).summary());
     }
+  }
+
+  private void unsettled(String detail) {
+    doubts.add(
+        Gap.Cause.STILL_RECOVERING,
+        "",
+        "the effects were not seen to settle within the recovery time: %s. Raise the recovery time"
+            .formatted(detail));
+  }
+
+  /**
+   * An entity whose action is unknown counts as of the load if it appeared before any action of the
+   * final phase could have created it, or has had the recovery time since.
+   */
+  private boolean isOfLoad(Entity entity, FinalWindow end) {
+    return entity
+        .first()
+        .map(first -> first.invocation().index() < end.heal())
+        .orElseGet(
+            () ->
+                earlyIds
+                    .computeIfAbsent(entity.flow(), flow -> earlyIds(flow, end))
+                    .contains(entity.id()));
+  }
+
+  private Set<Object> earlyIds(String flow, FinalWindow end) {
+    long firstUnidentified =
+        run.attempts().stream()
+            .filter(one -> one.invocation().index() > end.heal() && one.kind().equals(flow))
+            .filter(
+                one -> one.generatedId().isEmpty() && one.last().cause() != FailureCause.NOT_SENT)
+            .mapToLong(one -> one.invocation().time())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    long limit = Math.max(firstUnidentified, end.deadline() - end.recovery() + end.stability());
+    var ids = new HashSet<Object>();
+    for (Observed observer : run.observers()) {
+      observer.results().stream()
+          .filter(result -> result.time() <= limit && !observer.declared().rule().isInvariant())
+          .forEach(result -> ids.addAll(observer.counts(result).keySet()));
+    }
+    return ids;
+  }
+
+  /** Checks that there are as many entities with unknown ids as the actions can have created. */
+  private void count(String flow, List<Entity> anonymous, FlowRules rules, FinalWindow end) {
+    var tally = run.entities().unidentified(flow);
+    long created =
+        anonymous.stream()
+            .filter(one -> rules.evidence(counts(one, this::last)).isPresent())
+            .count();
+    var proved = anonymous.stream().filter(one -> isCreatedForGood(one, rules, end)).toList();
+    if (created > tally.most() && !rules.effects(flow).stream().allMatch(this::hasBaseline)) {
+      doubts.add(
+          Gap.Cause.OBSERVER_FAILED,
+          flow,
+          "an observer of %s failed before the first action, so the ids cannot be counted"
+              .formatted(flow));
+    } else if (proved.size() > tally.most()) {
+      findings.add(flow, EffectWitness.surplus(run, flow, proved, rules));
+    } else if (!rules.allows(created, tally)) {
+      unsettled(
+          "%s has %d entities with unknown ids, instead of %d to %d"
+              .formatted(flow, created, tally.least(), tally.most()));
+    }
+  }
+
+  private boolean hasBaseline(Effect effect) {
+    return !run.baseline(run.observer(effect.observer())).isEmpty();
+  }
+
+  private boolean isCreatedForGood(Entity entity, FlowRules rules, FinalWindow end) {
+    return rules
+            .evidence(counts(entity, closing::get))
+            .filter(one -> !one.isCompensated())
+            .isPresent()
+        || rules
+            .evidence(counts(entity, secondHalf::get))
+            .filter(
+                one ->
+                    isOfLoad(entity, end) && Collections.disjoint(catchingUp, one.compensations()))
+            .isPresent();
   }
 
   /** A missing effect may wait for any other, because effects can be stages of a pipeline. */
   private boolean mayBeBacklog(Violation violation) {
     return switch (violation.kind()) {
-      case LOST, PARTIAL -> !catchingUp.isEmpty();
-      case REPEATED, ABORTED ->
+      case LOST, PARTIAL, CONFLICT -> !catchingUp.isEmpty();
+      case REPEATED, ABORTED, UNREQUESTED ->
           !Collections.disjoint(catchingUp, violation.effect().compensations());
       case EXCESS_COMPENSATION -> catchingUp.contains(violation.effect().observer());
     };
   }
 
-  /**
-   * Returns the violations that hold throughout some results. Without results, any count is
-   * possible.
-   */
-  private List<Violation> violations(
-      Action action, EffectRules rules, Function<Declaration, @Nullable List<Op>> results) {
-    return rules.violations(
-        action.outcome(),
-        declared -> {
-          List<Op> some = results.apply(declared);
-          return some == null || some.isEmpty()
-              ? new EffectRules.Range(0, Short.MAX_VALUE)
-              : run.observer(declared).range(action.id(), some);
-        });
+  private List<Op> last(Declaration declared) {
+    return List.of(run.observer(declared).last());
   }
 
-  private String name(Action action, Violation violation) {
-    if (stall(action, violation).isPresent()) {
-      return "stalled-effect";
-    }
-    return switch (violation.kind()) {
-      case LOST -> "lost-effect";
-      case PARTIAL -> "partial-effect";
-      case REPEATED -> "repeated-effect";
-      case ABORTED -> "aborted-effect";
-      case EXCESS_COMPENSATION -> "excess-compensation";
+  /** Returns an entity's counts throughout some results. Without results, any count is possible. */
+  private Function<Declaration, Range> counts(
+      Entity entity, Function<Declaration, @Nullable List<Op>> results) {
+    return declared -> {
+      List<Op> some = results.apply(declared);
+      return some == null || some.isEmpty()
+          ? new Range(0, Short.MAX_VALUE)
+          : run.observer(declared).range(entity.id(), some);
     };
-  }
-
-  private Anomaly anomaly(Action action, EffectRules rules, Violation violation) {
-    Effect effect = violation.effect();
-    String name = effect.observer().name();
-    String problem =
-        switch (violation.kind()) {
-          case LOST -> "is missing from " + name;
-          case PARTIAL -> "took effect only in part, and is missing from " + name;
-          case REPEATED -> "is in " + name + " more than once";
-          case ABORTED -> "is in " + name;
-          case EXCESS_COMPENSATION -> "was compensated more often than it is in " + name;
-        };
-    Op breaks = run.observer(effect.observer()).last();
-    String because =
-        "%s %s, but %s. It ran %s. Its counts at %s: %s"
-            .formatted(
-                title(action),
-                outcome(action),
-                problem,
-                run.faults().during(action.invocation().time(), action.last().time()),
-                Notation.moment(breaks.time()),
-                places(action, rules));
-    var reads =
-        rules.effects().stream()
-            .flatMap(one -> Stream.concat(Stream.of(one.observer()), one.compensations().stream()))
-            .map(one -> run.observer(one).last());
-    var witness = ActionHistory.witness(Stream.concat(action.ops().stream(), reads));
-    String stopped = stall(action, violation).map(text -> ". " + text).orElse("");
-    return new Anomaly(name(action, violation), because + stopped, witness, List.of(), breaks);
-  }
-
-  private static String title(Action action) {
-    return action.kind() + " " + Notation.value(action.id());
-  }
-
-  private static String outcome(Action action) {
-    return switch (action.outcome()) {
-      case OK -> "was acknowledged";
-      case FAIL -> "failed";
-      case INFO, INVOKE -> "is indeterminate";
-    };
-  }
-
-  /** Returns a text such as {@code charges 2 (minus refunds 1), shipments 0}. */
-  private String places(Action action, EffectRules rules) {
-    var places = new StringJoiner(", ");
-    for (Effect effect : rules.effects()) {
-      var undone = new StringJoiner(", ", " (minus ", ")").setEmptyValue("");
-      effect.compensations().forEach(one -> undone.add(place(action, one)));
-      places.add(place(action, effect.observer()) + undone);
-    }
-    return places.toString();
-  }
-
-  private String place(Action action, Declaration declared) {
-    Observed observer = run.observer(declared);
-    int count = observer.counts(observer.last()).getOrDefault(action.id(), 0);
-    return declared.name() + " " + count;
   }
 }

@@ -5,16 +5,20 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.checkers.actions.internal.shared.Views;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the invariants, whose observers return offending items.
+ * Checks the invariants, whose observers return offending items, and the agreement of views, whose
+ * offending items are the rows in which they differ.
  *
  * <p>One offending item violates an invariant that must always hold. An eventual invariant is
  * violated only if it had offending items throughout the second half of the recovery time, and
@@ -34,30 +38,55 @@ final class InvariantCheck {
     for (Observed observer : run.observers()) {
       if (observer.declared().rule() == Rule.ALWAYS) {
         always(observer);
-      } else if (observer.declared().rule() == Rule.EVENTUALLY) {
+      } else if (observer.declared().rule().isEventual()) {
         run.end()
             .filter(end -> !observer.after(end.heal()).isEmpty())
+            .filter(end -> observer.declared().rule() != Rule.AGREEMENT || areComparable(observer))
             .ifPresent(end -> eventually(observer, end));
       }
     }
     return doubts.verdict(findings);
   }
 
-  private static List<?> items(Op result) {
-    return ObservedIds.items(result.value());
+  /**
+   * Views that never shared a new row prove nothing: they may be empty, or have different formats.
+   */
+  private boolean areComparable(Observed views) {
+    var old = new HashSet<List<String>>();
+    run.baseline(views).forEach(result -> old.addAll(shared(result)));
+    if (views.results().stream().anyMatch(result -> !old.containsAll(shared(result)))) {
+      return true;
+    }
+    String name = views.declared().name();
+    doubts.add(
+        Gap.Cause.OBSERVER_MISMATCH,
+        name,
+        ("the views %s never had a new row in common; they last had %s and %s. Make both return"
+                + " the same columns for the data of the actions, and check that both are updated")
+            .formatted(
+                name,
+                ObservedIds.excerpt(List.copyOf(Views.rows(views.last(), 0).keySet())),
+                ObservedIds.excerpt(List.copyOf(Views.rows(views.last(), 1).keySet()))));
+    return false;
+  }
+
+  private static Set<List<String>> shared(Op views) {
+    var rows = Views.rows(views, 0).keySet();
+    rows.retainAll(Views.rows(views, 1).keySet());
+    return rows;
   }
 
   private void always(Observed observer) {
     List<Op> results = observer.results();
     int first = 0;
-    while (first < results.size() && items(results.get(first)).isEmpty()) {
+    while (first < results.size() && observer.offences(results.get(first)).isEmpty()) {
       first++;
     }
     if (first == results.size()) {
       return;
     }
     Op offending = results.get(first);
-    String items = ObservedIds.excerpt(items(offending));
+    String items = ObservedIds.excerpt(observer.offences(offending));
     if (first < run.baseline(observer).size()) {
       doubts.add(
           Gap.Cause.OBSERVER_MISMATCH,
@@ -78,13 +107,13 @@ final class InvariantCheck {
   }
 
   private void eventually(Observed observer, FinalWindow end) {
-    var left = new ArrayList<@Nullable Object>(items(observer.last()));
+    var left = new ArrayList<@Nullable Object>(observer.offences(observer.last()));
     if (left.isEmpty()) {
       return;
     }
     String name = observer.declared().name();
     String all = ObservedIds.excerpt(left);
-    run.baseline(observer).forEach(result -> left.removeAll(items(result)));
+    run.baseline(observer).forEach(result -> left.removeAll(observer.offences(result)));
     if (left.isEmpty()) {
       doubts.add(
           Gap.Cause.OBSERVER_MISMATCH,
@@ -94,14 +123,14 @@ final class InvariantCheck {
     }
     List<Op> window = observer.lasting(end, end.halfway());
     if (!window.isEmpty() && isBusy(window.get(0).time())) {
-      window.forEach(result -> left.retainAll(items(result)));
+      window.forEach(result -> left.retainAll(observer.offences(result)));
     }
     if (window.isEmpty()
         || left.isEmpty()
-        || window.stream().anyMatch(result -> items(result).isEmpty())
-        || (items(observer.last()).size() >= ObservedIds.MOST_ITEMS
+        || window.stream().anyMatch(result -> observer.offences(result).isEmpty())
+        || (observer.offences(observer.last()).size() >= ObservedIds.MOST_ITEMS
             && !observer.counts(window.get(0)).equals(observer.counts(observer.last())))
-        || Trend.isImproving(observer, end, result -> items(result).size())) {
+        || Trend.isImproving(observer, end, result -> observer.offences(result).size())) {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           name,
@@ -110,15 +139,24 @@ final class InvariantCheck {
               .formatted(name, all));
       return;
     }
+    boolean isOfViews = observer.declared().rule() == Rule.AGREEMENT;
+    String problem =
+        isOfViews
+            ? "the views %s must agree after the final heal, but differed"
+            : "the invariant %s must hold after the final heal, but was violated";
     String because =
-        ("the invariant %s must hold after the final heal, but was violated from %s to the"
-                + " end of the recovery time, by %s")
-            .formatted(name, Notation.moment(window.get(0).time()), ObservedIds.excerpt(left));
+        "%s from %s to the end of the recovery time, by %s"
+            .formatted(
+                problem.formatted(name),
+                Notation.moment(window.get(0).time()),
+                ObservedIds.excerpt(left));
     var witness = List.of(run.history().get(end.heal()), window.get(0), observer.last());
-    findings.add(name, new Anomaly("invariant-not-restored", because, witness));
+    findings.add(
+        name,
+        new Anomaly(isOfViews ? "divergent-views" : "invariant-not-restored", because, witness));
   }
 
   private boolean isBusy(long since) {
-    return run.actions().stream().anyMatch(action -> action.last().time() >= since);
+    return run.attempts().stream().anyMatch(action -> action.last().time() >= since);
   }
 }

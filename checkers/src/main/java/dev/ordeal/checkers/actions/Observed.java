@@ -2,7 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Entities;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
@@ -10,16 +10,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The operations of one observer. */
 final class Observed {
   private final History history;
   private final Declaration declared;
+  private final Supplier<Entities> entities;
   private final List<Op> results = new ArrayList<>();
   private final Map<Integer, Map<Object, Integer>> counts = new HashMap<>();
+  private final Map<Integer, List<?>> offences = new HashMap<>();
   private final List<Op> failures = new ArrayList<>();
 
-  Observed(History history, Declaration declared) {
+  Observed(History history, Declaration declared, Supplier<Entities> entities) {
+    this.entities = entities;
     this.history = history;
     this.declared = declared;
   }
@@ -56,6 +60,10 @@ final class Observed {
     return results.get(results.size() - 1);
   }
 
+  Op invocation(Op result) {
+    return history.get(history.partner(result.index()));
+  }
+
   /** Returns the results that were complete before a position. */
   List<Op> before(int position) {
     return results.stream().filter(result -> result.index() < position).toList();
@@ -85,9 +93,14 @@ final class Observed {
     return finals.subList(first, finals.size());
   }
 
-  /** Returns how often each id occurs in one of the results. */
+  /** Returns how often a result has the id of each entity, or each offending item. */
   Map<Object, Integer> counts(Op result) {
-    return counts.computeIfAbsent(result.index(), any -> ObservedIds.counts(result.value()));
+    return counts.computeIfAbsent(result.index(), any -> entities.get().counts(declared, result));
+  }
+
+  /** Returns the items of a result that violate an invariant. */
+  List<?> offences(Op result) {
+    return offences.computeIfAbsent(result.index(), any -> declared.offences(result));
   }
 
   /** Returns the least and the greatest count of an id in some results, of which there is one. */

@@ -4,7 +4,9 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.actions.ActionHistory.Action;
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.progress.Requests;
@@ -36,7 +38,7 @@ final class ProgressCheck {
   }
 
   Verdict verdict() {
-    if (run.actions().isEmpty()) {
+    if (run.attempts().isEmpty()) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK, "no action was invoked: raise the time of the trial");
     }
@@ -45,24 +47,25 @@ final class ProgressCheck {
       return EndPhase.untold("whether actions succeed again");
     }
     var active = new ActiveNodes(run.history(), end.settings().nodes().size());
-    var byKind = new LinkedHashMap<String, List<Action>>();
-    run.actions()
+    var byKind = new LinkedHashMap<String, List<Attempt>>();
+    run.attempts()
         .forEach(one -> byKind.computeIfAbsent(one.kind(), any -> new ArrayList<>()).add(one));
     byKind.forEach((kind, actions) -> check(kind, actions, active, end));
-    run.observers().stream()
-        .map(Observed::declared)
-        .filter(one -> !one.rule().isInvariant() && one.rule() != Rule.COMPENSATION)
-        .filter(one -> !byKind.containsKey(one.subject()))
+    var observed =
+        run.observers().stream()
+            .map(Observed::declared)
+            .filter(one -> !one.rule().isInvariant() && one.rule() != Rule.COMPENSATION)
+            .map(Declaration::subject);
+    Stream.concat(observed, run.flows().kinds().stream().map(Flows.Kind::name))
+        .filter(kind -> !byKind.containsKey(kind))
         .forEach(
-            one ->
+            kind ->
                 doubts.add(
-                    Gap.Cause.NOT_INVOKED,
-                    one.subject(),
-                    "no " + one.subject() + " was invoked: raise its rate"));
+                    Gap.Cause.NOT_INVOKED, kind, "no " + kind + " was invoked: raise its rate"));
     return doubts.verdict(findings);
   }
 
-  private void check(String kind, List<Action> all, ActiveNodes active, FinalWindow end) {
+  private void check(String kind, List<Attempt> all, ActiveNodes active, FinalWindow end) {
     if (!anyOk(all)) {
       doubts.add(
           Gap.Cause.NO_SUCCESS,
@@ -89,7 +92,7 @@ final class ProgressCheck {
     }
   }
 
-  private void unserved(String kind, String node, List<Action> attempts, FinalWindow end) {
+  private void unserved(String kind, String node, List<Attempt> attempts, FinalWindow end) {
     String what =
         "no %s succeeded%s after the final heal"
             .formatted(kind, node.isEmpty() ? "" : " on " + node);
@@ -128,9 +131,9 @@ final class ProgressCheck {
   }
 
   /** Returns a sentence on when the failures began, which points to the fault that caused them. */
-  private String onset(Action failed, boolean isOfNode, FinalWindow end) {
+  private String onset(Attempt failed, boolean isOfNode, FinalWindow end) {
     int nodes = isOfNode ? end.settings().nodes().size() : 1;
-    return run.actions().stream()
+    return run.attempts().stream()
         .filter(one -> one.kind().equals(failed.kind()) && one.outcome() == Op.Type.OK)
         .filter(one -> one.invocation().process() % nodes == failed.invocation().process() % nodes)
         .map(one -> one.last().time())
@@ -142,12 +145,12 @@ final class ProgressCheck {
         .orElse("");
   }
 
-  private static boolean anyOk(List<Action> actions) {
+  private static boolean anyOk(List<Attempt> actions) {
     return actions.stream().anyMatch(one -> one.outcome() == Op.Type.OK);
   }
 
   /** Returns the last error. The errors of different actions differ, because they contain ids. */
-  private static String errors(List<Action> actions) {
+  private static String errors(List<Attempt> actions) {
     return actions.stream()
         .flatMap(one -> Stream.ofNullable(one.last().error()))
         .reduce((earlier, later) -> later)

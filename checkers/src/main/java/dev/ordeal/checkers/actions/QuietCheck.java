@@ -5,14 +5,10 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.Rule;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Checks that the quiet period that the user set was observed in full. It begins with the last
@@ -24,12 +20,11 @@ final class QuietCheck {
 
   /** Returns the verdict for a run in which every observer succeeded after the final heal. */
   static Verdict verdict(ActionHistory run, FinalWindow end) {
-    History history = run.history();
     long quiet = 0;
     long since = end.start();
     long until = Long.MAX_VALUE;
     for (Observed observer : run.observers()) {
-      Op invocation = history.get(history.partner(observer.last().index()));
+      Op invocation = observer.invocation(observer.last());
       quiet = Math.max(quiet, Declaration.quietPeriodIn(invocation).toNanos());
       since = Math.max(since, lastChange(run, observer, end));
       until = Math.min(until, invocation.time());
@@ -63,20 +58,13 @@ final class QuietCheck {
 
   private static long lastChange(ActionHistory run, Observed observer, FinalWindow end) {
     List<Op> results = observer.after(end.heal());
-    var last = state(run, observer, observer.last());
+    var last = run.entities().state(observer.declared(), observer.last());
     int first = results.size() - 1;
-    while (first > 0 && state(run, observer, results.get(first - 1)).equals(last)) {
+    while (first > 0
+        && run.entities().state(observer.declared(), results.get(first - 1)).equals(last)) {
       first--;
     }
     return results.get(first).time();
-  }
-
-  private static Map<Object, Integer> state(ActionHistory run, Observed observer, Op result) {
-    var counts = new HashMap<>(observer.counts(result));
-    if (observer.declared().rule() != Rule.EVENTUALLY) {
-      counts.keySet().removeIf(id -> run.action(id) == null);
-    }
-    return counts;
   }
 
   private static double seconds(long nanos) {

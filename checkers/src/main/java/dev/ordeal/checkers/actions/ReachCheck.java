@@ -49,7 +49,7 @@ final class ReachCheck {
     long from = outage.began().time();
     long to = outage.healing().time();
     var begun =
-        run.actions().stream()
+        run.attempts().stream()
             .filter(one -> one.invocation().time() >= from && one.invocation().time() < to)
             .toList();
     return begun.stream().allMatch(one -> one.outcome() == Op.Type.OK)

@@ -2,8 +2,10 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.actions.ActionHistory.Action;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Action;
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
+import dev.ordeal.checkers.actions.internal.shared.Recurrence;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +33,7 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
    */
   private record Pause(long from, long to, long resumed) {}
 
-  /** Returns a finding for each effect and each kind of action whose stall ended in a restart. */
+  /** Returns a finding for each effect, kind of action and job whose stall ended in a restart. */
   Evidence evidence() {
     var byKind = run.actions().stream().collect(Collectors.groupingBy(Action::kind));
     var ofEffects =
@@ -42,10 +45,35 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
                         one.declared().name(),
                         pauses(one, byKind.getOrDefault(one.declared().subject(), List.of()))));
     var ofActions =
-        byKind.keySet().stream()
-            .sorted()
-            .map(kind -> finding(kind, pauses(byKind.getOrDefault(kind, List.of()))));
-    return Evidence.missing(Stream.concat(ofEffects, ofActions).flatMap(Optional::stream).toList());
+        run.attempts().stream()
+            .collect(Collectors.groupingBy(Attempt::kind, TreeMap::new, Collectors.toList()))
+            .entrySet()
+            .stream()
+            .map(kind -> finding(kind.getKey(), pauses(kind.getValue())));
+    var ofJobs =
+        run.observers().stream()
+            .filter(one -> one.declared().rule() == Rule.RECURRENCE && !one.results().isEmpty())
+            .map(one -> finding(one.declared().name(), silences(one)));
+    return Evidence.missing(
+        Stream.of(ofEffects, ofActions, ofJobs)
+            .flatMap(some -> some.flatMap(Optional::stream))
+            .toList());
+  }
+
+  /** Returns the times in which a job was overdue, once it had run. */
+  private static List<Pause> silences(Observed job) {
+    var pauses = new ArrayList<Pause>();
+    var seen = Recurrence.since(job.results().get(0));
+    for (Op result : job.results()) {
+      var next = seen.after(job.invocation(result), result);
+      if (seen.runs() > 0
+          && next.runs() > seen.runs()
+          && seen.silence() > 2 * job.declared().period()) {
+        pauses.add(new Pause(seen.lastRun(), seen.lastRun() + seen.silence(), result.time()));
+      }
+      seen = next;
+    }
+    return pauses;
   }
 
   /** Returns the pauses in an effect's growth, once it has begun to grow. */
@@ -59,7 +87,7 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
     Long waitingSince = null;
     long previous = 0;
     for (Op sample : effect.results()) {
-      int now = ObservedIds.items(sample.value()).size();
+      int now = effect.declared().size(sample);
       if (now > size) {
         if (waitingSince != null && waitingSince < previous) {
           pauses.add(new Pause(waitingSince, previous, sample.time()));
@@ -73,12 +101,12 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
   }
 
   /** Returns the times between two successes in which attempts failed. */
-  private static List<Pause> pauses(List<Action> actions) {
+  private static List<Pause> pauses(List<Attempt> actions) {
     var pauses = new ArrayList<Pause>();
     long success = -1;
     long from = Long.MAX_VALUE;
     long to = 0;
-    for (Action one :
+    for (Attempt one :
         actions.stream().sorted(Comparator.comparingLong(any -> any.last().time())).toList()) {
       long time = one.last().time();
       if (one.outcome() != Op.Type.OK) {

@@ -12,8 +12,11 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
+import dev.ordeal.workloads.HttpJson;
+import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.util.List;
+import java.util.Map;
 
 /** Holds the code fragments of the manual's page on business invariants, so that they compile. */
 final class ActionFragments {
@@ -42,6 +45,32 @@ final class ActionFragments {
             .always(sql.noRows("select sku from stock where units < 0"))
             .eventually(
                 exactlyOnce(stub::charges), exactlyOnce(sql.ids("select id from shipments"))));
+  }
+
+  static Actions flow(Sql sql, Observer bookings, HttpJson charges, HttpJson events) {
+    return Actions.of(
+            "book",
+            (http, n) -> http.post("/bookings").json(Map.of("customer", n)).idempotencyKey())
+        .generatesId("id")
+        .matchedBy(sql.rows("select id, customer from booking"))
+        .thenOneOf(
+            Actions.step("pay", (http, id) -> http.post("/bookings/" + id + "/pay"))
+                .eventually(exactlyOnce(charges.fields("bookingId"))),
+            Actions.step("cancel", (http, id) -> http.post("/bookings/" + id + "/cancel")))
+        .idempotent()
+        .states(bookings, "NEW", "PAID", "CANCELLED")
+        .agree(bookings, sql.rows("select id, status from booking_view"))
+        .inOrder(events.fields("bookingId", "version"));
+  }
+
+  static Observer wireMockCharges() {
+    return HttpJson.at("http://${pay.address}/__admin/requests")
+        .items("requests")
+        .newestFirst()
+        .where("/request/url", "/charges")
+        .where("/response/status", 201)
+        .distinctBy("/request/headers/Idempotency-Key")
+        .fields("/request/body/bookingId");
   }
 
   static Trial withWorker(Trial trial, Service api, Service db, Service pay, Class<?> main) {

@@ -76,6 +76,13 @@ public record Probes(List<Probe> owed, Set<String> succeeded) {
     return Optional.empty();
   }
 
+  /** Returns a copy in which the probe of a function on a node, if it is owed, is due at a time. */
+  public Probes dueAt(String f, int node, long time) {
+    var changed =
+        owed.stream().map(one -> one.node == node && one.f.equals(f) ? one.at(time) : one);
+    return new Probes(changed.toList(), succeeded);
+  }
+
   /** Returns the state after a probe. The pause between attempts grows with time. */
   public Probes after(Op invocation, Op completion, Schedule schedule) {
     FinalWindow window = schedule.window();

@@ -2,12 +2,17 @@ package dev.ordeal.workloads.jdbc;
 
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
+import dev.ordeal.workloads.internal.DirectAddresses;
+import dev.ordeal.workloads.internal.RowList;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * after the first table of its query.
  */
 public final class Sql {
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
-  private static final Pattern ADDRESS =
-      Pattern.compile("([^.]+)(?:\\.([^.]+))?\\.(address|host|port)");
   private static final Pattern DISTINCT =
       Pattern.compile("(?i)\\s*select\\s+distinct\\b(?!\\s+on\\b)");
   private static final Pattern TABLE = Pattern.compile("(?i)\\bfrom\\s+[\"`]?([\\w.]+)");
@@ -61,8 +63,8 @@ public final class Sql {
   }
 
   private static Sql at(String url, Properties properties) {
-    PLACEHOLDER.matcher(url).results().forEach(found -> parsed(found.group(1)));
-    return new Sql(node -> Drivers.connect(filled(url, node), properties));
+    var address = new DirectAddresses(url);
+    return new Sql(node -> Drivers.connect(address.filled(node), properties));
   }
 
   /** Returns a source of observers for a data source, which must not lead through a faulty link. */
@@ -71,48 +73,34 @@ public final class Sql {
     return new Sql(node -> source.getConnection());
   }
 
-  private static Matcher parsed(String placeholder) {
-    Matcher parts = ADDRESS.matcher(placeholder);
-    if (!parts.matches()) {
-      throw new IllegalArgumentException(
-          "unknown placeholder ${%s}: name a service, as in ${db.address}, ${db.host} or ${db.port}"
-              .formatted(placeholder));
-    }
-    return parts;
-  }
-
-  private static String filled(String url, Node node) {
-    return PLACEHOLDER
-        .matcher(url)
-        .replaceAll(found -> Matcher.quoteReplacement(value(parsed(found.group(1)), node)));
-  }
-
-  private static String value(Matcher parts, Node node) {
-    var at =
-        parts.group(2) == null
-            ? node.direct(parts.group(1))
-            : node.direct(parts.group(1), parts.group(2));
-    return switch (parts.group(3)) {
-      case "host" -> at.host();
-      case "port" -> String.valueOf(at.port());
-      default -> at.toString();
-    };
-  }
-
   /**
    * Returns the observer of an effect. The query must return one column, with the action's id once
    * for each occurrence of the effect.
    */
   public Observer ids(String query) {
-    return new Query(this, query, true);
+    return new Query(this, query, Shape.IDS);
+  }
+
+  /**
+   * Returns an observer with the rows of a query, in order: a scalar for one column, and a list for
+   * several. Use it for views, states, events and the runs of a job.
+   */
+  public Observer rows(String query) {
+    return new Query(this, query, Shape.ROWS);
   }
 
   /** Returns the observer of an invariant, which every row of the query violates. */
   public Observer noRows(String query) {
-    return new Query(this, query, false);
+    return new Query(this, query, Shape.OFFENCES);
   }
 
-  private record Query(Sql sql, String text, boolean isOfIds) implements Observer {
+  private enum Shape {
+    IDS,
+    ROWS,
+    OFFENCES
+  }
+
+  private record Query(Sql sql, String text, Shape shape) implements Observer {
     Query {
       if (text.isBlank()) {
         throw new IllegalArgumentException("query must not be blank");
@@ -132,7 +120,7 @@ public final class Sql {
         statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
         try (ResultSet rows = statement.executeQuery(text)) {
           // An effect that must show duplicates rejects a set.
-          return isOfIds && DISTINCT.matcher(text).lookingAt()
+          return shape != Shape.OFFENCES && DISTINCT.matcher(text).lookingAt()
               ? new LinkedHashSet<>(read(rows))
               : read(rows);
         }
@@ -141,14 +129,35 @@ public final class Sql {
 
     private List<@Nullable Object> read(ResultSet rows) throws SQLException {
       int columns = rows.getMetaData().getColumnCount();
-      if (isOfIds && columns != 1) {
+      if (shape == Shape.IDS && columns != 1) {
         throw new SQLException("the query must return one column, the id, but returns " + columns);
       }
-      var all = new ArrayList<@Nullable Object>();
+      var all = new RowList(shape == Shape.ROWS ? columns : 1);
       while (rows.next()) {
-        all.add(isOfIds ? rows.getString(1) : row(rows, columns));
+        all.addRow(
+            switch (shape) {
+              case IDS -> Collections.singletonList(rows.getString(1));
+              case ROWS -> cells(rows, columns);
+              case OFFENCES -> Collections.singletonList(row(rows, columns));
+            });
       }
       return all;
+    }
+
+    /** Drivers print booleans and times in their own formats, so these are converted here. */
+    private static List<@Nullable Object> cells(ResultSet rows, int columns) throws SQLException {
+      var cells = new ArrayList<@Nullable Object>();
+      for (int column = 1; column <= columns; column++) {
+        Object value = rows.getObject(column);
+        if (value instanceof Timestamp time) {
+          cells.add(time.toInstant().toString());
+        } else if (value instanceof OffsetDateTime time) {
+          cells.add(time.toInstant().toString());
+        } else {
+          cells.add(value instanceof Boolean ? value : rows.getString(column));
+        }
+      }
+      return cells;
     }
 
     private static Map<String, @Nullable Object> row(ResultSet rows, int columns)

@@ -15,6 +15,7 @@ final class Entries {
     all.addAll(List.of(HeartbeatDetector.entry(), RoutedRing.entry()));
     all.addAll(TransactionEntries.all());
     all.addAll(OrderService.entries());
+    all.addAll(BookingService.entries());
     return all;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client.http;
 
+import dev.ordeal.harness.internal.shared.PlainJson;
 import java.net.http.HttpHeaders;
 import java.util.Map;
 import java.util.Optional;

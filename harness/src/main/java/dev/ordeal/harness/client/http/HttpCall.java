@@ -1,18 +1,21 @@
 package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.client.RpcException;
+import dev.ordeal.harness.internal.shared.PlainJson;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,7 @@ public final class HttpCall {
   private static final int MOST_REDIRECTS = 5;
   private static final int NOT_FOUND = 404;
   private static final int GONE = 410;
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final String WRONG_PATH =
       "; no request to this path has succeeded: check the path, or use ok(404) for missing data";
 
@@ -40,6 +44,7 @@ public final class HttpCall {
   private BodyPublisher body = BodyPublishers.noBody();
   private Statuses statuses;
   private boolean readOnly;
+  private boolean hasRandomKey;
 
   HttpCall(HttpSession session, HttpSettings settings, String method, URI uri) {
     this.session = session;
@@ -66,17 +71,36 @@ public final class HttpCall {
   /** Sets a request header, replacing any earlier value. */
   public HttpCall header(String name, String value) {
     request.setHeader(name, value);
+    hasRandomKey &= !name.equalsIgnoreCase(IDEMPOTENCY_KEY);
     return this;
   }
 
-  /** Sets the {@code Idempotency-Key} header to a random UUID. Retries send the same key. */
+  /**
+   * Sets the {@code Idempotency-Key} header to a random UUID. Retries send the same key, and so do
+   * the repeats of an idempotent action.
+   */
   public HttpCall idempotencyKey() {
-    return idempotencyKey(UUID.randomUUID().toString());
+    idempotencyKey(UUID.randomUUID().toString());
+    hasRandomKey = true;
+    return this;
+  }
+
+  /**
+   * Replaces a random idempotency key by one that all calls with this identity share.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  public HttpCall identifiedAs(String identity) {
+    return hasRandomKey
+        ? idempotencyKey(
+            UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString())
+        : this;
   }
 
   /** Sets the {@code Idempotency-Key} header to the given key. */
   public HttpCall idempotencyKey(String key) {
-    return header("Idempotency-Key", key);
+    return header(IDEMPOTENCY_KEY, key);
   }
 
   /**

@@ -1,8 +1,6 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
-import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
@@ -10,18 +8,15 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.PlainData;
 import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,8 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Opens clients that perform both actions and observations. The client of an action is opened on
@@ -54,7 +47,7 @@ public record ActionConnector(
             .map(
                 kind ->
                     kind.connector() instanceof RunConnector shared
-                        ? new ActionKind(kind.name(), shared.forRun(), kind.rate())
+                        ? new ActionKind(kind.role(), shared.forRun(), kind.rate())
                         : kind);
     return new ActionConnector(fresh.toList(), observers, timeout);
   }
@@ -68,7 +61,7 @@ public record ActionConnector(
   private Op observe(Op op, Node node) throws InterruptedException {
     Declaration declared = Declaration.in(op).orElseThrow();
     Source source = Objects.requireNonNull(observers.get(declared));
-    var task = new FutureTask<>(() -> op.ok(plain(source.read(node), declared)));
+    var task = new FutureTask<>(() -> op.ok(ObserverResults.plain(source.read(node), declared)));
     var thread = new Thread(task, "ordeal-observer");
     thread.setDaemon(true);
     thread.start();
@@ -82,32 +75,6 @@ public record ActionConnector(
       return op.fail(FailureCause.ERROR, text(Objects.requireNonNull(failure.getCause())));
     } finally {
       task.cancel(true);
-    }
-  }
-
-  private static List<?> plain(@Nullable Collection<?> result, Declaration declared) {
-    if (result == null) {
-      throw new IllegalStateException("the observer returned null instead of a collection");
-    }
-    if (result instanceof Set
-        && !declared.rule().isInvariant()
-        && declared.rule() != Rule.AT_LEAST_ONCE) {
-      throw new IllegalStateException(
-          "the observer returned a Set, which cannot show duplicates. Return a List with the id"
-              + " once for each occurrence, and use no DISTINCT");
-    }
-    // Unlike iteration, toArray is atomic for synchronized collections.
-    Stream<@Nullable Object> items = Arrays.stream(result.toArray());
-    return declared.rule().isInvariant()
-        ? items.limit(ObservedIds.MOST_ITEMS).map(ActionConnector::plainItem).toList()
-        : items.map(ObservedIds::normalized).toList();
-  }
-
-  private static @Nullable Object plainItem(@Nullable Object item) {
-    try {
-      return PlainData.of(item);
-    } catch (IllegalArgumentException notPlain) {
-      return String.valueOf(item);
     }
   }
 

@@ -50,8 +50,13 @@ public record Baseline(
       return new Pending(notBefore, this);
     }
     var waiting = new Baseline(kinds, observers, existing, done, failures, since, IN_FLIGHT);
-    Next next = Generators.once(observers.get(done).invocation()).next(context);
+    Next next = Generators.once(invocation()).next(context);
     return next instanceof Emit emit ? new Emit(emit.op(), waiting) : next.withRest(any -> this);
+  }
+
+  private Op invocation() {
+    Op plain = observers.get(done).invocation();
+    return done == 0 ? ActionKind.flows(kinds).declaredIn(plain) : plain;
   }
 
   @Override
@@ -70,8 +75,8 @@ public record Baseline(
       all.addAll(ObservedIds.counts(items).keySet());
       return new Baseline(kinds, observers, all, done + 1, 0, 0, 0);
     }
-    if (context.disturbed() > 0) {
-      // A fault may be the cause, so the observer is not known to be broken.
+    if (failures == 1 && context.disturbed() > 0) {
+      // Only an observer that fails twice before any fault is known to be broken.
       return new Baseline(kinds, observers, existing, done + 1, 0, 0, 0);
     }
     long first = failures == 0 ? event.time() : since;

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
@@ -22,16 +21,16 @@ record Cadence(long start, int size, ProgressRate growth) {
     int first = history.oks(effect.subject()).findFirst().map(Op::index).orElse(history.size());
     Cadence cadence = UNKNOWN;
     for (Op result : history.oks(effect.f()).filter(one -> one.index() > first).toList()) {
-      cadence = cadence.after(result);
+      cadence = cadence.after(effect, result);
     }
     return cadence;
   }
 
-  Cadence after(Op sample) {
+  Cadence after(Declaration effect, Op sample) {
     if (isKnown() || sample.type() != Op.Type.OK) {
       return this;
     }
-    int count = ObservedIds.items(sample.value()).size();
+    int count = effect.size(sample);
     return size < 0
         ? new Cadence(sample.time(), count, ProgressRate.since(sample.time()))
         : new Cadence(start, count, count > size ? growth.at(sample.time()) : growth);

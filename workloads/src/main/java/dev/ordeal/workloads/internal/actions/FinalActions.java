@@ -1,21 +1,20 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Tracers;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.ActiveNodes;
 import dev.ordeal.history.internal.shared.FinalWindow;
-import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.workloads.internal.Probes;
 import dev.ordeal.workloads.internal.Schedule;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -25,22 +24,25 @@ import java.util.stream.LongStream;
  *
  * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time.
  *
- * @param tracers how many tracers of each kind may still be sent
- * @param nextTracer when the next one is due
+ * @param inFlight for each busy process, the kind for which its action was begun
  */
 record FinalActions(
-    Probes probes, IdSequence ids, Map<String, Long> tracers, long nextTracer, int inFlight) {
+    Probes probes, Stock stock, Map<String, Tracing> tracers, Map<Integer, String> inFlight) {
   /** An action for a free process, and the state after it has begun. */
   record Begun(Op op, int process, FinalActions rest) {}
+
+  /** How many tracers of one kind may still be sent, and when the next one is due. */
+  record Tracing(long left, long due) {}
 
   /** A kind that has never succeeded is left out, because retrying it would show no recovery. */
   static FinalActions of(List<ActionKind> kinds, History history, Schedule schedule) {
     var active = new ActiveNodes(history, schedule.nodes());
     var owed = new ArrayList<Probes.Probe>();
-    var tracers = new HashMap<String, Long>();
+    var tracers = new HashMap<String, Tracing>();
+    long first = schedule.window().start() + schedule.window().recovery() / 5;
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
-      tracers.put(kind.name(), Tracers.all(acknowledged));
+      tracers.put(kind.name(), new Tracing(Tracers.all(acknowledged), first));
       long pause = Math.round(1e9 * schedule.nodes() / kind.rate());
       for (int node = 0; acknowledged > 0 && node < schedule.nodes(); node++) {
         var duty =
@@ -48,29 +50,19 @@ record FinalActions(
         owed.add(new Probes.Probe(kind.name(), node, duty, pause, 0));
       }
     }
-    long first = schedule.window().start() + schedule.window().recovery() / 5;
-    return new FinalActions(new Probes(owed, Set.of()), idsAfter(history), tracers, first, 0);
-  }
-
-  private static IdSequence idsAfter(History history) {
-    long last = 0;
-    var existing = new HashSet<Object>();
-    for (Op op : history) {
-      if (Observers.isObservation(op.f())) {
-        existing.addAll(ObservedIds.counts(op.value()).keySet());
-      } else if (!op.isNemesis() && op.type() == Op.Type.INVOKE && op.value() instanceof Long id) {
-        last = Math.max(last, id);
-      }
-    }
-    return IdSequence.after(last, existing);
+    return new FinalActions(
+        new Probes(owed, Set.of()),
+        Stock.after(history, ActionKind.flows(kinds)),
+        tracers,
+        Map.of());
   }
 
   boolean isDone() {
-    return probes.isDone() && inFlight == 0;
+    return probes.isDone() && inFlight.isEmpty();
   }
 
   LongStream alarms() {
-    return LongStream.concat(probes.alarms(), LongStream.of(nextTracer));
+    return LongStream.concat(probes.alarms(), tracers.values().stream().mapToLong(Tracing::due));
   }
 
   Optional<Begun> begin(Context context, Schedule schedule, Ledger ledger) {
@@ -78,43 +70,71 @@ record FinalActions(
         .begin(context, schedule)
         .map(
             one ->
-                new Begun(
-                    Op.invoke(one.f(), ids.next()),
-                    one.process(),
-                    new FinalActions(one.rest(), ids.rest(), tracers, nextTracer, inFlight + 1)))
+                new FinalActions(one.rest(), stock, tracers, inFlight)
+                    .begin(one.f(), one.process()))
         .or(() -> tracer(context, schedule, ledger));
+  }
+
+  private Begun begin(String kind, int process) {
+    Stock.Taken taken = stock.take(kind);
+    var more = new HashMap<>(inFlight);
+    more.put(process, kind);
+    return new Begun(taken.op(), process, new FinalActions(probes, taken.rest(), tracers, more));
   }
 
   private Optional<Begun> tracer(Context context, Schedule schedule, Ledger ledger) {
     long now = context.time();
     FinalWindow window = schedule.window();
     // A later tracer would not have the time to show anything.
-    if (now < nextTracer
-        || now >= window.cap() - window.recovery() / 2
+    if (now >= window.cap() - window.recovery() / 2
         || 2 * context.free().size() <= context.processes().size()) {
       return Optional.empty();
     }
     for (Declaration effect : ledger.observers()) {
       String kind = effect.subject();
+      Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0));
       if (effect.rule().isRequired()
-          && tracers.getOrDefault(kind, 0L) > 0
+          && tracing.left > 0
+          && tracing.due <= now
           && probes.succeeded().contains(kind)
-          && ledger.isSkipping(effect, window)) {
+          && ledger.isSkipping(effect)) {
+        long pause = window.recovery() / 8 / Tracers.DECISIVE / (1 + stock.flows().depth(kind));
+        int sent = stock.take(kind).op().f().equals(kind) ? 1 : 0;
         var fewer = new HashMap<>(tracers);
-        fewer.merge(kind, -1L, Long::sum);
-        long next = now + window.recovery() / 8 / Tracers.DECISIVE;
+        fewer.put(kind, new Tracing(tracing.left - sent, now + pause));
         return Optional.of(
-            new Begun(
-                Op.invoke(kind, ids.next()),
-                context.free().pick(ids.next()),
-                new FinalActions(probes, ids.rest(), fewer, next, inFlight + 1)));
+            new FinalActions(probes, stock, fewer, inFlight).begin(kind, context.free().pick(now)));
       }
     }
     return Optional.empty();
   }
 
-  FinalActions after(Op invocation, Op completion, Schedule schedule) {
-    return new FinalActions(
-        probes.after(invocation, completion, schedule), ids, tracers, nextTracer, inFlight - 1);
+  /** Returns whether an action in flight only prepares an entity for a step. */
+  boolean isPreparation(Op invocation) {
+    return !invocation.f().equals(inFlight.get(invocation.process()));
+  }
+
+  /** A failed preparation counts as a failed probe. After one that succeeded, the probe is due. */
+  FinalActions after(Attempt attempt, Schedule schedule) {
+    Op invocation = attempt.invocation();
+    Op last = attempt.last();
+    var fewer = new HashMap<>(inFlight);
+    String wanted = Objects.requireNonNull(fewer.remove(invocation.process()));
+    Probes next =
+        isPreparation(invocation) && last.type() == Op.Type.OK
+            ? probes.dueAt(wanted, schedule.node(invocation.process()), last.time())
+            : probes.after(
+                invocation,
+                new Op(
+                    last.index(),
+                    last.time(),
+                    last.process(),
+                    last.type(),
+                    wanted,
+                    last.value(),
+                    last.error(),
+                    last.cause()),
+                schedule);
+    return new FinalActions(next, stock.after(attempt), tracers, fewer);
   }
 }

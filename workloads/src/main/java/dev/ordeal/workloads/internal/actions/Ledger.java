@@ -1,120 +1,237 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.actions.internal.shared.Action;
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.EffectRules;
-import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
+import dev.ordeal.checkers.actions.internal.shared.EffectRules.Violation;
+import dev.ordeal.checkers.actions.internal.shared.Entities;
+import dev.ordeal.checkers.actions.internal.shared.Entity;
+import dev.ordeal.checkers.actions.internal.shared.FlowRules;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.history.internal.shared.Observers;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the final phase knows: the outcome of every action, and the latest result of each observer.
- *
- * @param load the completions of the actions of the main phase, by id
- * @param probes the completions of the actions of the final phase, by id
- * @param latest the counts of the actions' ids, or of an invariant's offending items
+ * A ledger is immutable, except that it caches what it derives from these.
  */
-record Ledger(
-    List<Declaration> observers,
-    Map<Object, Op> load,
-    Map<Object, Op> probes,
-    Map<Declaration, Map<Object, Integer>> latest) {
+final class Ledger {
+  /** What was known when the final phase began. */
+  private record Start(
+      Flows flows, List<Declaration> observers, Map<Declaration, Op> baseline, int position) {}
 
-  static Ledger of(List<Declaration> observers, History history) {
-    var load = new HashMap<Object, Op>();
-    history
-        .invocations()
-        .filter(at -> Observers.isLoad(history, at))
-        .mapToObj(history::get)
-        .forEach(
-            op -> load.put(ObservedIds.normalized(op.value()), history.completion(op).orElse(op)));
-    return new Ledger(observers, load, Map.of(), Map.of());
+  private final Start start;
+  private final List<Attempt> attempts;
+
+  /** The positions at which the actions that only prepared a step ended. */
+  private final Set<Integer> preparations;
+
+  private final Map<Declaration, Op> latest;
+  private final Map<Declaration, Map<Object, Integer>> states = new HashMap<>();
+  private final Map<Declaration, Boolean> skipping = new HashMap<>();
+  private @Nullable Entities entities;
+
+  private Ledger(
+      Start start, List<Attempt> attempts, Set<Integer> preparations, Map<Declaration, Op> latest) {
+    this.start = start;
+    this.attempts = attempts;
+    this.preparations = preparations;
+    this.latest = latest;
   }
 
-  Ledger withProbe(Object id, Op completion) {
-    var more = new HashMap<>(probes);
-    more.put(id, completion);
-    return new Ledger(observers, load, more, latest);
-  }
-
-  /** Returns this very ledger if the result changes nothing that polling waits for. */
-  Ledger withResult(Declaration observer, Op result) {
-    var counts = ObservedIds.counts(result.value());
-    if (observer.rule() != Rule.EVENTUALLY) {
-      boolean isEffect = observer.rule() != Rule.ALWAYS;
-      counts
-          .keySet()
-          .removeIf(id -> !isEffect || !(load.containsKey(id) || probes.containsKey(id)));
+  static Ledger of(Flows flows, List<Declaration> observers, History history) {
+    var attempts =
+        history
+            .invocations()
+            .filter(at -> Observers.isLoad(history, at))
+            .mapToObj(at -> Attempt.of(history, history.get(at)))
+            .toList();
+    int first = attempts.isEmpty() ? history.size() : attempts.get(0).invocation().index();
+    var baseline = new HashMap<Declaration, Op>();
+    for (Declaration observer : observers) {
+      history
+          .oks(observer.f())
+          .findFirst()
+          .filter(op -> op.index() < first)
+          .ifPresent(op -> baseline.put(observer, op));
     }
-    if (counts.equals(latest.get(observer))) {
+    return new Ledger(
+        new Start(flows, observers, baseline, history.size()), attempts, Set.of(), Map.of());
+  }
+
+  List<Declaration> observers() {
+    return start.observers;
+  }
+
+  /**
+   * Returns a copy with an action of the final phase.
+   *
+   * @param isPreparation whether it only prepares a step; a step that keeps failing causes any
+   *     number of those, so they are no progress
+   */
+  Ledger with(Attempt attempt, boolean isPreparation) {
+    if (attempt.outcome() == Op.Type.FAIL && attempt.last().cause() == FailureCause.NOT_SENT) {
       return this;
     }
+    var more = new HashSet<>(preparations);
+    if (isPreparation) {
+      more.add(attempt.last().index());
+    }
+    var next =
+        new Ledger(
+            start, Stream.concat(attempts.stream(), Stream.of(attempt)).toList(), more, latest);
+    next.skipping.putAll(skipping);
+    return next;
+  }
+
+  /** Returns a copy with the result of an observer. */
+  Ledger with(Declaration observer, Op result) {
     var more = new HashMap<>(latest);
-    more.put(observer, counts);
-    return new Ledger(observers, load, probes, more);
+    more.put(observer, result);
+    var next = new Ledger(start, attempts, preparations, more);
+    next.skipping.putAll(skipping);
+    next.skipping.remove(observer);
+    boolean isSame = next.hasSameResult(observer, this);
+    if (isSame || observer.rule() != Rule.IDENTITY) {
+      next.entities = entities;
+      next.states.putAll(states);
+      next.states.keySet().removeIf(one -> !isSame && one.equals(observer));
+    }
+    return next;
+  }
+
+  private boolean hasSameResult(Declaration observer, Ledger other) {
+    Op mine = latest.get(observer);
+    Op theirs = other.latest.get(observer);
+    return mine != null && theirs != null && Objects.equals(mine.value(), theirs.value());
+  }
+
+  /**
+   * Returns whether an observer's result differs from that in another ledger in a way that matters.
+   */
+  boolean hasChanged(Declaration observer, Ledger before) {
+    return !before.latest.containsKey(observer)
+        || (!hasSameResult(observer, before) && !state(observer).equals(before.state(observer)));
+  }
+
+  private Entities entities() {
+    if (entities == null) {
+      entities = new Entities(start.flows, observers(), attempts, start.baseline, latest);
+    }
+    return entities;
+  }
+
+  private Map<Object, Integer> state(Declaration observer) {
+    Op result = latest.get(observer);
+    return result == null
+        ? Map.of()
+        : states.computeIfAbsent(observer, any -> entities().state(observer, result));
   }
 
   /** Returns whether all effects agree with the actions, and the eventual invariants hold. */
   boolean isConsistent() {
-    if (latest.size() < observers.size()
-        || observers.stream().anyMatch(one -> one.rule().isInvariant() && !counts(one).isEmpty())) {
-      return false;
-    }
-    return violations().findAny().isEmpty();
+    return latest.size() == observers().size()
+        && observers().stream().noneMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
+        && violations().findAny().isEmpty()
+        && start.flows.kinds().stream()
+            .map(Flows.Kind::name)
+            .filter(entities()::isCounted)
+            .allMatch(this::addsUp);
   }
 
   /** Returns whether the state is wrong in a way that no further work can repair. */
   boolean isBeyondRepair() {
-    return violations().anyMatch(EffectRules.Violation::isIrreparable)
-        || observers.stream().anyMatch(one -> one.rule() == Rule.ALWAYS && !counts(one).isEmpty());
+    return violations().anyMatch(Violation::isIrreparable);
   }
 
-  private Stream<EffectRules.Violation> violations() {
-    var rules = new HashMap<String, EffectRules>();
-    return Stream.concat(probes.entrySet().stream(), load.entrySet().stream())
+  private List<Entity> observedEntities() {
+    var effects = observers().stream().filter(one -> !one.rule().isInvariant());
+    return entities().including(effects.flatMap(one -> state(one).keySet().stream()));
+  }
+
+  private Stream<Violation> violations() {
+    var rules = new HashMap<String, FlowRules>();
+    return observedEntities().stream()
         .flatMap(
-            action ->
+            entity ->
                 rules
-                    .computeIfAbsent(action.getValue().f(), f -> new EffectRules(f, observers))
-                    .violations(action.getValue().type(), one -> range(one, action.getKey()))
+                    .computeIfAbsent(entity.flow(), this::rules)
+                    .violations(entity, counts(entity))
                     .stream());
   }
 
-  /** Returns the acknowledged actions of one kind that an observer has not returned. */
-  private Stream<Op> lacking(Declaration effect) {
-    return Stream.concat(probes.entrySet().stream(), load.entrySet().stream())
-        .filter(one -> !counts(effect).containsKey(one.getKey()))
-        .map(Map.Entry::getValue)
-        .filter(one -> one.type() == Op.Type.OK && one.f().equals(effect.subject()));
+  private FlowRules rules(String flow) {
+    return new FlowRules(start.flows, flow, observers());
   }
 
-  /** Returns whether an action of the load lacks an effect that one of the final phase has. */
-  boolean isSkipping(Declaration effect, FinalWindow window) {
-    return probes.keySet().stream().anyMatch(counts(effect)::containsKey)
-        && lacking(effect).anyMatch(one -> one.time() <= window.start());
+  private boolean addsUp(String flow) {
+    FlowRules rules = rules(flow);
+    long created =
+        observedEntities().stream()
+            .filter(one -> one.flow().equals(flow) && one.actions().isEmpty())
+            .filter(one -> rules.evidence(counts(one)).isPresent())
+            .count();
+    return rules.allows(created, entities().unidentified(flow));
   }
 
-  /** Returns the completions of all acknowledged actions. */
-  Stream<Op> acknowledged() {
-    return Stream.concat(probes.values().stream(), load.values().stream())
-        .filter(one -> one.type() == Op.Type.OK);
+  private Function<Declaration, Range> counts(Entity entity) {
+    return observer -> {
+      int count = state(observer).getOrDefault(entity.id(), 0);
+      return new Range(count, count);
+    };
+  }
+
+  /** Returns the acknowledged actions, except those that only prepared a step. */
+  Stream<Action> acknowledged() {
+    return entities().actions().stream()
+        .filter(one -> one.outcome() == Op.Type.OK)
+        .filter(one -> !preparations.contains(one.last().index()));
+  }
+
+  private Stream<Action> acknowledged(Declaration effect) {
+    return acknowledged().filter(one -> one.kind().equals(effect.subject()));
+  }
+
+  private boolean isOfLoad(Action action) {
+    return action.attempts().get(0).last().index() < start.position;
+  }
+
+  /**
+   * Returns whether an action of the load lacks an effect that one of the final phase has. That is
+   * decided once for each result.
+   */
+  boolean isSkipping(Declaration effect) {
+    return skipping.computeIfAbsent(effect, this::skips);
+  }
+
+  private boolean skips(Declaration effect) {
+    var seen = state(effect);
+    return acknowledged(effect).anyMatch(one -> !isOfLoad(one) && seen.containsKey(one.id()))
+        && acknowledged(effect).anyMatch(one -> isOfLoad(one) && !seen.containsKey(one.id()));
   }
 
   /** Returns whether the newest acknowledged action still waits for an effect. */
   boolean isBehind(Declaration effect) {
-    int newest =
-        acknowledged()
-            .filter(one -> one.f().equals(effect.subject()))
-            .mapToInt(Op::index)
-            .max()
-            .orElse(-1);
-    return latest.containsKey(effect) && lacking(effect).anyMatch(one -> one.index() == newest);
+    return latest.containsKey(effect)
+        && acknowledged(effect)
+            .max(Comparator.comparingInt(one -> one.last().index()))
+            .filter(newest -> !state(effect).containsKey(newest.id()))
+            .isPresent();
   }
 
   /**
@@ -123,20 +240,32 @@ record Ledger(
    * because failing ones never end.
    */
   long backlog(Declaration observer) {
-    return observer.rule().isInvariant()
-        ? counts(observer).values().stream().mapToLong(count -> count).sum()
-        : -counts(observer).keySet().stream()
-            .map(probes::get)
-            .filter(probe -> probe == null || probe.type() == Op.Type.OK)
+    if (observer.rule().isInvariant()) {
+      return observer.rule().isEventual()
+          ? state(observer).values().stream().mapToLong(count -> count).sum()
+          : 0;
+    }
+    var known =
+        state(observer).keySet().stream()
+            .map(entities()::entity)
+            .flatMap(Optional::stream)
+            .toList();
+    // An unknown id may be of a failing action, once the consumer has reached the final phase.
+    boolean isPastLoad =
+        known.stream().flatMap(one -> one.first().stream()).anyMatch(one -> !isOfLoad(one));
+    long unknown =
+        isPastLoad && entities().isCounted(entities().flow(observer))
+            ? start.position
+            : Math.min(start.position, state(observer).size() - known.size());
+    return -unknown
+        - known.stream()
+            .filter(one -> one.actions().values().stream().anyMatch(this::isFinite))
             .count();
   }
 
-  private Map<Object, Integer> counts(Declaration observer) {
-    return latest.getOrDefault(observer, Map.of());
-  }
-
-  private EffectRules.Range range(Declaration observer, Object id) {
-    int count = counts(observer).getOrDefault(id, 0);
-    return new EffectRules.Range(count, count);
+  /** Returns whether an action is of the load, or is a probe or tracer that was acknowledged. */
+  private boolean isFinite(Action action) {
+    return isOfLoad(action)
+        || (action.outcome() == Op.Type.OK && !preparations.contains(action.last().index()));
   }
 }

@@ -1,20 +1,21 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The main phase: actions at their rates, samples of the invariants that must always hold, and
- * samples of each effect, which show its {@link Cadence} and its stalls.
+ * The main phase: actions at their rates, their {@link FollowUps}, samples of the invariants that
+ * must always hold, and samples of each effect and job, which show its {@link Cadence} and its
+ * stalls.
  */
 record Load(Generator schedule, IdSequence ids) implements Generator {
   private static final Duration SAMPLING = Duration.ofMillis(250);
@@ -27,7 +28,9 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
 
   static Generator of(List<ActionKind> kinds, List<Declaration> observers, IdSequence ids) {
     var parts = new ArrayList<Generator>();
-    kinds.forEach(kind -> parts.add(Generators.invoke(kind.name()).repeat().rate(kind.rate())));
+    kinds.stream()
+        .filter(kind -> kind.role().isRoot())
+        .forEach(kind -> parts.add(Generators.invoke(kind.name()).repeat().rate(kind.rate())));
     var samples =
         observers.stream()
             .filter(one -> one.rule() == Rule.ALWAYS)
@@ -37,15 +40,19 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
       parts.add(new Sampling(samples, 0, 0));
     }
     observers.stream()
-        .filter(one -> one.rule().isRequired())
+        .filter(one -> one.rule().isRequired() || one.rule() == Rule.RECURRENCE)
         .forEach(one -> parts.add(new Timing(one, Cadence.UNKNOWN, -1, Long.MAX_VALUE)));
+    Flows flows = ActionKind.flows(kinds);
+    if (!flows.kinds().isEmpty()) {
+      parts.add(FollowUps.of(flows));
+    }
     return new Load(Generators.any(parts.toArray(Generator[]::new)), ids);
   }
 
   @Override
   public Next next(Context context) {
     Next next = schedule.next(context);
-    return next instanceof Emit emit && !Observers.isObservation(emit.op().f())
+    return next instanceof Emit emit && emit.op().value() == null
         ? new Emit(emit.op().withValue(ids.next()), new Load(emit.rest(), ids.rest()))
         : next.withRest(rest -> new Load(rest, ids));
   }
@@ -78,13 +85,14 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
     @Override
     public Generator update(Context context, Op event) {
       long now = event.time();
-      if (start < 0 && event.type() == Op.Type.OK && event.f().equals(effect.subject())) {
+      boolean isCause = effect.subject().isEmpty() || event.f().equals(effect.subject());
+      if (start < 0 && event.type() == Op.Type.OK && isCause) {
         return new Timing(effect, cadence, now, now);
       }
       if (!event.type().completes() || !event.f().equals(effect.f())) {
         return this;
       }
-      Cadence next = cadence.after(event);
+      Cadence next = cadence.after(effect, event);
       int ids = event.type() == Op.Type.OK ? ObservedIds.items(event.value()).size() : 0;
       long pause =
           next.isKnown()

@@ -1,7 +1,10 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Recurrence;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalHeal;
@@ -19,8 +22,8 @@ import java.util.stream.LongStream;
 
 /**
  * The goal of the final phase of {@code Actions}: the effects have been correct and unchanged for
- * the quiet period, and actions have succeeded again. It is progress if the backlog of an observer
- * is smaller than ever before.
+ * the quiet period, actions have succeeded again, and jobs are running. It is progress if the
+ * backlog of an observer is smaller than ever before.
  *
  * @param quiet the quiet period in nanoseconds
  * @param consistentSince since when the state has been consistent and unchanged
@@ -39,8 +42,29 @@ public record Settling(
    * @param due when to run it next; never while it is running
    * @param confirmed when its latest run began, or 0 if that failed
    * @param least its smallest {@linkplain Ledger#backlog backlog} so far
+   * @param job its runs in this phase, if it observes a job
    */
-  record Poll(Source source, long due, long confirmed, long least, ProgressRate progress) {}
+  record Poll(
+      Source source,
+      long due,
+      long confirmed,
+      long least,
+      ProgressRate progress,
+      Optional<Recurrence> job) {
+    /** Returns whether this observes a job that is not seen to keep its period. */
+    boolean awaitsJob() {
+      Declaration observer = source.observer;
+      return observer.rule() == Rule.RECURRENCE
+          && job.filter(one -> one.isRunning(2 * observer.period())).isEmpty();
+    }
+
+    Optional<Recurrence> jobAfter(Op invocation, Op completion) {
+      return completion.type() == Op.Type.OK && source.observer.rule() == Rule.RECURRENCE
+          ? job.map(one -> one.after(invocation, completion))
+              .or(() -> Optional.of(Recurrence.since(completion)))
+          : job;
+    }
+  }
 
   /** Returns the final generator. */
   public static Factory of(
@@ -49,7 +73,7 @@ public record Settling(
     return (history, schedule) ->
         new Settling(
             quietPeriod.map(Duration::toNanos).orElse(schedule.window().recovery() / 4),
-            Ledger.of(observers, history),
+            Ledger.of(ActionKind.flows(kinds), observers, history),
             observers.stream()
                 .map(one -> new Source(one, one.invocation(required), Cadence.of(one, history)))
                 .map(
@@ -59,7 +83,8 @@ public record Settling(
                             0,
                             0,
                             Long.MAX_VALUE,
-                            ProgressRate.since(schedule.window().start())))
+                            ProgressRate.since(schedule.window().start()),
+                            Optional.empty()))
                 .toList(),
             FinalActions.of(kinds, history, schedule),
             NEVER);
@@ -69,7 +94,8 @@ public record Settling(
   public boolean isReached(Context context, Schedule schedule) {
     return actions.isDone()
         && consistentSince != NEVER
-        && polls.stream().allMatch(poll -> poll.confirmed - consistentSince >= quiet);
+        && polls.stream()
+            .allMatch(poll -> poll.confirmed - consistentSince >= quiet && !poll.awaitsJob());
   }
 
   @Override
@@ -77,7 +103,10 @@ public record Settling(
     Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
     if (first.due <= context.time() && !context.free().isEmpty()) {
       var running =
-          with(first, new Poll(first.source, NEVER, first.confirmed, first.least, first.progress));
+          with(
+              first,
+              new Poll(
+                  first.source, NEVER, first.confirmed, first.least, first.progress, first.job));
       return Optional.of(
           new Step(
               first.source.invocation,
@@ -101,17 +130,22 @@ public record Settling(
 
   @Override
   public long stuckAt(FinalWindow window) {
-
     long half = window.recovery() / 2;
     long least = ledger.isConsistent() ? quiet + half : half;
-    long stuck = ledger.acknowledged().mapToLong(Op::time).max().orElse(0) + least;
+    long stuck = ledger.acknowledged().mapToLong(one -> one.last().time()).max().orElse(0) + least;
     for (Poll poll : polls) {
       Declaration observer = poll.source.observer;
       boolean isAwaited = observer.rule().isRequired() && ledger.isBehind(observer);
       long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
       stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
+      if (poll.awaitsJob()) {
+        long lastRun = poll.job.map(Recurrence::lastRun).orElse(window.start());
+        stuck = Math.max(stuck, lastRun + half + 2 * observer.period());
+      }
     }
-    boolean isWorkLeft = (!actions.isDone() || !ledger.isConsistent()) && !ledger.isBeyondRepair();
+    boolean isWorkLeft =
+        (!actions.isDone() || !ledger.isConsistent() || polls.stream().anyMatch(Poll::awaitsJob))
+            && !ledger.isBeyondRepair();
     return isWorkLeft
         ? Math.max(stuck, window.start() + FinalHeal.LONGEST_TIMEOUT.toNanos())
         : stuck;
@@ -120,11 +154,12 @@ public record Settling(
   @Override
   public Goal after(Op invocation, Op completion, Schedule schedule) {
     if (!Observers.isObservation(invocation.f())) {
+      var attempt = new Attempt(invocation, completion);
       return new Settling(
           quiet,
-          ledger.withProbe(ObservedIds.normalized(invocation.value()), completion),
+          ledger.with(attempt, actions.isPreparation(invocation)),
           polls,
-          actions.after(invocation, completion, schedule),
+          actions.after(attempt, schedule),
           NEVER);
     }
     Poll poll =
@@ -134,20 +169,21 @@ public record Settling(
             .orElseThrow();
     long now = completion.time();
     boolean isOk = completion.type() == Op.Type.OK;
-    Ledger seen = isOk ? ledger.withResult(poll.source.observer, completion) : ledger;
-    long backlog = seen == ledger ? poll.least : seen.backlog(poll.source.observer);
+    Ledger seen = isOk ? ledger.with(poll.source.observer, completion) : ledger;
+    boolean isChanged = isOk && seen.hasChanged(poll.source.observer, ledger);
+    long backlog = isChanged ? seen.backlog(poll.source.observer) : poll.least;
     long least = Math.min(poll.least, backlog);
     // The size of a truncated result shows nothing, so any change of it counts.
-    boolean isProgress =
-        least < poll.least || (seen != ledger && backlog >= ObservedIds.MOST_ITEMS);
+    boolean isProgress = least < poll.least || (isChanged && backlog >= ObservedIds.MOST_ITEMS);
     var polled =
         new Poll(
             poll.source,
             schedule.nextPoll(now),
             isOk ? invocation.time() : 0,
             least,
-            isProgress ? poll.progress.at(now) : poll.progress);
-    boolean isUnchanged = seen == ledger && consistentSince != NEVER;
+            isProgress ? poll.progress.at(now) : poll.progress,
+            poll.jobAfter(invocation, completion));
+    boolean isUnchanged = !isChanged && consistentSince != NEVER;
     long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;
     return new Settling(quiet, seen, with(poll, polled), actions, since);
   }

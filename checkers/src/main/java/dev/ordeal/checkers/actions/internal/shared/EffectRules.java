@@ -3,7 +3,9 @@ package dev.ordeal.checkers.actions.internal.shared;
 import dev.ordeal.history.Op.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -22,7 +24,17 @@ public final class EffectRules {
   }
 
   /** An effect, with the observers of its compensations. */
-  public record Effect(Declaration observer, List<Declaration> compensations) {}
+  public record Effect(Declaration observer, List<Declaration> compensations) {
+    /** Returns the name of the action that has this effect. */
+    public String action() {
+      return observer.subject();
+    }
+
+    /** Returns whether an occurrence can be undone. */
+    public boolean isCompensated() {
+      return !compensations.isEmpty();
+    }
+  }
 
   /** The ways in which an effect can disagree with an action. */
   public enum Kind {
@@ -30,14 +42,28 @@ public final class EffectRules {
     PARTIAL,
     REPEATED,
     ABORTED,
-    EXCESS_COMPENSATION
+    EXCESS_COMPENSATION,
+    /** The effect of a step that no client requested. */
+    UNREQUESTED,
+    /** The effect of an indeterminate step, although a competing step took effect. */
+    CONFLICT;
+
+    /** Returns whether the effect occurred more often than it may. */
+    public boolean isSurplus() {
+      return this != LOST && this != PARTIAL && this != EXCESS_COMPENSATION;
+    }
   }
 
   /** A disagreement of one effect. */
   public record Violation(Kind kind, Effect effect) {
     /** Returns whether this is a surplus that nothing can compensate. */
     public boolean isIrreparable() {
-      return (kind == Kind.REPEATED || kind == Kind.ABORTED) && effect.compensations.isEmpty();
+      return kind.isSurplus() && !effect.isCompensated();
+    }
+
+    /** Returns the name of the action whose effect is wrong. */
+    public String action() {
+      return effect.action();
     }
   }
 
@@ -61,6 +87,13 @@ public final class EffectRules {
   /** Returns the effects of this kind of action. */
   public List<Effect> effects() {
     return effects;
+  }
+
+  /** Returns an effect that the action has; if possible, one that cannot be undone. */
+  Optional<Effect> evidence(Function<Declaration, Range> counts) {
+    return effects.stream()
+        .filter(effect -> net(effect, counts).least > 0)
+        .min(Comparator.comparing(Effect::isCompensated));
   }
 
   /** Returns the violations of an action, given how often each observer returned its id. */

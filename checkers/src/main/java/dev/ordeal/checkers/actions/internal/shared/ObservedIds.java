@@ -13,7 +13,7 @@ public final class ObservedIds {
   /** The limit for the offending items of one result. More would only enlarge the history. */
   public static final int MOST_ITEMS = 1_000;
 
-  private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}(\\.0*)?");
+  private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}(\\.0*)?");
   private static final int SHOWN = 3;
   private static final int WIDTH = 160;
 
@@ -21,16 +21,22 @@ public final class ObservedIds {
 
   /** Returns an id as a {@code Long} if it is an integer in any form, and otherwise as text. */
   public static Object normalized(@Nullable Object id) {
-    if (id instanceof Long) {
+    if (id instanceof Long || (id instanceof String name && isName(name))) {
       return id;
     }
     String text =
         id instanceof Double real && Double.isFinite(real)
             ? BigDecimal.valueOf(real).toPlainString()
             : id instanceof BigDecimal decimal ? decimal.toPlainString() : String.valueOf(id);
-    return INTEGER.matcher(text.strip()).matches()
-        ? (Object) new BigDecimal(text.strip()).longValue()
-        : text;
+    if (!INTEGER.matcher(text.strip()).matches()) {
+      return text;
+    }
+    var integer = new BigDecimal(text.strip()).toBigInteger();
+    return integer.bitLength() < Long.SIZE ? (Object) integer.longValue() : text;
+  }
+
+  private static boolean isName(String text) {
+    return !text.isEmpty() && Character.isLetter(text.charAt(0));
   }
 
   /** Returns the items of a result. */
@@ -47,7 +53,12 @@ public final class ObservedIds {
 
   /** Returns the first few items as text. */
   public static String excerpt(List<?> items) {
-    String text = Notation.value(items.subList(0, Math.min(SHOWN, items.size())));
+    String text =
+        Notation.value(
+            items.stream()
+                .limit(SHOWN)
+                .map(item -> item instanceof Entities.Unmatched one ? one.id() : item)
+                .toList());
     return (text.length() <= WIDTH ? text : text.substring(0, WIDTH) + "...")
         + (items.size() > SHOWN ? " and " + (items.size() - SHOWN) + " more" : "");
   }

@@ -36,7 +36,8 @@ public final class VerdictPolicy {
       boolean showsNoViolation,
       InExploration exploration) {}
 
-  private static final Set<String> LIVENESS = Set.of("no-progress", "stalled-effect", "no-leader");
+  private static final Set<String> LIVENESS =
+      Set.of("no-progress", "stalled-effect", "stalled-job", "no-leader");
 
   private static final Set<Cause> LACK_OF_TIME =
       Set.of(

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.client.http;
+package dev.ordeal.harness.internal.shared;
 
 import static dev.ordeal.harness.internal.PlainGson.GSON;
 
@@ -14,21 +14,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between plain values and JSON. Integers are decoded as {@code Long}. */
-final class PlainJson {
+public final class PlainJson {
   /** An array index: no sign, no leading zeros, and at most nine digits. */
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,8}");
 
   private PlainJson() {}
 
   /** A parsed JSON value, which may be null. */
-  record Read(@Nullable Object value) {}
+  public record Read(@Nullable Object value) {}
 
-  static String write(@Nullable Object value) {
+  /** Returns a plain value as JSON. */
+  public static String write(@Nullable Object value) {
     return GSON.toJson(PlainData.of(value));
   }
 
   /** Parses a text, or returns empty if it is not JSON. */
-  static Optional<Read> read(String text) {
+  public static Optional<Read> read(String text) {
     try {
       var reader = StrictJson.reader(text, PlainData.MAX_DEPTH);
       Object value = GSON.getAdapter(Object.class).read(reader);
@@ -41,7 +42,7 @@ final class PlainJson {
   }
 
   /** Returns the value at a JSON Pointer (RFC 6901), or null if there is none. */
-  static @Nullable Object at(@Nullable Object value, String pointer) {
+  public static @Nullable Object at(@Nullable Object value, String pointer) {
     if (pointer.isEmpty()) {
       return value;
     }

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.client.http;
+package dev.ordeal.harness.internal.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

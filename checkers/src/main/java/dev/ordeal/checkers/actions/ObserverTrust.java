@@ -1,0 +1,156 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.actions.internal.shared.Action;
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the observers of effects that may be wrong. Their results prove neither a violation nor its
+ * absence, so each of them leaves the run undecided.
+ */
+final class ObserverTrust {
+  private final ActionHistory run;
+  private final Doubts doubts;
+  private final List<Declaration> all;
+  private final Set<Declaration> untrusted = new HashSet<>();
+  private final List<String> notes = new ArrayList<>();
+
+  ObserverTrust(ActionHistory run, FinalWindow end, Doubts doubts) {
+    this.run = run;
+    this.doubts = doubts;
+    all =
+        run.observers().stream()
+            .map(Observed::declared)
+            .filter(one -> !one.rule().isInvariant())
+            .toList();
+    all.forEach(one -> examine(run.observer(one), end));
+  }
+
+  boolean isTrusted(Declaration observer) {
+    return !untrusted.contains(observer);
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  /** Returns the observers whose counts are known. */
+  List<Declaration> usable() {
+    return all.stream()
+        .filter(one -> untrusted.stream().noneMatch(bad -> dependsOn(one, bad)))
+        .toList();
+  }
+
+  /**
+   * A net count needs its compensations, and the ids of a flow need its identities. A misspelt
+   * state is also missing from the effects of the earlier actions.
+   */
+  private boolean dependsOn(Declaration observer, Declaration other) {
+    boolean isSameFlow = run.entities().flow(observer).equals(run.entities().flow(other));
+    return observer.equals(other)
+        || switch (other.rule()) {
+          case COMPENSATION -> observer.name().equals(other.subject());
+          case IDENTITY -> isSameFlow;
+          case STATE -> isSameFlow && observer.rule() == Rule.STATE;
+          default -> false;
+        };
+  }
+
+  private void examine(Observed observer, FinalWindow end) {
+    Declaration declared = observer.declared();
+    String name = declared.name();
+    if (observer.after(end.heal()).isEmpty()) {
+      untrusted.add(declared);
+      doubts.add(Gap.Cause.OBSERVER_FAILED, name, name + " was not observed after the final heal");
+      return;
+    }
+    var last = observer.counts(observer.last()).keySet();
+    var unknown =
+        last.stream()
+            .filter(id -> run.action(id) == null && !run.entities().isPreexisting(id))
+            .toList();
+    var foreign = unknown.stream().filter(id -> run.entities().anonymous(id).isEmpty()).toList();
+    if (!unknown.isEmpty() && last.stream().allMatch(id -> run.action(id) == null)) {
+      mismatch(
+          declared,
+          "the observer %s returned no id of any action, but %s. Make it return %s"
+              .formatted(name, ObservedIds.excerpt(shown(observer, unknown)), wanted(declared)));
+    } else if (declared.rule() == Rule.STATE && isStateUnseen(observer)) {
+      var states = cells(observer.last()).distinct().toList();
+      mismatch(
+          declared,
+          ("the observer %s never returned the state %s, but %s. Check its spelling. If it is"
+                  + " right, check what sets that state, or raise the recovery time")
+              .formatted(name, declared.parameters().get(0), ObservedIds.excerpt(states)));
+    } else if (isBlind(observer)) {
+      mismatch(
+          declared,
+          ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
+                  + " reads. If it is right, the effect never occurred: check its consumer, or"
+                  + " raise the recovery time")
+              .formatted(name));
+    } else if (!foreign.isEmpty()) {
+      notes.add(
+          "Ids that no action of this run issued appeared in %s, and were ignored: %s."
+              .formatted(name, ObservedIds.excerpt(foreign)));
+    }
+  }
+
+  private static List<?> shown(Observed observer, List<Object> unknown) {
+    return observer.declared().rule() == Rule.IDENTITY
+        ? ObservedIds.items(observer.last().value())
+        : unknown;
+  }
+
+  private String wanted(Declaration observer) {
+    if (observer.rule() == Rule.IDENTITY) {
+      return "the generated id, and then a field that contains the id that the action received";
+    }
+    return run.flows().kind(run.entities().flow(observer)).generatesId()
+        ? "the id that the server generated"
+        : "the id that the action received";
+  }
+
+  private void mismatch(Declaration observer, String text) {
+    untrusted.add(observer);
+    doubts.add(Gap.Cause.OBSERVER_MISMATCH, observer.name(), text);
+  }
+
+  private boolean isStateUnseen(Observed observer) {
+    var last = observer.counts(observer.last());
+    return acknowledged(observer).anyMatch(action -> !last.containsKey(action.id()))
+        && observer.results().stream()
+            .flatMap(ObserverTrust::cells)
+            .noneMatch(state -> observer.declared().rank(state) == 0);
+  }
+
+  private static Stream<String> cells(Op states) {
+    return ObservedIds.items(states.value()).stream()
+        .map(row -> String.valueOf(ObservedRows.cell(row, 1)));
+  }
+
+  /** An observer that has never seen its effect proves neither a loss nor a lack of duplicates. */
+  private boolean isBlind(Observed observer) {
+    return observer.declared().rule() != Rule.COMPENSATION
+        && acknowledged(observer).findAny().isPresent()
+        && observer.results().stream()
+            .flatMap(result -> observer.counts(result).keySet().stream())
+            .allMatch(id -> run.action(id) == null || run.entities().isPreexisting(id));
+  }
+
+  private Stream<Action> acknowledged(Observed observer) {
+    return run.actions().stream()
+        .filter(one -> one.outcome() == Op.Type.OK)
+        .filter(one -> one.kind().equals(observer.declared().subject()));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.ordeal.workloads.internal;
+
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.harness.internal.shared.PlainJson;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Filters JSON items, and selects their fields as the rows of an observer. Instances are immutable.
+ *
+ * <p>A field is a name, or a JSON Pointer such as {@code /request/body/id}. Text that contains JSON
+ * is parsed on the way, so an item may also be the text of a message. The empty field is the item.
+ */
+public final class JsonFields {
+  /** Selects every item. */
+  public static final JsonFields ALL = new JsonFields(List.of(), Optional.empty());
+
+  private record Condition(String field, Object value) {}
+
+  private final List<Condition> conditions;
+  private final Optional<String> key;
+
+  private JsonFields(List<Condition> conditions, Optional<String> key) {
+    this.conditions = conditions;
+    this.key = key;
+  }
+
+  /** Returns a copy that keeps only the items in which a field has a value. */
+  public JsonFields where(String field, Object value) {
+    var condition =
+        new Condition(
+            Objects.requireNonNull(field, "field"),
+            ObservedIds.normalized(Objects.requireNonNull(value, "value")));
+    return new JsonFields(Stream.concat(conditions.stream(), Stream.of(condition)).toList(), key);
+  }
+
+  /** Returns a copy that drops an item if an earlier one has the same value in a field. */
+  public JsonFields distinctBy(String field) {
+    return new JsonFields(conditions, Optional.of(field));
+  }
+
+  /**
+   * Returns one row for each selected item: a scalar for one field, and otherwise a list.
+   *
+   * @throws IllegalStateException if an item lacks the first field, or all items lack another
+   */
+  public RowList rows(List<?> items, List<String> fields) {
+    var all = items.stream().map(JsonFields::parsed).toList();
+    conditions.forEach(one -> requireInAny(all, one.field));
+    var keys = new HashSet<Object>();
+    var selected = all.stream().filter(this::matches).filter(item -> isFirst(item, keys)).toList();
+    fields.forEach(field -> requireInAny(selected, field));
+    var rows = new RowList(fields.size());
+    for (Object item : selected) {
+      requireInAny(Collections.singletonList(item), fields.get(0));
+      rows.addRow(fields.stream().<@Nullable Object>map(field -> value(item, field)).toList());
+    }
+    return rows;
+  }
+
+  private boolean matches(@Nullable Object item) {
+    return conditions.stream()
+        .allMatch(one -> one.value.equals(ObservedIds.normalized(value(item, one.field))));
+  }
+
+  private boolean isFirst(@Nullable Object item, Set<Object> keys) {
+    return key.map(field -> value(item, field)).map(keys::add).orElse(true);
+  }
+
+  private static void requireInAny(List<?> items, String field) {
+    if (!items.isEmpty() && items.stream().allMatch(item -> value(item, field) == null)) {
+      throw new IllegalStateException(
+          "there is no field '%s' in %s"
+              .formatted(field, ObservedIds.excerpt(items.subList(0, 1))));
+    }
+  }
+
+  /** Returns the value of a field, or null if there is none. */
+  public static @Nullable Object value(@Nullable Object item, String field) {
+    if (!field.startsWith("/")) {
+      return field.isEmpty()
+          ? item
+          : parsed(item) instanceof Map<?, ?> object ? object.get(field) : null;
+    }
+    Object found = item;
+    for (String token : field.substring(1).split("/", -1)) {
+      found = PlainJson.at(parsed(found), "/" + token);
+    }
+    return found;
+  }
+
+  private static @Nullable Object parsed(@Nullable Object value) {
+    return value instanceof String text
+            && (text.stripLeading().startsWith("{") || text.stripLeading().startsWith("["))
+        ? PlainJson.read(text).map(PlainJson.Read::value).orElse(text)
+        : value;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.ordeal.workloads.internal.actions;
+
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.client.http.Http;
+import dev.ordeal.harness.client.http.HttpAnswer;
+import dev.ordeal.harness.client.http.HttpCall;
+import dev.ordeal.harness.client.http.HttpSession;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.shared.Secrets;
+import dev.ordeal.workloads.internal.JsonFields;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Opens the clients of an action that is one HTTP request. */
+public final class HttpAction implements RunConnector {
+  /** Creates the request for an action's input. */
+  @FunctionalInterface
+  public interface Call {
+    /** Returns the request, without sending it. */
+    HttpCall create(HttpSession http, Object id) throws Exception;
+  }
+
+  private final Http http;
+  private final Call call;
+  private final Optional<String> idField;
+
+  /** Keeps the idempotency keys of runs apart, whose servers may generate the same ids. */
+  private final UUID run = UUID.randomUUID();
+
+  /** Creates the connector of an action whose response is ignored. */
+  public HttpAction(Http http, Call call) {
+    this(http, call, Optional.empty());
+  }
+
+  private HttpAction(Http http, Call call, Optional<String> idField) {
+    this.http = Objects.requireNonNull(http, "http");
+    this.call = call;
+    this.idField = idField;
+  }
+
+  /** Returns a copy whose clients return the id in a field or a header of the response. */
+  public HttpAction readingId(String field) {
+    return new HttpAction(http, call, Optional.of(field));
+  }
+
+  @Override
+  public Client.Connector forRun() {
+    return new HttpAction(http, call, idField);
+  }
+
+  @Override
+  public Client connect(Node node) throws Exception {
+    return http.connector(session -> op -> send(session, op)).connect(node);
+  }
+
+  private Op send(HttpSession session, Op op) throws Exception {
+    Object id = Objects.requireNonNull(op.value());
+    // Even a GET may have effects here, so its timeout must be indeterminate.
+    HttpCall request =
+        call.create(session, id).changing().identifiedAs(run + " " + op.f() + " " + id);
+    return request.complete(
+        op, response -> idField.map(field -> op.ok(id(response, field))).orElseGet(op::ok));
+  }
+
+  /** Returns the id, or else the response, which shows why there is none. */
+  private static Object id(HttpAnswer response, String field) {
+    return Optional.<Object>ofNullable(JsonFields.value(response.value(), field))
+        .or(
+            () ->
+                response
+                    .header(field)
+                    .map(url -> url.replaceFirst("/*([?#].*)?$", "").replaceFirst(".*/", "")))
+        .filter(id -> id instanceof Long || id instanceof String)
+        .orElseGet(() -> Map.of("response", Secrets.redact(response.toString())));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.ordeal.workloads.internal.actions;
+
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.PlainData;
+import dev.ordeal.workloads.internal.RowList;
+import java.sql.Timestamp;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the result of an observer into plain data for the history, and validates it. */
+public final class ObserverResults {
+  private ObserverResults() {}
+
+  /**
+   * Returns the value of an observation.
+   *
+   * @throws IllegalStateException if the result does not suit the observer's rule
+   */
+  static List<?> plain(@Nullable Collection<?> result, Declaration declared) {
+    Rule rule = declared.rule();
+    Stream<@Nullable Object> items = items(result);
+    if (rule == Rule.ALWAYS || rule == Rule.EVENTUALLY) {
+      return items.limit(ObservedIds.MOST_ITEMS).map(ObserverResults::plainItem).toList();
+    } else if (rule == Rule.AGREEMENT) {
+      return items.toList();
+    } else if (result instanceof Set && rule == Rule.ORDER) {
+      throw new IllegalStateException(
+          "the observer returned a Set, which cannot show an order. Return a List of the events"
+              + " in the order of their arrival, and use no DISTINCT");
+    } else if (result instanceof Set && rule != Rule.AT_LEAST_ONCE) {
+      throw new IllegalStateException(
+          "the observer returned a Set, which cannot show duplicates. Return a List with the id"
+              + " once for each occurrence, and use no DISTINCT");
+    }
+    var rows = items.map(ObserverResults::row).toList();
+    var problem =
+        (result instanceof RowList list
+                ? ObservedRows.widthProblem(rule, list.columns())
+                : Optional.<String>empty())
+            .or(() -> ObservedRows.problem(declared, rows));
+    if (problem.isPresent()) {
+      throw new IllegalStateException(problem.get());
+    }
+    return rows;
+  }
+
+  /**
+   * Returns the results of two views as that of one observation.
+   *
+   * @throws IllegalStateException if their numbers of columns differ
+   */
+  public static List<?> views(@Nullable Collection<?> first, @Nullable Collection<?> second) {
+    var left = items(first).map(ObserverResults::row).toList();
+    var right = items(second).map(ObserverResults::row).toList();
+    int leftWidth = width(first, left);
+    int rightWidth = width(second, right);
+    if (leftWidth > 0 && rightWidth > 0 && leftWidth != rightWidth) {
+      throw new IllegalStateException(
+          "the views must have the same number of columns, but have %d and %d"
+              .formatted(leftWidth, rightWidth));
+    }
+    return List.of(left, right);
+  }
+
+  /** Returns the number of columns, or 0 if nothing shows it. */
+  private static int width(@Nullable Collection<?> result, List<?> rows) {
+    return result instanceof RowList list
+        ? list.columns()
+        : rows.isEmpty() ? 0 : ObservedRows.width(rows.get(0));
+  }
+
+  private static Stream<@Nullable Object> items(@Nullable Collection<?> result) {
+    if (result == null) {
+      throw new IllegalStateException("the observer returned null instead of a collection");
+    }
+    // Unlike iteration, toArray is atomic for synchronized collections.
+    return Arrays.stream(result.toArray());
+  }
+
+  private static @Nullable Object row(@Nullable Object item) {
+    if (item instanceof List<?> cells) {
+      return cells.size() == 1
+          ? row(cells.get(0))
+          : cells.stream().map(ObserverResults::cell).toList();
+    }
+    return ObservedIds.normalized(cell(item));
+  }
+
+  private static @Nullable Object cell(@Nullable Object value) {
+    if (value instanceof Timestamp time) {
+      return time.toInstant().toString();
+    }
+    return value == null ? null : ObservedIds.normalized(value);
+  }
+
+  private static @Nullable Object plainItem(@Nullable Object item) {
+    try {
+      return PlainData.of(item);
+    } catch (IllegalArgumentException notPlain) {
+      return String.valueOf(item);
+    }
+  }
+}
