@@ -16,6 +16,8 @@ import java.util.TreeMap;
  * @param ports the addresses for each additional port that was declared on the backend, by name
  * @param endpoints in a cluster of services, the address through which this node must reach each
  *     port of each node
+ * @param advertised in a cluster of services, the address that each node that Ordeal starts must
+ *     advertise for each of its ports, if it sends its own address to its clients
  */
 public record NodePlace(
     String name,
@@ -23,14 +25,15 @@ public record NodePlace(
     SortedMap<String, HostPort> peers,
     String data,
     SortedMap<String, Port> ports,
-    List<Endpoint> endpoints) {
+    List<Endpoint> endpoints,
+    List<Endpoint> advertised) {
   /**
    * The address through which a node reaches a port of a node of some service.
    *
    * @param service the name of the service
    * @param node the name of the node
    * @param port the name of the port, which is empty for the main port
-   * @param address the address of a proxy that only this link uses
+   * @param address an address that leads through the link from the node that connects to it
    */
   public record Endpoint(String service, String node, String port, HostPort address) {}
 
@@ -56,6 +59,18 @@ public record NodePlace(
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
     endpoints = List.copyOf(endpoints);
+    advertised = List.copyOf(advertised);
+  }
+
+  /** Creates an instance without advertised addresses. */
+  public NodePlace(
+      String name,
+      HostPort listen,
+      SortedMap<String, HostPort> peers,
+      String data,
+      SortedMap<String, Port> ports,
+      List<Endpoint> endpoints) {
+    this(name, listen, peers, data, ports, endpoints, List.of());
   }
 
   /** Creates an instance for a node of a cluster without services. */
@@ -103,7 +118,7 @@ public record NodePlace(
 
   /** Returns the address of a named port, as {@link #service(String)} does for the main port. */
   public HostPort service(String service, String port) {
-    return addresses(service, port).stream()
+    return addresses(endpoints, service, port).stream()
         .findFirst()
         .orElseThrow(
             () ->
@@ -113,8 +128,8 @@ public record NodePlace(
                             service, port.isEmpty() ? "" : " with a port " + port, services())));
   }
 
-  List<HostPort> addresses(String service, String port) {
-    return endpoints.stream()
+  static List<HostPort> addresses(List<Endpoint> all, String service, String port) {
+    return all.stream()
         .filter(one -> one.service().equals(service) || one.node().equals(service))
         .filter(one -> one.port().equals(port))
         .map(Endpoint::address)
@@ -147,7 +162,9 @@ public record NodePlace(
    * node, as in {@code ${n1.host}}, or to a named port, as in {@code ${peer.port}} and {@code
    * ${n1.peer.port}}.
    *
-   * <p>The name of a service works like that of a node, as in {@code ${db.address}}.
+   * <p>The name of a service works like that of a node, as in {@code ${db.address}}. The word
+   * {@code advertised} before the last part selects an {@linkplain #advertised advertised address},
+   * as in {@code ${advertised.port}} and {@code ${cache.bus.advertised.addresses}}.
    *
    * @throws SetupFailure if a placeholder is unknown; the message lists the valid ones
    */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the placeholders in a text with the values of a node; see {@link NodePlace#fill}. */
@@ -42,7 +44,9 @@ final class PlaceText {
       case "data" -> Optional.of(place.data());
       default -> {
         var segments = List.of(words.split("\\.", -1));
-        yield address(new ArrayDeque<>(segments)).or(() -> ofService(segments));
+        yield address(new ArrayDeque<>(segments))
+            .or(() -> ofService(place.endpoints(), segments))
+            .or(() -> advertised(segments));
       }
     };
   }
@@ -55,12 +59,23 @@ final class PlaceText {
   }
 
   /** Resolves {@code db.host}, {@code db.admin.host} and the like. */
-  private Optional<String> ofService(List<String> words) {
+  private static Optional<String> ofService(
+      List<NodePlace.Endpoint> endpoints, List<String> words) {
     if (words.size() != 2 && words.size() != 3) {
       return Optional.empty();
     }
-    var all = place.addresses(words.get(0), words.size() == 3 ? words.get(1) : "");
+    var all = NodePlace.addresses(endpoints, words.get(0), words.size() == 3 ? words.get(1) : "");
     return all.isEmpty() ? Optional.empty() : part(words.get(words.size() - 1), all.get(0), all);
+  }
+
+  /** Resolves {@code advertised.host}, {@code db.admin.advertised.host} and the like. */
+  private Optional<String> advertised(List<String> words) {
+    var plain = new ArrayList<>(words);
+    if (plain.size() < 2 || !plain.remove(plain.size() - 2).equals("advertised")) {
+      return Optional.empty();
+    }
+    var own = Stream.concat(Stream.of(place.name()), plain.stream()).toList();
+    return ofService(place.advertised(), own).or(() -> ofService(place.advertised(), plain));
   }
 
   /**
@@ -102,7 +117,9 @@ final class PlaceText {
                 .formatted(open, place.name(), place.all().keySet(), place.ports().keySet())
             + (place.services().isEmpty()
                 ? ""
-                : "; the services with ports are " + place.services())
+                : "; the services with ports are "
+                    + place.services()
+                    + ", and one that Ordeal starts also has ${advertised.address}")
             + ". To keep the text as it is, write $"
             + open);
   }

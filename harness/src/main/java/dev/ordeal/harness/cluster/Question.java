@@ -107,6 +107,26 @@ public record Question(String says, Optional<String> answer) {
     return saying("AMQP\0\0\t\1");
   }
 
+  /** Returns a probe that sends an ApiVersions request to a Kafka broker. */
+  public static Question kafka() {
+    return saying("\0\0\0\n" + "\0\u0012\0\0" + "\0\0\0\1" + "\0\0");
+  }
+
+  /**
+   * Returns a probe that logs in to MariaDB or MySQL as the user {@code ordeal}. The server may
+   * deny that. Unlike an incomplete handshake, a denial does not make it block the host.
+   */
+  public static Question mariadb() {
+    return saying("(\0\0\1" + "\0\u0082\0\0" + "\0\0\0\1" + "!" + "\0".repeat(23) + "ordeal\0\0");
+  }
+
+  /** Returns a probe that sends the {@code isMaster} handshake to MongoDB. */
+  public static Question mongodb() {
+    var header = ":\0\0\0" + "\1\0\0\0" + "\0\0\0\0" + "\u00d4\7\0\0";
+    var query = "\0\0\0\0" + "admin.$cmd\0" + "\0\0\0\0" + "\1\0\0\0";
+    return saying(header + query + "\u0013\0\0\0" + "\u0010isMaster\0\1\0\0\0" + "\0");
+  }
+
   /**
    * Returns a copy of this probe that accepts only a response that contains these bytes.
    *

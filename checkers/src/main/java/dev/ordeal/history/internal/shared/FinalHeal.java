@@ -21,11 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param recovery the duration of the final phase, unless it ends early or is extended
  * @param cap the duration to which it may be extended; equal to {@code recovery} if the user set
  *     that
+ * @param longestTimeout how long the system may wait in a timeout, without any progress
  * @param standbys the nodes that may reject every request, if the user declared them
  */
 public record FinalHeal(
-    List<String> nodes, Duration recovery, Duration cap, Optional<List<String>> standbys) {
-  /** The cap of a trial whose user has set no recovery time. */
+    List<String> nodes,
+    Duration recovery,
+    Duration cap,
+    Duration longestTimeout,
+    Optional<List<String>> standbys) {
+  /** The cap of a trial whose user has set no recovery time, with common timeouts. */
   public static final Duration DEFAULT_CAP = Duration.ofMinutes(5);
 
   /** Outlasts the common defaults of timeouts, leases and circuit breakers: 30 s or a minute. */
@@ -40,6 +45,7 @@ public record FinalHeal(
   private static final String NODES = "clients";
   private static final String RECOVERY = "recovery-ms";
   private static final String CAP = "cap-ms";
+  private static final String TIMEOUT = "timeout-ms";
   private static final String STANDBYS = "standbys";
   private static final Duration LONGEST_STABILITY = Duration.ofSeconds(2);
   private static final int STABILITY_SHARE = 5;
@@ -47,6 +53,12 @@ public record FinalHeal(
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
+  }
+
+  /** Creates the settings for a system with common timeouts. */
+  public FinalHeal(
+      List<String> nodes, Duration recovery, Duration cap, Optional<List<String>> standbys) {
+    this(nodes, recovery, cap, LONGEST_TIMEOUT, standbys);
   }
 
   /** Creates the settings of a final phase that is never extended. */
@@ -111,8 +123,11 @@ public record FinalHeal(
           input.get(STANDBYS) instanceof List<?> declared
               ? Optional.of(names(declared))
               : Optional.empty();
+      var timeout =
+          input.get(TIMEOUT) instanceof Long known ? Duration.ofMillis(known) : LONGEST_TIMEOUT;
       return Optional.of(
-          new FinalHeal(names(nodes), Duration.ofMillis(millis), Duration.ofMillis(cap), standbys));
+          new FinalHeal(
+              names(nodes), Duration.ofMillis(millis), Duration.ofMillis(cap), timeout, standbys));
     }
     return Optional.empty();
   }
@@ -133,6 +148,9 @@ public record FinalHeal(
     input.put(RECOVERY, recovery.toMillis());
     if (!cap.equals(recovery)) {
       input.put(CAP, cap.toMillis());
+    }
+    if (!longestTimeout.equals(LONGEST_TIMEOUT)) {
+      input.put(TIMEOUT, longestTimeout.toMillis());
     }
     standbys.ifPresent(declared -> input.put(STANDBYS, declared));
     return input;

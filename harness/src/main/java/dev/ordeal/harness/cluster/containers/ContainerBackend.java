@@ -82,8 +82,8 @@ public final class ContainerBackend implements Backend {
 
   /**
    * Returns a backend whose nodes are the Testcontainers containers that the function creates.
-   * Ordeal sets their network, host name and labels. A container's own wait strategy applies only
-   * to its first start.
+   * Ordeal sets their network, host name and labels. A container's own wait strategy applies to
+   * each start.
    */
   public static ContainerBackend of(
       int nodes, Function<NodePlace, ? extends GenericContainer<?>> containers) {

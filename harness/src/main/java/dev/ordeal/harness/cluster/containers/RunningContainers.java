@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.containers.internal.AdoptedContainers;
 import dev.ordeal.harness.cluster.running.RunningBackend;
+import dev.ordeal.harness.cluster.running.RunningRunner;
 import java.util.List;
 import java.util.function.Supplier;
 import org.testcontainers.containers.ContainerState;
@@ -29,7 +30,8 @@ public final class RunningContainers {
   @SafeVarargs
   @SuppressWarnings("varargs")
   public static RunningBackend at(int port, Supplier<? extends ContainerState>... containers) {
-    var runner = new AdoptedContainers(port, List.of(containers)).runner();
+    var runner =
+        new AdoptedContainers(port, List.of(containers), RunningRunner.START_TIMEOUT).runner();
     var kill = runner.way(Deed.KILL);
     var stop = runner.way(Deed.STOP);
     var pause = runner.way(Deed.PAUSE);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,12 +69,20 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example li
         .ports()
         .keySet()
         .forEach(port -> more.put(port, new NodePlace.Port(free.take(), others(free))));
-    var endpoints =
-        like.place().endpoints().stream()
-            .map(one -> new NodePlace.Endpoint(one.service(), one.node(), one.port(), free.take()))
-            .toList();
-    var name = like.place().name();
-    return new NodePlace(name, free.take(), others(free), folder.toString(), more, endpoints);
+    return new NodePlace(
+        like.place().name(),
+        free.take(),
+        others(free),
+        folder.toString(),
+        more,
+        unused(like.place().endpoints(), free),
+        unused(like.place().advertised(), free));
+  }
+
+  private static List<NodePlace.Endpoint> unused(List<NodePlace.Endpoint> all, LoopbackPorts free) {
+    return all.stream()
+        .map(one -> new NodePlace.Endpoint(one.service(), one.node(), one.port(), free.take()))
+        .toList();
   }
 
   /** Returns peer addresses on which nothing listens. */

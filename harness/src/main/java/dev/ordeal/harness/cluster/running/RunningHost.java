@@ -8,7 +8,9 @@ import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
 import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
@@ -53,6 +55,11 @@ final class RunningHost extends ServiceHost {
 
   @Override
   protected void prepare() {
+    if (spec().server().filter(KnownServer::advertisesItself).isPresent()
+        && runner.addresses().get(0) instanceof AdvertisingServer server) {
+      server.redirect(
+          client -> parts().advertised().route(client, spec().name(), LinkLayout.FIRST));
+    }
     if (!isInThisJvm()) {
       spec().nodeNames().forEach(name -> homes.put(name, lookUp(name)));
     }

@@ -36,6 +36,9 @@ public record RunningRunner(
     Predicate<Node> isUp,
     List<Function<ClusterParts, LinkServer>> links)
     implements Runner {
+  /** The default time limit for a node to become ready. */
+  public static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
   /**
    * A fault and its heal.
    *
@@ -48,7 +51,7 @@ public record RunningRunner(
   /** Returns a service with the default settings for running nodes. */
   public static ServiceSpec service(int nodes, List<Supplier<String>> addresses) {
     var runner = new RunningRunner(List.copyOf(addresses), Map.of(), node -> true, List.of());
-    var spec = new ServiceSpec(runner, NodeSettings.of(nodes, Duration.ofSeconds(10)));
+    var spec = new ServiceSpec(runner, NodeSettings.of(nodes, START_TIMEOUT));
     return addresses.isEmpty() ? spec.withoutPorts() : spec;
   }
 

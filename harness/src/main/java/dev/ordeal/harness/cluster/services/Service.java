@@ -88,6 +88,34 @@ public final class Service {
     return of(name, ProcessRunner.service(1, command));
   }
 
+  /**
+   * Returns a service that runs this machine's PostgreSQL, with empty data. The user {@code
+   * postgres} needs no password for the database {@code postgres}. {@link #arguments} go to the
+   * server.
+   */
+  public static Service postgres(String name) {
+    return LocalServers.postgres(name);
+  }
+
+  /**
+   * Returns a service that runs this machine's Redis, which keeps its data when it is killed.
+   * {@link #arguments} go to the server.
+   */
+  public static Service redis(String name) {
+    return LocalServers.redis(name);
+  }
+
+  /**
+   * Returns a service that runs a Kafka broker from the test dependency {@code
+   * org.apache.kafka:kafka_2.13}. Its replicas form one cluster. {@link #arguments} go to the
+   * broker, as in {@code "--override", "num.partitions=3"}.
+   *
+   * @throws dev.ordeal.harness.cluster.SetupFailure if the broker is not on the class path
+   */
+  public static Service kafka(String name) {
+    return LocalServers.kafka(name);
+  }
+
   /** Returns a service that runs an image. Its default port is the one that the image exposes. */
   public static Service container(String name, String image) {
     return of(name, ContainerRunner.service(1, image, ImageSource.named(image)));

@@ -39,6 +39,7 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
         routes.add(new Route(to.service(), new HostPort(to.service(), number)));
       }
     }
+    place.advertised().forEach(to -> routes.add(new Route(to.service(), to.address())));
     return routes;
   }
 

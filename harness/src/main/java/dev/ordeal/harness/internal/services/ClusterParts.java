@@ -22,6 +22,7 @@ public final class ClusterParts {
   private final FileLogs logs;
   private final Agents agents;
   private final LoopbackPorts ports = new LoopbackPorts();
+  private final AdvertisedAddresses advertised = new AdvertisedAddresses(this);
   private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
   private final Map<String, AtomicLong> lookups = new ConcurrentHashMap<>();
 
@@ -45,6 +46,10 @@ public final class ClusterParts {
 
   public Wiring wiring() {
     return wiring;
+  }
+
+  public AdvertisedAddresses advertised() {
+    return advertised;
   }
 
   public NodeData data() {

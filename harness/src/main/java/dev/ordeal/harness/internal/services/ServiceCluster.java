@@ -26,6 +26,7 @@ import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
+import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.UncheckedIOException;
@@ -79,6 +80,7 @@ public final class ServiceCluster implements Cluster {
     }
     if (topology.isNamed()) {
       capabilities.with(Services.class, topology::described).with(Roles.class, topology::roles);
+      capabilities.withAny(ClientTimeout.class, topology::clientTimeout);
     }
   }
 
@@ -282,6 +284,7 @@ public final class ServiceCluster implements Cluster {
       isClosed = true;
       var steps = new ArrayDeque<Runnable>();
       parts.hosts().forEach(host -> steps.addFirst(host::close));
+      steps.add(parts.advertised()::close);
       parts.wiring().servers().forEach(server -> steps.add(server::close));
       steps.addAll(
           List.of(

@@ -6,6 +6,7 @@ import dev.ordeal.harness.internal.nodes.NodeSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ public final class ServiceSpec {
   private Map<String, Integer> ports = Map.of(LinkLayout.FIRST, UNNUMBERED);
   private List<String> dependencies = List.of();
   private List<String> aliases = List.of();
+  private Optional<KnownServer> server = Optional.empty();
   private boolean isExempt;
   private boolean isHttp;
   private boolean isJob;
@@ -49,6 +51,7 @@ public final class ServiceSpec {
     copy.ports = ports;
     copy.dependencies = dependencies;
     copy.aliases = aliases;
+    copy.server = server;
     copy.isExempt = isExempt;
     copy.isHttp = isHttp;
     copy.isJob = isJob;
@@ -120,6 +123,15 @@ public final class ServiceSpec {
   /** Returns the host names by which containers reach this service, besides its name. */
   public List<String> aliases() {
     return aliases;
+  }
+
+  /** Returns the common dependency that the nodes run, if it is known. */
+  public Optional<KnownServer> server() {
+    return server;
+  }
+
+  ServiceSpec with(KnownServer known) {
+    return changed(copy -> copy.server = Optional.of(known));
   }
 
   public boolean isExempt() {

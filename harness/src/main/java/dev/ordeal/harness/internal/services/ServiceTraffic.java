@@ -79,4 +79,9 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   public long lookups(String node) {
     return parts.lookups(node).get();
   }
+
+  @Override
+  public long unattributed(String node) {
+    return parts.advertised().unattributed(node);
+  }
 }

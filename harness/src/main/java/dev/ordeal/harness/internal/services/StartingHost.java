@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -80,8 +81,11 @@ public abstract class StartingHost extends ServiceHost {
         .forEach(
             port -> named.put(port, new NodePlace.Port(listen(node, port), peers(node, port))));
     var first = LinkLayout.FIRST;
+    var endpoints = endpoints(to -> true, (to, port) -> route(node, to, port));
+    var advertised = endpoints(ServiceSpec::isStarted, parts().advertised()::of);
     var place =
-        new NodePlace(node, listen(node, first), peers(node, first), data, named, endpoints(node));
+        new NodePlace(
+            node, listen(node, first), peers(node, first), data, named, endpoints, advertised);
     var routes = new AgentPeers(parts().topology(), parts().wiring()).routes(place);
     parts().agents().place(node, data, routes);
     return place;
@@ -95,13 +99,14 @@ public abstract class StartingHost extends ServiceHost {
     return peers;
   }
 
-  private List<NodePlace.Endpoint> endpoints(String from) {
+  private List<NodePlace.Endpoint> endpoints(
+      Predicate<ServiceSpec> isWanted, BiFunction<String, String, HostPort> address) {
     var topology = parts().topology();
     var endpoints = new ArrayList<NodePlace.Endpoint>();
     for (String to : topology.isNamed() ? topology.nodes() : List.<String>of()) {
       var service = topology.of(to);
-      for (String port : service.ports()) {
-        endpoints.add(new NodePlace.Endpoint(service.name(), to, port, route(from, to, port)));
+      for (String port : isWanted.test(service) ? service.ports() : List.<String>of()) {
+        endpoints.add(new NodePlace.Endpoint(service.name(), to, port, address.apply(to, port)));
       }
     }
     return endpoints;

@@ -4,12 +4,15 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -102,6 +105,11 @@ public final class Topology {
     return service;
   }
 
+  /** Returns whether a node belongs to the service to which clients connect. */
+  boolean servesClients(String node) {
+    return of(node).name().equals(entry.name());
+  }
+
   /** Returns the first node of the service with this name, or else the name itself. */
   String firstNode(String name) {
     return nodes().stream().filter(node -> of(node).name().equals(name)).findFirst().orElse(name);
@@ -162,6 +170,15 @@ public final class Topology {
                 one.isJob()
                     ? called(one)
                     : Stream.of(one.name()).filter(any -> !one.ports().isEmpty()));
+  }
+
+  /** Returns the longest default timeout of the clients of the known servers, if there are any. */
+  Optional<ClientTimeout> clientTimeout() {
+    return services().stream()
+        .flatMap(one -> one.server().stream())
+        .map(KnownServer::clientTimeout)
+        .max(Comparator.naturalOrder())
+        .map(ClientTimeout::new);
   }
 
   /** Returns a role for each service, with the clients at the entry service. */

@@ -6,10 +6,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +55,14 @@ public final class LocalSockets {
     return listeners.stream().anyMatch(listener -> leadsTo(address, listener.local()));
   }
 
+  /** Returns the client's end of a connection that this JVM has accepted from this machine. */
+  public Optional<TcpSocket> clientOf(Socket accepted) {
+    return all.stream()
+        .filter(one -> one.local().equals(accepted.getRemoteSocketAddress()))
+        .filter(one -> one.remote().equals(accepted.getLocalSocketAddress()))
+        .max(Comparator.comparingLong(TcpSocket::key));
+  }
+
   /** Returns text that changes whenever a UDP socket of this namespace receives data. */
   List<String> datagramCounters() {
     return Stream.of("snmp", "snmp6")
@@ -62,7 +72,8 @@ public final class LocalSockets {
         .toList();
   }
 
-  NodeSockets ofThisJvm() {
+  /** Returns the sockets that this JVM has open. */
+  public NodeSockets ofThisJvm() {
     if (thisJvm == null) {
       thisJvm = of(List.of(THIS_JVM));
     }

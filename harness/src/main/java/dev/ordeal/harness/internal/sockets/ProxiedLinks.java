@@ -22,4 +22,7 @@ public interface ProxiedLinks {
 
   /** Returns how often probes and test code have requested a node's direct address. */
   long lookups(String node);
+
+  /** Returns how many connections of unknown senders a node's advertised addresses have had. */
+  long unattributed(String node);
 }

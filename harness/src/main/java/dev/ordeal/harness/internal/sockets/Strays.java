@@ -35,6 +35,7 @@ final class Strays implements AutoCloseable {
   private final DirectTraffic traffic;
   private final Map<String, StrayCount> counts = new HashMap<>();
   private final Map<String, Map<String, UnixListener>> listeners = new HashMap<>();
+  private final Map<String, Long> unattributed = new HashMap<>();
   private final List<Interval> polls = new ArrayList<>();
   private Optional<SockDiag> diag = Optional.empty();
   private @Nullable SocketSample sample;
@@ -109,6 +110,12 @@ final class Strays implements AutoCloseable {
 
   private void pollNode(String node, long previous) {
     count(node).addLookups(links.lookups(node), new Interval(previous, System.nanoTime()));
+    long total = links.unattributed(node);
+    for (long i = Objects.requireNonNullElse(unattributed.put(node, total), total);
+        i < total;
+        i++) {
+      add(new DirectUse(node, Kind.SHORT, "advertised address", since(previous)));
+    }
     listeners(node)
         .forEach(
             (path, listener) -> {

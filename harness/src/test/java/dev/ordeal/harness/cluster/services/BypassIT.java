@@ -13,8 +13,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
@@ -118,13 +116,10 @@ class BypassIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_process_that_uses_a_published_port_is_found(boolean isAdopted) throws Exception {
+  @Test
+  void a_process_that_uses_a_published_port_is_found() throws Exception {
     try (var db = database()) {
-      if (isAdopted) {
-        db.start();
-      }
+      db.start();
       try (var cluster =
               Callers.open(
                   Stack.of(Callers.process("app").dependsOn(Service.container("db", db))), folder);

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 @RequiresContainers
@@ -66,7 +69,10 @@ class StackIT {
           .hasMessageContaining("supplier");
 
       try (var cluster = Callers.open(stack, folder)) {
+        var mapped = container.getHost() + ":" + container.getFirstMappedPort();
         Callers.assertProxied(cluster, "app", "$NEEDS", "db");
+        Callers.restart(cluster, "db");
+        Callers.assertProxied(cluster, "app", mapped, "db");
       }
       assertThat(container.isRunning()).isFalse();
 
@@ -75,7 +81,40 @@ class StackIT {
         Callers.restart(cluster, "db");
         Callers.assertProxied(cluster, "app", "$NEEDS", "db");
       }
-      assertThat(container.isRunning()).isTrue();
+      var mapped = container.getHost() + ":" + container.getFirstMappedPort();
+      assertThat(Caller.ask(mapped, "name")).isEqualTo("db");
+    }
+  }
+
+  @Test
+  void a_restart_runs_the_wait_strategy_and_a_failed_wait_keeps_the_log() throws IOException {
+    var responses = new CopyOnWriteArrayList<String>();
+    var strategy =
+        new AbstractWaitStrategy() {
+          @Override
+          protected void waitUntilReady() {
+            Wait.forLogMessage("listening\\s*", 1).waitUntilReady(waitStrategyTarget);
+            var mapped =
+                waitStrategyTarget.getHost() + ":" + waitStrategyTarget.getFirstMappedPort();
+            responses.add(Caller.ask(mapped, "name"));
+            if (responses.size() == 3) {
+              throw new IllegalStateException("the schema is missing");
+            }
+          }
+        };
+    try (var container = new GenericContainer<>(Callers.IMAGE.build())) {
+      container.withCommand(Caller.class.getName(), "db", "0.0.0.0", "5432");
+      var stack =
+          Stack.of(Service.container("db", container.withExposedPorts(5432).waitingFor(strategy)));
+      try (var cluster = Callers.open(stack, folder)) {
+        Callers.restart(cluster, "db");
+      }
+      assertThat(responses).containsExactly("db", "db");
+
+      var second = Files.createDirectory(folder.resolve("second"));
+      assertThatThrownBy(() -> Callers.open(stack, second))
+          .hasMessageContainingAll("the schema is missing", "listening");
+      assertThat(second.resolve("db.log")).content().contains("listening");
     }
   }
 

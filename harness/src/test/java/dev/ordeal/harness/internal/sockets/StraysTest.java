@@ -72,6 +72,11 @@ class StraysTest {
     }
 
     @Override
+    public long unattributed(String node) {
+      return 0;
+    }
+
+    @Override
     public long lookups(String node) {
       return 0;
     }

@@ -7,7 +7,6 @@ import dev.ordeal.checkers.actions.internal.shared.Recurrence;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.history.internal.shared.ProgressRate;
@@ -147,7 +146,7 @@ public record Settling(
         (!actions.isDone() || !ledger.isConsistent() || polls.stream().anyMatch(Poll::awaitsJob))
             && !ledger.isBeyondRepair();
     return isWorkLeft
-        ? Math.max(stuck, window.start() + FinalHeal.LONGEST_TIMEOUT.toNanos())
+        ? Math.max(stuck, window.start() + window.settings().longestTimeout().toNanos())
         : stuck;
   }
 

@@ -2,36 +2,49 @@ package dev.ordeal.harness.cluster.containers.internal;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.ExposedPort;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningRunner;
 import dev.ordeal.harness.internal.containers.nodes.ContainerSockets;
+import dev.ordeal.harness.internal.containers.nodes.MappedPorts;
+import dev.ordeal.harness.internal.containers.nodes.RestartWait;
 import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
+import dev.ordeal.toxiproxy.internal.shared.Router;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerState;
+import org.testcontainers.containers.GenericContainer;
 
 /**
  * Kills, stops and pauses containers that the test has started itself.
  *
  * @param port the container port on which all nodes listen
  * @param containers suppliers of the containers, one per node
+ * @param startTimeout see {@link RestartWait#await}
  */
-public record AdoptedContainers(int port, List<Supplier<? extends ContainerState>> containers) {
+public record AdoptedContainers(
+    int port, List<Supplier<? extends ContainerState>> containers, Duration startTimeout) {
+  private static final int STOP_SECONDS = 2;
+
   /** Returns the runner of a service that consists of the containers. */
   public RunningRunner runner() {
     var addresses =
         containers.stream().<Supplier<String>>map(container -> new Server(this, container));
-    var start = on(AdoptedContainers::start);
-    return new RunningRunner(addresses.toList(), Map.of(), this::isListening, List.of())
+    NodeAction start = node -> start(container(node));
+    return new RunningRunner(addresses.toList(), Map.of(), this::isUp, List.of())
         .with(Deed.KILL, on((engine, id) -> engine.killContainerCmd(id).exec()), start)
         .with(Deed.STOP, on((engine, id) -> engine.stopContainerCmd(id).exec()), start)
         .with(
@@ -41,7 +54,7 @@ public record AdoptedContainers(int port, List<Supplier<? extends ContainerState
   }
 
   private record Server(AdoptedContainers all, Supplier<? extends ContainerState> container)
-      implements AddressedServer {
+      implements AddressedServer, AdvertisingServer {
     @Override
     public String get() {
       return all.address(container.get()).toString();
@@ -52,32 +65,56 @@ public record AdoptedContainers(int port, List<Supplier<? extends ContainerState
       var state = container.get();
       return ContainerSockets.addresses(state.getCurrentContainerInfo(), state.getHost());
     }
+
+    /** Only a restart frees the port that the server advertises. */
+    @Override
+    public void redirect(Function<Socket, Optional<Router.Hop>> route) {
+      var state = container.get();
+      var ports = KeptPorts.of(state);
+      ports.route(all.port, route);
+      if (!ports.isKept(all.port) && MappedPorts.areLocal(state.getHost())) {
+        state
+            .getDockerClient()
+            .restartContainerCmd(state.getContainerId())
+            .withTimeout(STOP_SECONDS)
+            .exec();
+        ports.keep();
+      }
+    }
   }
 
-  private static void start(DockerClient engine, String id) {
+  private static void start(ContainerState container) {
     try {
-      engine.startContainerCmd(id).exec();
+      container.getDockerClient().startContainerCmd(container.getContainerId()).exec();
     } catch (NotModifiedException alreadyRunning) {
       // The container's restart policy has already restarted it.
     }
+    KeptPorts.of(container).keep();
   }
 
   /**
    * Checks that the program listens; the engine accepts connections even before it does. The check
    * bypasses the clients' proxy, which a fault may have cut.
    */
-  private boolean isListening(Node node) {
-    return Listening.behind(address(container(node)));
+  private boolean isUp(Node node) {
+    var container = container(node);
+    if (!Listening.behind(address(container))) {
+      return false;
+    }
+    var first = container.getContainerInfo().getState().getStartedAt();
+    if (container instanceof GenericContainer<?> object
+        && MappedPorts.areLocal(container.getHost())
+        && !Objects.equals(first, object.getCurrentContainerInfo().getState().getStartedAt())) {
+      RestartWait.await(object, startTimeout);
+    }
+    return true;
   }
 
   /** Reads the current port mapping. Testcontainers does not notice that a restart changes it. */
   private HostPort address(ContainerState container) {
-    var ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts().getBindings();
-    var mapped = ports.get(ExposedPort.tcp(port));
-    var outside =
-        mapped == null || mapped.length == 0
-            ? container.getMappedPort(port).intValue()
-            : Integer.parseInt(mapped[0].getHostPortSpec());
+    int outside =
+        KeptPorts.mapped(container.getCurrentContainerInfo(), port)
+            .orElseGet(() -> container.getMappedPort(port));
     return new HostPort(container.getHost(), outside);
   }
 

@@ -62,7 +62,9 @@ public final class ObjectSource implements ContainerRunner.Source {
                   + " have dependencies or readyWhenLogged: let the trial start it")
               .formatted(spec.name()));
     }
-    var adopted = new AdoptedContainers(spec.number(LinkLayout.FIRST), List.of(() -> container));
+    var adopted =
+        new AdoptedContainers(
+            spec.number(LinkLayout.FIRST), List.of(() -> container), spec.nodes().startTimeout());
     return spec.withPorts(List.of()).with(adopted.runner());
   }
 

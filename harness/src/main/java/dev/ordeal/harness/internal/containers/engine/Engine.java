@@ -150,6 +150,11 @@ public final class Engine {
     return UNOBTAINABLE.contains(api.host() + " " + image);
   }
 
+  /** Returns whether {@link #start} runs the wait strategies of containers. */
+  public boolean runsWaitStrategies() {
+    return !isInSwarm;
+  }
+
   /** Starts a Testcontainers container on this engine. */
   public void start(GenericContainer<?> container) {
     if (isInSwarm) {

@@ -54,6 +54,7 @@ final class ContainerHost extends StartingHost {
   private final ContainerRunner runner;
   private final Map<String, NodeContainer> containers = new ConcurrentHashMap<>();
   private final Sidecars sidecars = new Sidecars();
+  private final MappedPorts mappedPorts;
   private volatile @Nullable ContainerNetwork network;
   private @Nullable Function<NodePlace, ? extends GenericContainer<?>> factory;
   private volatile Optional<PacketLinks> packets = Optional.empty();
@@ -63,6 +64,7 @@ final class ContainerHost extends StartingHost {
   ContainerHost(ServiceSpec spec, ContainerRunner runner, ClusterParts parts) {
     super(spec, parts);
     this.runner = runner;
+    this.mappedPorts = new MappedPorts(spec, parts.advertised());
     capabilities()
         .with(Pressure.class, () -> new ContainerPressure(this::container))
         .withAny(Machines.class, () -> network().fleet().machines())
@@ -140,6 +142,7 @@ final class ContainerHost extends StartingHost {
     parts().agents().folder(name).ifPresent(folder -> addAgent(container, folder));
     network().addNode(container, name);
     sidecars.host(name, container);
+    mappedPorts.showIn(container, name);
     network().fleet().provide(container, network().fleet().of(name));
     if (has(Option.DISKS)) {
       SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
@@ -217,6 +220,7 @@ final class ContainerHost extends StartingHost {
 
   @Override
   protected boolean isHealthy(Node node) {
+    container(node).awaitRestart(startTimeout());
     var check = runner.healthCheck();
     if (!check.isEmpty() && container(node).ask(check.toArray(String[]::new)).isEmpty()) {
       Waiting.pause(HEALTH_POLL);
@@ -337,6 +341,7 @@ final class ContainerHost extends StartingHost {
       Optional.ofNullable(network).ifPresent(ContainerNetwork::close);
     } finally {
       sidecars.close();
+      mappedPorts.restore();
       containers.values().forEach(NodeContainer::closeLog);
       closed = true;
       if (factory != null) {

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +42,22 @@ public record ImageSource(Function<Engine, String> image, Consumer<GenericContai
       return spec;
     }
     var engine = Engine.find();
-    return withExposed(spec, new Images(engine).exposedPorts(image.apply(engine)));
+    var name = image.apply(engine);
+    var exposed = new Images(engine).exposedPorts(name);
+    return KnownServer.ofImage(name)
+        .map(
+            server -> server.appliedTo(withExposed(withClientPort(spec, server, exposed), exposed)))
+        .orElseGet(() -> withExposed(spec, exposed));
+  }
+
+  private static ServiceSpec withClientPort(
+      ServiceSpec spec, KnownServer server, List<Integer> exposed) {
+    return exposed.stream()
+        .filter(port -> spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED)
+        .filter(server::isClientPort)
+        .min(Integer::compare)
+        .map(port -> spec.withPort(LinkLayout.FIRST, port))
+        .orElse(spec);
   }
 
   /**

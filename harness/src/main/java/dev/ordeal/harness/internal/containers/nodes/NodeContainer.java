@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,8 @@ final class NodeContainer {
   private final Supplier<GenericContainer<?>> make;
   private final ContainerLog log;
   private final List<Death> unaskedDeaths = new ArrayList<>();
-  private GenericContainer<?> container;
-  private int starts;
+  private final AtomicInteger starts = new AtomicInteger();
+  private volatile GenericContainer<?> container;
   private boolean wasReady;
 
   /** Uses {@code make} to create the container, initially and after each removal. */
@@ -60,19 +61,42 @@ final class NodeContainer {
 
   /** Creates and starts the container, without waiting until the node is ready. */
   private void create() {
-    log.mark("start " + ++starts + " of " + name);
+    markStart();
     try {
-      engine.start(container);
+      // Testcontainers removes a container whose wait fails, and its log with it.
+      StartedHook.during(() -> engine.start(container), container, this::followLog);
     } catch (RuntimeException failure) {
-      if (container.getContainerId() != null && inspect().isPresent()) {
-        log.follow(engine.client(), container.getContainerId());
-        log.finish();
-      }
+      log.finish();
       var words = innermost(failure);
       var why = SharedFolder.unseen(words).orElseGet(() -> words + "; " + explanation());
       throw new SetupFailure(name + " failed to start: " + why, failure);
     }
-    log.follow(engine.client(), container.getContainerId());
+    if (!engine.runsWaitStrategies()) {
+      followLog();
+    }
+  }
+
+  private void markStart() {
+    log.mark("start " + starts.incrementAndGet() + " of " + name);
+  }
+
+  private void followLog() {
+    log.follow(engine.client(), id());
+  }
+
+  /** Applies the wait strategy to a restart; see {@link RestartWait}. */
+  void awaitRestart(Duration startTimeout) {
+    if (starts.get() > 1 && engine.runsWaitStrategies()) {
+      // Testcontainers does not notice that a restart changes the mapped ports.
+      var ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts();
+      container
+          .getContainerInfo()
+          .getNetworkSettings()
+          .getPorts()
+          .getBindings()
+          .putAll(ports.getBindings());
+      RestartWait.await(container, startTimeout);
+    }
   }
 
   private static String innermost(Throwable failure) {
@@ -91,9 +115,9 @@ final class NodeContainer {
     }
     noteDeath();
     log.finish();
-    log.mark("start " + ++starts + " of " + name);
+    markStart();
     command("starting", () -> engine.client().startContainerCmd(id()).exec());
-    log.follow(engine.client(), id());
+    followLog();
   }
 
   synchronized void kill() {
@@ -182,7 +206,7 @@ final class NodeContainer {
   /** Notes that an exit from now on is unexpected; returns whether this start was a restart. */
   synchronized boolean ready() {
     wasReady = true;
-    return starts > 1;
+    return starts.get() > 1;
   }
 
   /** Returns the unrequested exits of the node that occurred after it had become ready. */

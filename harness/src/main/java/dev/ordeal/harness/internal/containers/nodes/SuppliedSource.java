@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.List;
 import java.util.function.Function;
@@ -13,7 +14,7 @@ import org.testcontainers.containers.GenericContainer;
 /** Takes each container of a service from a supplier of the user's. */
 public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     implements ContainerRunner.Source {
-  /** Adds the ports and network aliases that a Testcontainers object declares to a service. */
+  /** Adds the ports, the network aliases and the server of a Testcontainers object to a service. */
   public static ServiceSpec described(ServiceSpec spec, GenericContainer<?> container) {
     var exposed = spec.ports().isEmpty() ? List.<Integer>of() : container.getExposedPorts();
     var aliases = container.getNetworkAliases().stream().filter(one -> !one.startsWith("tc-"));
@@ -21,7 +22,11 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     if (spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED) {
       all = exposed.isEmpty() ? all.withoutPorts() : all.withPort(LinkLayout.FIRST, exposed.get(0));
     }
-    return all.withPortNumbers(exposed);
+    var described = all.withPortNumbers(exposed);
+    return KnownServer.ofClass(container.getClass())
+        .or(() -> KnownServer.ofImage(container.getDockerImageName()))
+        .map(server -> server.appliedTo(described))
+        .orElse(described);
   }
 
   @Override

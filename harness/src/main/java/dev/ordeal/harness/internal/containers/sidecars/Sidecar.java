@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.NetworkSettings;
 import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
@@ -50,7 +51,7 @@ public final class Sidecar implements AutoCloseable {
    */
   void host(GenericContainer<?> container) {
     container.withCreateContainerCmdModifier(this::join);
-    SidecarPorts.showIn(container, () -> network().getPorts());
+    var unused = ContainerInternals.showPorts(container, () -> network().getPorts());
   }
 
   private synchronized void join(CreateContainerCmd command) {

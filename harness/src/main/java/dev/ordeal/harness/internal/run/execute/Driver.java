@@ -17,6 +17,7 @@ import dev.ordeal.harness.internal.Tracing;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
 import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
@@ -248,10 +249,13 @@ final class Driver {
           "standbys must be among the nodes that serve clients, %s, but were %s"
               .formatted(names, standbys.orElseThrow()));
     }
+    var timeout = ClientTimeout.of(cluster);
+    var cap = FinalHeal.DEFAULT_CAP.plus(timeout).minus(FinalHeal.LONGEST_TIMEOUT);
     return new FinalHeal(
         settings.concurrency() < names.size() ? List.of() : names,
         settings.recovery(),
-        settings.hasDeadline() ? settings.recovery() : FinalHeal.DEFAULT_CAP,
+        settings.hasDeadline() ? settings.recovery() : cap,
+        timeout,
         standbys);
   }
 

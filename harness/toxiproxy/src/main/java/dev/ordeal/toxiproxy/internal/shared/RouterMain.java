@@ -3,16 +3,15 @@ package dev.ordeal.toxiproxy.internal.shared;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,13 +23,11 @@ import java.util.stream.Stream;
 /**
  * Listens on the ports of some services in a container network, and passes each connection on to an
  * address that depends on its port and on the container that it comes from. Several routes with the
- * same port and sender take turns. Resets, half-closes and the source port are passed on.
+ * same port and sender take turns.
  */
 public final class RouterMain {
   /** The line that is printed when all ports are open. */
   public static final String READY = "routing";
-
-  private static final int CONNECT_MILLIS = 10_000;
 
   private final Sockets sockets = new Sockets();
 
@@ -55,8 +52,7 @@ public final class RouterMain {
     var added = Stream.of(arguments).map(Route::parse).toList();
     routes.addAll(added);
     for (int port : added.stream().map(Route::port).distinct().toList()) {
-      var listener = new ServerSocket(port, Sockets.BACKLOG);
-      var unused = sockets.accept(listener, client -> sockets.run(() -> pass(client)));
+      var unused = new Router(new InetSocketAddress(port), this::next);
     }
   }
 
@@ -82,44 +78,14 @@ public final class RouterMain {
     new CountDownLatch(1).await();
   }
 
-  private void pass(Socket client) {
+  private Optional<Router.Hop> next(Socket client) {
     var sender = sender(client.getInetAddress());
     var route =
         routes.stream()
             .filter(one -> one.port() == client.getLocalPort() && one.sender().equals(sender))
             .min(Comparator.comparingLong(one -> one.uses().get()));
-    if (route.isEmpty()) {
-      sockets.reset(client);
-      return;
-    }
-    route.get().uses().incrementAndGet();
-    Socket next;
-    try {
-      next = connect(route.get(), client.getPort());
-    } catch (IOException refused) {
-      sockets.reset(client);
-      return;
-    }
-    var open = new AtomicInteger(2);
-    sockets.run(() -> copy(next, client, open));
-    copy(client, next, open);
-  }
-
-  /** Keeps the source port if it is free, because a sweep identifies connections by it. */
-  private Socket connect(Route route, int sourcePort) throws IOException {
-    var next = sockets.add(new Socket());
-    try {
-      next.setReuseAddress(true);
-      next.bind(new InetSocketAddress(sourcePort));
-      next.connect(new InetSocketAddress(route.host(), route.hostPort()), CONNECT_MILLIS);
-      return next;
-    } catch (IOException failure) {
-      sockets.release(next);
-      if (failure instanceof BindException && sourcePort != 0) {
-        return connect(route, 0);
-      }
-      throw failure;
-    }
+    route.ifPresent(chosen -> chosen.uses().incrementAndGet());
+    return route.map(chosen -> new Router.Hop(chosen.host(), chosen.hostPort(), false));
   }
 
   /**
@@ -153,21 +119,6 @@ public final class RouterMain {
       return List.of(InetAddress.getAllByName(name)).contains(address);
     } catch (UnknownHostException stopped) {
       return false;
-    }
-  }
-
-  private void copy(Socket from, Socket to, AtomicInteger open) {
-    try {
-      to.setTcpNoDelay(true);
-      from.getInputStream().transferTo(to.getOutputStream());
-      to.shutdownOutput();
-      if (open.decrementAndGet() == 0) {
-        sockets.release(from);
-        sockets.release(to);
-      }
-    } catch (IOException reset) {
-      sockets.reset(from);
-      sockets.reset(to);
     }
   }
 }

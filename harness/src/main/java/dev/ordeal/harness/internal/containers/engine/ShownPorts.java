@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.containers.sidecars;
+package dev.ordeal.harness.internal.containers.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.DockerClientDelegate;
@@ -6,31 +6,18 @@ import com.github.dockerjava.api.command.InspectContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Ports;
 import java.util.function.Supplier;
-import org.testcontainers.containers.GenericContainer;
 
 /**
- * Reports the ports that a {@link Sidecar} publishes as the ports of its node. Testcontainers' wait
- * strategies and {@code getMappedPort} then work for a user-defined container.
+ * A Docker client that reports other published ports for a container than the engine does.
+ * Testcontainers' wait strategies and {@code getMappedPort} then use those.
  */
-final class SidecarPorts extends DockerClientDelegate {
+final class ShownPorts extends DockerClientDelegate {
   private final DockerClient client;
   private final Supplier<Ports> published;
 
-  private SidecarPorts(DockerClient client, Supplier<Ports> published) {
+  ShownPorts(DockerClient client, Supplier<Ports> published) {
     this.client = client;
     this.published = published;
-  }
-
-  /** Replaces the container's client, for which Testcontainers has no setter. */
-  static void showIn(GenericContainer<?> container, Supplier<Ports> published) {
-    try {
-      var field = GenericContainer.class.getDeclaredField("dockerClient");
-      field.setAccessible(true);
-      field.set(container, new SidecarPorts(container.getDockerClient(), published));
-    } catch (ReflectiveOperationException changed) {
-      throw new IllegalStateException(
-          "this version of Testcontainers does not work with packets(): " + changed, changed);
-    }
   }
 
   @Override

@@ -1,0 +1,117 @@
+package dev.ordeal.harness.cluster.containers.internal;
+
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ExposedPort;
+import dev.ordeal.harness.internal.containers.nodes.MappedPorts;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.toxiproxy.internal.shared.Router;
+import dev.ordeal.toxiproxy.internal.shared.Router.Hop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.testcontainers.containers.ContainerState;
+
+/**
+ * Keeps the first mapped ports of a restarted container open in this JVM. The engine maps new ports
+ * at each start, but the Testcontainers object still reports the old ones, and the server may
+ * advertise them. They lead to the container until it is removed.
+ */
+final class KeptPorts {
+  private static final Map<String, KeptPorts> BY_ID = new HashMap<>();
+
+  private final ContainerState container;
+  private final String id;
+  private final Map<Integer, Router> routers = new ConcurrentHashMap<>();
+  private final Map<Integer, Function<Socket, Optional<Hop>>> routes = new ConcurrentHashMap<>();
+
+  private KeptPorts(ContainerState container) {
+    this.container = container;
+    this.id = container.getContainerId();
+  }
+
+  /** Returns the ports of a container, and releases those of containers that have been removed. */
+  static synchronized KeptPorts of(ContainerState container) {
+    BY_ID.values().removeIf(KeptPorts::closeIfRemoved);
+    return BY_ID.computeIfAbsent(container.getContainerId(), any -> new KeptPorts(container));
+  }
+
+  private boolean closeIfRemoved() {
+    boolean isRemoved = inspect().isEmpty();
+    if (isRemoved) {
+      routers.values().forEach(Router::close);
+    }
+    return isRemoved;
+  }
+
+  private Optional<InspectContainerResponse> inspect() {
+    try {
+      return Optional.of(container.getDockerClient().inspectContainerCmd(id).exec());
+    } catch (NotFoundException removed) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the port to which an inspection maps a TCP port of the container. */
+  static Optional<Integer> mapped(InspectContainerResponse inspected, int port) {
+    var bindings = inspected.getNetworkSettings().getPorts().getBindings();
+    return Optional.ofNullable(bindings.get(ExposedPort.tcp(port)))
+        .filter(all -> all.length > 0)
+        .map(all -> Integer.valueOf(all[0].getHostPortSpec()));
+  }
+
+  /** Returns whether this JVM listens on the first mapping of a container port. */
+  boolean isKept(int port) {
+    return routers.containsKey(port);
+  }
+
+  /** Lets a function choose the destinations for a port, for as long as it returns any. */
+  void route(int port, Function<Socket, Optional<Hop>> route) {
+    routes.put(port, route);
+  }
+
+  /**
+   * Listens on the ports that a restart has freed.
+   *
+   * @throws IllegalStateException if another program has taken one of them
+   */
+  synchronized void keep() {
+    var first = container.getContainerInfo();
+    var now = inspect().orElse(first);
+    for (var exposed : first.getNetworkSettings().getPorts().getBindings().keySet()) {
+      int port = exposed.getPort();
+      var old = mapped(first, port);
+      if (old.isPresent()
+          && !old.equals(mapped(now, port))
+          && !isKept(port)
+          && MappedPorts.areLocal(container.getHost())) {
+        routers.put(port, listen(old.get(), port));
+      }
+    }
+  }
+
+  private Router listen(int old, int port) {
+    try {
+      return new Router(
+          new InetSocketAddress(LoopbackPorts.HOST, old), client -> next(client, port));
+    } catch (IOException taken) {
+      throw new IllegalStateException(
+          "the mapped port %d was taken during the restart: %s".formatted(old, taken), taken);
+    }
+  }
+
+  private Optional<Hop> next(Socket client, int port) {
+    return Optional.ofNullable(routes.get(port))
+        .flatMap(route -> route.apply(client))
+        .or(
+            () ->
+                inspect()
+                    .flatMap(now -> mapped(now, port))
+                    .map(current -> new Hop(container.getHost(), current, false)));
+  }
+}

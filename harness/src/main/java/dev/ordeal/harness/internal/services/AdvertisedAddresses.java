@@ -1,0 +1,126 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.sockets.TcpSocket;
+import dev.ordeal.toxiproxy.internal.shared.Router;
+import dev.ordeal.toxiproxy.internal.shared.Router.Hop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The loopback addresses that nodes may advertise to their clients. All senders on this machine
+ * share such an address. Each connection continues through the link from the node that owns its
+ * socket, so this works for any protocol, also with TLS.
+ */
+public final class AdvertisedAddresses implements AutoCloseable {
+  /** The kernel's table is not read atomically, so one reading can miss a socket. */
+  private static final int READINGS = 3;
+
+  private final ClusterParts parts;
+  private final Map<List<String>, HostPort> addresses = new HashMap<>();
+  private final List<Router> routers = new ArrayList<>();
+  private final Map<String, Long> unattributed = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
+
+  AdvertisedAddresses(ClusterParts parts) {
+    this.parts = parts;
+  }
+
+  /** Returns the address for a port of a node. It stays the same until the cluster closes. */
+  public synchronized HostPort of(String node, String port) {
+    if (isClosed) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    return addresses.computeIfAbsent(List.of(node, port), any -> listen(node, port));
+  }
+
+  private HostPort listen(String node, String port) {
+    var address = parts.ports().take();
+    try {
+      var local = new InetSocketAddress(address.host(), address.port());
+      routers.add(new Router(local, client -> route(client, node, port)));
+      return address;
+    } catch (IOException taken) {
+      throw new SetupFailure(
+          "cannot listen on %s for %s: %s".formatted(address, node, taken.getMessage()), taken);
+    }
+  }
+
+  /** Returns where a connection to a port of a node continues; empty once the cluster is closed. */
+  public Optional<Hop> route(Socket client, String to, String port) {
+    if (isClosed) {
+      return Optional.empty();
+    }
+    var sender = sender(client, to);
+    if (sender.isEmpty()) {
+      unattributed.merge(to, 1L, Long::sum);
+    }
+    var address =
+        sender
+            .filter(from -> parts.wiring().carries(new Link(from, to)))
+            .filter(from -> !from.equals(Network.CLIENTS) || parts.topology().servesClients(to))
+            .map(from -> parts.wiring().entrance(from, to, port))
+            .orElseGet(() -> parts.host(to).address(to, port));
+    return Optional.of(new Hop(address.host(), address.port(), true));
+  }
+
+  /** Returns how many connections of unknown senders have reached a node past the links. */
+  long unattributed(String node) {
+    return unattributed.getOrDefault(node, 0L);
+  }
+
+  private Optional<String> sender(Socket client, String to) {
+    for (int reading = 0; reading < READINGS; reading++) {
+      var local = new LocalSockets(Proc.LOCAL);
+      var socket = local.clientOf(client);
+      if (socket.isPresent()) {
+        return owner(socket.get(), local, to);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An application in this JVM cannot be told from the clients, and takes precedence. */
+  private Optional<String> owner(TcpSocket socket, LocalSockets local, String to) {
+    if (local.ofThisJvm().sockets().contains(socket)) {
+      return nodes(Runner.Kind.RUNNING, local, one -> one.view() == NodeSockets.View.TEST_JVM)
+          .filter(from -> parts.wiring().carries(new Link(from, to)))
+          .findFirst()
+          .or(() -> Optional.of(Network.CLIENTS));
+    }
+    Predicate<NodeSockets> isOwner = node -> node.sockets().contains(socket);
+    return nodes(Runner.Kind.PROCESSES, local, isOwner)
+        .findFirst()
+        .or(() -> nodes(Runner.Kind.RUNNING, local, isOwner).findFirst());
+  }
+
+  private Stream<String> nodes(
+      Runner.Kind kind, LocalSockets local, Predicate<NodeSockets> isWanted) {
+    return parts.hosts().stream()
+        .filter(host -> host.spec().kind() == kind)
+        .flatMap(host -> host.sockets(local).entrySet().stream())
+        .filter(node -> isWanted.test(node.getValue()))
+        .map(Map.Entry::getKey);
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    routers.forEach(Router::close);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.ordeal.harness.cluster.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.sockets.ProxiedLinks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class AdvertisedAddressTest {
+  private static final Service DB =
+      Callers.process("db").environment("SELF", "${advertised.address}");
+  private static final Service APP =
+      Callers.process("app")
+          .replicas(2)
+          .dependsOn(DB)
+          .environment("DB", "${db.advertised.address}");
+
+  @TempDir private Path folder;
+
+  @Test
+  void each_sender_reaches_an_advertised_address_through_its_own_link() throws IOException {
+    try (var cluster = Callers.open(Stack.of(APP), folder)) {
+      var address = Callers.ask(cluster, "db", "env SELF");
+      assertThat(Callers.ask(cluster, "app-1", "env DB")).isEqualTo(address);
+
+      Callers.restart(cluster, "db");
+      Callers.assertProxied(cluster, "app-1", address, "db");
+      Callers.refuse(cluster, "app-1", "db");
+      assertThat(Callers.ask(cluster, "app-2", "call " + address)).isEqualTo("db");
+      assertThat(Callers.ask(cluster, "db", "call " + address)).isEqualTo("db");
+      Callers.refuse(cluster, Network.CLIENTS, "db");
+      assertThat(Caller.ask(address, "name")).as("an observer").isEqualTo("db");
+
+      Callers.ask(cluster, "app-2", "hold " + address);
+      assertThat(cluster.capability(Traffic.class).orElseThrow().pastTheNetwork()).isEmpty();
+      assertThat(unattributed(cluster)).isZero();
+    }
+  }
+
+  @Test
+  void the_clients_reach_the_advertised_address_of_the_first_service_through_their_link()
+      throws IOException {
+    try (var cluster = Callers.open(Stack.of(DB), folder)) {
+      var address = Callers.ask(cluster, "db", "env SELF");
+      assertThat(Caller.ask(address, "name")).isEqualTo("db");
+      assertThat(cluster.capability(Traffic.class).orElseThrow().ever())
+          .contains(new Link(Network.CLIENTS, "db"));
+
+      Callers.refuse(cluster, Network.CLIENTS, "db");
+      assertThat(Caller.ask(address, "name")).isEqualTo(Caller.UNREACHABLE);
+    }
+  }
+
+  @Test
+  void a_connection_of_an_unknown_sender_is_served_and_counted() throws Exception {
+    try (var cluster = Callers.open(Stack.of(DB), folder)) {
+      var address = Callers.ask(cluster, "db", "env SELF").replace(':', '/');
+      var script = "exec 3<>/dev/tcp/" + address + "; echo name >&3; head -n 1 <&3";
+      var stranger = new ProcessBuilder("bash", "-c", script).start();
+
+      assertThat(stranger.waitFor(1, TimeUnit.MINUTES)).isTrue();
+      assertThat(stranger.getInputStream()).hasContent("db");
+      assertThat(unattributed(cluster)).isOne();
+    }
+  }
+
+  private static long unattributed(Cluster cluster) {
+    return cluster.capability(ProxiedLinks.class).orElseThrow().unattributed("db");
+  }
+}
