@@ -61,6 +61,7 @@
     <jgrapht.version>1.5.3</jgrapht.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <kafka.version>4.4.0</kafka.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.13</postgresql.version>

@@ -13,6 +13,7 @@ done
 has ip || packages+=(iproute2)
 has xz || packages+=(xz-utils)
 has redis-server || packages+=(redis-server)
+compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || packages+=(postgresql)
 has mariadbd || packages+=(mariadb-server-core mariadb-client-core)
 { has chromium && has chromedriver; } || packages+=(chromium chromium-driver)
 compgen -G '/usr/lib*/*/faketime/libfaketimeMT.so.1' >/dev/null || packages+=(libfaketime)

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ordeal-libraries</artifactId>
   <name>Ordeal library sweeps</name>
-  <description>Sweeps of current JVM libraries, whose dependencies conflict with the old versions of the findings.</description>
+  <description>Trials of current JVM libraries and servers, whose dependencies conflict with the old versions of the findings.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -33,6 +33,16 @@
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-workloads</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -62,6 +72,23 @@
       <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-server</artifactId>
       <version>2.56.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>${jedis.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package dev.ordeal.projects;
 
+import dev.ordeal.testing.SharedLibraries;
 import dev.ordeal.harness.cluster.containers.JavaImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,6 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
  * no registry is needed.
  */
 final class LocalImages {
-  private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
-
   /** Like the official image, this starts a temporary server first. Testcontainers expects that. */
   private static final String POSTGRES_ENTRY =
       """
@@ -85,16 +84,8 @@ final class LocalImages {
 
   /** Returns an image whose folder {@code root} holds the programs and their shared libraries. */
   private static ImageFromDockerfile image(String name, Stream<Path> programs) throws IOException {
-    var files = new TreeSet<Path>();
-    for (Path program : programs.toList()) {
-      files.add(program);
-      try (var ldd = new ProcessBuilder("ldd", program.toString()).start().getInputStream()) {
-        var lines = new String(ldd.readAllBytes(), StandardCharsets.UTF_8);
-        LIBRARY.matcher(lines).results().forEach(found -> files.add(Path.of(found.group(1))));
-      }
-    }
     var image = new ImageFromDockerfile("localhost/ordeal-test/" + name + ":1", false);
-    for (Path file : files) {
+    for (Path file : SharedLibraries.with(programs)) {
       image.withFileFromPath("root" + file, file.toRealPath());
     }
     return image;

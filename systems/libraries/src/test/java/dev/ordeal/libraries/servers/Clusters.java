@@ -1,0 +1,77 @@
+package dev.ordeal.libraries.servers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.workloads.kafka.Topic;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Drives the clusters of these tests. */
+final class Clusters {
+  private static final int AMPLE_SECONDS = 120;
+
+  private Clusters() {}
+
+  static Cluster open(Stack stack, Path folder) throws IOException {
+    return stack.open(new Site(1, folder, Files.createDirectories(folder.resolve("data"))));
+  }
+
+  static Node node(Cluster cluster, String name) {
+    return cluster.nodes().stream().filter(one -> one.name().equals(name)).findAny().orElseThrow();
+  }
+
+  static void restart(Cluster cluster, String name) {
+    var processes = cluster.capability(Processes.class).orElseThrow();
+    processes.kill(node(cluster, name));
+    processes.start(node(cluster, name));
+  }
+
+  /** Drops all data of the connections between two nodes. */
+  static Network.Imposed cut(Cluster cluster, String one, String other) {
+    var grudge = Grudge.oneWay(List.of(other), List.of(one));
+    return cluster.capability(Network.class).orElseThrow().cut(grudge, Network.Cut.BLACKHOLE);
+  }
+
+  static void assertNoBypass(Cluster cluster) {
+    assertThat(cluster.capability(Traffic.class).orElseThrow().pastTheNetwork()).isEmpty();
+  }
+
+  /**
+   * Asserts that a {@link Publisher} reaches the service {@code kafka} only through its own link,
+   * also after a restart of the broker, and that an observer needs no link.
+   */
+  static void assertKafkaIsBehindLink(Cluster cluster, String sender) throws Exception {
+    var node = node(cluster, sender);
+    var keys = Topic.of("kafka", Publisher.TOPIC).keys();
+    assertThat(publish(node, 1, AMPLE_SECONDS)).isTrue();
+    restart(cluster, "kafka");
+    assertThat(publish(node, 2, AMPLE_SECONDS)).isTrue();
+    assertNoBypass(cluster);
+
+    var cut = cut(cluster, sender, "kafka");
+    assertThat(publish(node, 3, 1)).isFalse();
+    assertThat(List.<Object>copyOf(keys.observe(node))).containsExactly("1", "2");
+    cut.lift();
+    assertThat(publish(node, 4, AMPLE_SECONDS)).isTrue();
+    assertThat(List.<Object>copyOf(keys.observe(node))).containsExactly("1", "2", "3", "4");
+  }
+
+  static boolean publish(Node node, int key, int seconds) throws IOException {
+    try (var socket = new Socket(node.hostPort().host(), node.hostPort().port())) {
+      socket.getOutputStream().write((key + " " + seconds + "\n").getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8).strip().equals("true");
+    }
+  }
+}

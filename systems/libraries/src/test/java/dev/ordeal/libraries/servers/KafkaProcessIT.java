@@ -1,0 +1,50 @@
+package dev.ordeal.libraries.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.workloads.kafka.Topic;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("servers")
+class KafkaProcessIT {
+  @TempDir private Path folder;
+
+  private static Stack stack(Service kafka) {
+    return Stack.of(
+        Service.java("app", Publisher.class)
+            .dependsOn(kafka)
+            .arguments("${host}", "${port}", "${kafka.addresses}"));
+  }
+
+  @Test
+  void a_local_broker_is_behind_the_link_of_its_sender() throws Exception {
+    try (var cluster = Clusters.open(stack(Service.kafka("kafka")), folder)) {
+      Clusters.assertKafkaIsBehindLink(cluster, "app");
+
+      var broker = Clusters.node(cluster, "kafka");
+      assertThat(cluster.capability(Probes.class).orElseThrow().node(broker).answer())
+          .isEqualTo(Probes.Answer.ANSWERED);
+      assertThatThrownBy(() -> Topic.of("kafka", "event").keys().observe(broker))
+          .hasMessageContainingAll("the topic event does not exist", "[events]");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void replicas_form_a_cluster_whose_traffic_passes_through_the_links() throws Exception {
+    try (var cluster = Clusters.open(stack(Service.kafka("kafka").replicas(3)), folder)) {
+      var app = Clusters.node(cluster, "app");
+      assertThat(Clusters.publish(app, 1, 120)).isTrue();
+
+      Clusters.assertNoBypass(cluster);
+      assertThat(Topic.of("kafka-3", Publisher.TOPIC).keys().observe(app)).hasSize(1);
+    }
+  }
+}
