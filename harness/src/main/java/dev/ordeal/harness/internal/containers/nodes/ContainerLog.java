@@ -39,8 +39,7 @@ final class ContainerLog implements AutoCloseable {
 
   private final Path file;
   private final OutputStream out;
-  private String last = "";
-  private String known = "";
+  private StampedFrames frames = new StampedFrames(Instant.EPOCH);
   private @Nullable Following following;
 
   private record Following(Transfer transfer, Closeable stream) {}
@@ -73,12 +72,14 @@ final class ContainerLog implements AutoCloseable {
   /** Streams the container's output into the log. The stream ends when the container exits. */
   void follow(DockerClient client, String container) {
     finish();
-    rememberWhatIsKnown();
+    // Each new stream replays the output from the beginning.
+    var recent = new StampedFrames(frames.last());
+    frames = recent;
     var transfer = new Transfer();
     ResultCallback.Adapter<Frame> callback =
         transfer.callback(
             frame -> {
-              take(frame.getPayload());
+              write(recent.take(frame.getPayload()));
               return true;
             });
     following = new Following(transfer, callback);
@@ -89,26 +90,6 @@ final class ContainerLog implements AutoCloseable {
         .withTimestamps(true)
         .withFollowStream(true)
         .exec(callback);
-  }
-
-  private synchronized void rememberWhatIsKnown() {
-    known = last;
-  }
-
-  /**
-   * Appends a line unless it is already in the log. Each new stream replays the output from the
-   * beginning, so duplicates are recognised by their fixed-length timestamps.
-   */
-  private synchronized void take(byte[] payload) {
-    int space = 0;
-    while (space < payload.length && payload[space] != ' ') {
-      space++;
-    }
-    var stamp = new String(payload, 0, space, StandardCharsets.UTF_8);
-    if (stamp.compareTo(known) > 0) {
-      last = stamp;
-      write(Arrays.copyOfRange(payload, Math.min(space + 1, payload.length), payload.length));
-    }
   }
 
   /** Waits for the remaining output of a container that has exited, for as long as it arrives. */

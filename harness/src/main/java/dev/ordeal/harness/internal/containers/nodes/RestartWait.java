@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
+import java.io.ByteArrayOutputStream;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.internal.Waiting;
@@ -52,7 +53,8 @@ public final class RestartWait {
 
   /** Returns lines with their terminators, as a wait strategy sees them. */
   private static List<String> linesSince(Instant start, GenericContainer<?> container) {
-    var text = new StringBuffer();
+    var text = new ByteArrayOutputStream();
+    var recent = new StampedFrames(start);
     var command = container.getDockerClient().logContainerCmd(container.getContainerId());
     // The engine takes whole seconds, so the timestamps decide within the first second.
     command.withStdOut(true).withStdErr(true).withTimestamps(true);
@@ -61,10 +63,7 @@ public final class RestartWait {
         new ResultCallback.Adapter<Frame>() {
           @Override
           public void onNext(Frame frame) {
-            var parts = new String(frame.getPayload(), StandardCharsets.UTF_8).split(" ", 2);
-            if (parts.length == 2 && !OffsetDateTime.parse(parts[0]).toInstant().isBefore(start)) {
-              text.append(parts[1]);
-            }
+            text.writeBytes(recent.take(frame.getPayload()));
           }
         }) {
       command.exec(output).awaitCompletion();
@@ -73,6 +72,6 @@ public final class RestartWait {
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }
-    return List.of(text.toString().split("(?<=\n)", -1));
+    return List.of(text.toString(StandardCharsets.UTF_8).split("(?<=\n)", -1));
   }
 }
