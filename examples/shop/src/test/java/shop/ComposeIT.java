@@ -1,7 +1,6 @@
 package shop;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.services.Compose;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
@@ -38,8 +37,6 @@ class ComposeIT {
     return Compose.file(Path.of("compose.yaml"))
         .environment("SHOP_BUG", bug.name())
         .stack("app")
-        .with("db", db -> db.probe(Question.postgresql()))
-        .with("redis", redis -> redis.probe(Question.redis()))
         .with("app", app -> app.dependsOn(pay).readyAt("/health"))
         .with("app", app -> app.environment("SHOP_PAYMENTS", "http://${pay.address}"));
   }

@@ -1,7 +1,6 @@
 package shop;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
@@ -17,9 +16,9 @@ class DatabaseContainerIT {
   @Test
   void the_shop_works_with_a_database_container(Trial trial) throws IOException {
     PostgreSQLContainer postgres = Containers.postgres();
-    var db = Service.container("db", postgres).probe(Question.postgresql());
+    var db = Service.container("db", postgres);
     try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(db, Servers.redis("redis"), stub, Bug.NONE);
+      var stack = ShopTrial.stack(db, Service.redis("redis"), stub, Bug.NONE);
       ShopTrial.of(trial, stack, stub).run().assertValid();
     }
   }

@@ -1,5 +1,6 @@
 package shop;
 
+import dev.ordeal.harness.cluster.services.Service;
 import static java.time.Duration.ofMinutes;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -102,7 +103,7 @@ class DetectionTable {
 
   private static Run sweep(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
+      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
       // Two replicas relay most messages twice, which often hides the loss of one.
       var single = stack.with("app", app -> app.replicas(1));
       var sweep = ShopTrial.of(trial, single, stub).faults(Plan.sweep());

@@ -1,5 +1,6 @@
 package shop;
 
+import dev.ordeal.harness.cluster.services.Service;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.ordeal.harness.Run;
@@ -28,7 +29,7 @@ class ShopTest {
 
   static Run run(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
+      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
       return ShopTrial.of(trial, stack, stub).run();
     }
   }

@@ -3,7 +3,6 @@ package shop;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.services.FaultLink;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
@@ -30,7 +29,7 @@ class SpringBootIT {
   static final PostgreSQLContainer POSTGRES = Containers.postgres();
   static final GenericContainer<?> REDIS = Containers.redis();
   static final FaultLink TO_DB =
-      FaultLink.between("app", Service.container("db", POSTGRES).probe(Question.postgresql()));
+      FaultLink.between("app", Service.container("db", POSTGRES));
   static PaymentStub stub;
 
   @DynamicPropertySource

@@ -17,12 +17,7 @@ class ShopIT {
   @Test
   void the_shop_passes_as_processes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    // Under root, PostgreSQL runs as another user, who may be unable to reach the checkout.
-    var readable =
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x"));
-    Path runs = Files.createTempDirectory("ordeal-shop", readable);
-    Example.copy("shop").assertTestsPass(Map.of("ORDEAL_RESULTS", runs.toString()));
-    Build.delete(runs);
+    Example.copy("shop").assertTestsPass(Map.of());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.kafka;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.HostPort;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -36,9 +37,7 @@ final class BrokerRelay implements AutoCloseable {
   }
 
   private static void start(Runnable task) {
-    var thread = new Thread(task, "ordeal-kafka-relay");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-kafka-relay", task);
   }
 
   HostPort address() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.services;
 
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
@@ -111,7 +112,7 @@ final class LocalServers {
           "the Kafka broker is not on the class path: add the test dependency"
               + " org.apache.kafka:kafka_2.13, or use Service.container");
     }
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var java = HelperJvm.JAVA;
     var classPath = "." + File.pathSeparator + JavaCommand.of(BROKER_CLASS).classPath();
     var service =
         Service.process(name, place -> List.of("sh", "-c", KAFKA, name, java))
