@@ -182,8 +182,9 @@ class ArchitectureTest {
         .resideOutsideOfPackages(
             "dev.ordeal.harness.internal.services", "dev.ordeal.harness.internal.containers.links")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("dev.ordeal.toxiproxy..")
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAPackage("dev.ordeal.toxiproxy..")
+                .and(JavaClass.Predicates.resideOutsideOfPackage("..tls.internal.shared")))
         .check(CLASSES);
   }
 

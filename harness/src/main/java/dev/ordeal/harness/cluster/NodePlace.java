@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  *     port of each node
  * @param advertised in a cluster of services, the address that each node that Ordeal starts must
  *     advertise for each of its ports, if it sends its own address to its clients
+ * @param trust the certificates of the cluster's HTTPS links, if it has any
  */
 public record NodePlace(
     String name,
@@ -26,7 +28,16 @@ public record NodePlace(
     String data,
     SortedMap<String, Port> ports,
     List<Endpoint> endpoints,
-    List<Endpoint> advertised) {
+    List<Endpoint> advertised,
+    Optional<TrustFiles> trust) {
+  /**
+   * The paths of two files with the same certificates, as the node sees them.
+   *
+   * @param pem a file in PEM format
+   * @param pkcs12 a PKCS #12 trust store with the password {@code changeit}
+   */
+  public record TrustFiles(String pem, String pkcs12) {}
+
   /**
    * The address through which a node reaches a port of a node of some service.
    *
@@ -62,7 +73,7 @@ public record NodePlace(
     advertised = List.copyOf(advertised);
   }
 
-  /** Creates an instance without advertised addresses. */
+  /** Creates an instance without advertised addresses and certificates. */
   public NodePlace(
       String name,
       HostPort listen,
@@ -70,7 +81,7 @@ public record NodePlace(
       String data,
       SortedMap<String, Port> ports,
       List<Endpoint> endpoints) {
-    this(name, listen, peers, data, ports, endpoints, List.of());
+    this(name, listen, peers, data, ports, endpoints, List.of(), Optional.empty());
   }
 
   /** Creates an instance for a node of a cluster without services. */
@@ -165,6 +176,9 @@ public record NodePlace(
    * <p>The name of a service works like that of a node, as in {@code ${db.address}}. The word
    * {@code advertised} before the last part selects an {@linkplain #advertised advertised address},
    * as in {@code ${advertised.port}} and {@code ${cache.bus.advertised.addresses}}.
+   *
+   * <p>{@code ${trust.pem}} and {@code ${trust.pkcs12}} are the paths of the {@linkplain #trust
+   * certificates} of HTTPS links.
    *
    * @throws SetupFailure if a placeholder is unknown; the message lists the valid ones
    */

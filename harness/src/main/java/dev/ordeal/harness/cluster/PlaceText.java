@@ -42,6 +42,8 @@ final class PlaceText {
       case "name" -> Optional.of(place.name());
       case "number" -> Optional.of(number());
       case "data" -> Optional.of(place.data());
+      case "trust.pem" -> Optional.of(trust().pem());
+      case "trust.pkcs12" -> Optional.of(trust().pkcs12());
       default -> {
         var segments = List.of(words.split("\\.", -1));
         yield address(new ArrayDeque<>(segments))
@@ -49,6 +51,17 @@ final class PlaceText {
             .or(() -> advertised(segments));
       }
     };
+  }
+
+  private NodePlace.TrustFiles trust() {
+    return place
+        .trust()
+        .orElseThrow(
+            () ->
+                new SetupFailure(
+                    place.name()
+                        + " should trust the certificates of HTTPS links, but there are none:"
+                        + " declare its dependency with .https()"));
   }
 
   /** Returns 2 for {@code n2} and {@code app-2}, and 1 for the only node of a service. */

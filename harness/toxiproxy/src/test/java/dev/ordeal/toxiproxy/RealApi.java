@@ -7,8 +7,9 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.google.gson.Gson;
-import dev.ordeal.toxiproxy.proxy.internal.shared.SelfSigned;
-import dev.ordeal.toxiproxy.proxy.internal.shared.TlsIdentity;
+import dev.ordeal.toxiproxy.tls.internal.shared.SelfSigned;
+import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
+import dev.ordeal.toxiproxy.tls.internal.shared.Trust;
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -37,8 +38,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A third-party server that echoes requests, and its usual client, both with default settings. */
 interface RealApi extends AutoCloseable {
@@ -98,26 +96,11 @@ interface RealApi extends AutoCloseable {
   }
 
   static TrustManager[] trust() {
-    try {
-      var store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      store.setCertificateEntry("proxy", IDENTITY.chain().get(0));
-      var factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(store);
-      return factory.getTrustManagers();
-    } catch (GeneralSecurityException | IOException failure) {
-      throw new IllegalStateException(failure);
-    }
+    return Trust.only(List.of(IDENTITY));
   }
 
   static SSLContext context() {
-    try {
-      var context = SSLContext.getInstance("TLS");
-      context.init(IDENTITY.keyManagers(), trust(), null);
-      return context;
-    } catch (GeneralSecurityException failure) {
-      throw new IllegalStateException(failure);
-    }
+    return Trust.context(IDENTITY.keyManagers(), trust());
   }
 
   /** WireMock and the JDK's client. */

@@ -94,8 +94,8 @@ public record JavaImage(
 
   /**
    * Returns an image of the given directories and jars. By default, it has the modules {@code
-   * java.base}, {@code java.instrument}, {@code java.logging} and {@code jdk.unsupported}, and JVM
-   * options for a fast start and a 64 MiB heap.
+   * java.base}, {@code java.instrument}, {@code java.logging}, {@code jdk.crypto.ec} and {@code
+   * jdk.unsupported}, and JVM options for a fast start and a 64 MiB heap.
    */
   public static JavaImage of(List<Path> classPath) {
     var defaults = JavaImageBuilder.of(classPath);

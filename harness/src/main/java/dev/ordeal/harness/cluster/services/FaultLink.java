@@ -32,7 +32,8 @@ public final class FaultLink implements AutoCloseable {
   private FaultLink(String from, Service to) {
     this.from = ServiceNames.checked(from);
     this.to = to;
-    this.link = new StandingLink(new Grudge.Link(from, to.name()), this::upstream);
+    this.link =
+        new StandingLink(new Grudge.Link(from, to.name()), this::upstream, to.spec().certificate());
   }
 
   /**
@@ -40,8 +41,15 @@ public final class FaultLink implements AutoCloseable {
    *
    * @param from the name of the application's service
    * @param to a running service, or a Testcontainers object that is running by then
+   * @throws IllegalArgumentException if it is an HTTPS service without a certificate
    */
   public static FaultLink between(String from, Service to) {
+    if (to.spec().isHttps() && to.spec().certificate().isEmpty()) {
+      throw new IllegalArgumentException(
+          ("%s starts before a trial can generate a certificate for %s: pass"
+                  + " TlsCertificate.generate() to https(...), and make %s trust it")
+              .formatted(from, to.name(), from));
+    }
     return new FaultLink(from, to);
   }
 

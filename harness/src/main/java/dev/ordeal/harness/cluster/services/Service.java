@@ -327,6 +327,28 @@ public final class Service {
     return with(spec.http());
   }
 
+  /**
+   * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC over TLS. The links from other
+   * services decrypt the traffic, with a certificate that each trial generates. Those services must
+   * trust it: see {@link #withTrustStore}. The links do not verify the server's own certificate.
+   */
+  public Service https() {
+    return with(spec.https(Optional.empty()));
+  }
+
+  /** Returns a copy as {@link #https()} does, all of whose links present the given certificate. */
+  public Service https(TlsCertificate certificate) {
+    return with(spec.https(Optional.of(certificate.identity())));
+  }
+
+  /**
+   * Returns a copy whose JVMs trust the certificates of the {@linkplain #https() HTTPS links} in
+   * place of the JDK's own. Other programs need {@code ${trust.pem}} or {@code ${trust.pkcs12}}.
+   */
+  public Service withTrustStore() {
+    return started("withTrustStore").with(spec.withTrustStore());
+  }
+
   /** Returns a copy whose nodes no fault targets. The links to them can still have faults. */
   public Service exemptFromFaults() {
     return with(spec.exempt());

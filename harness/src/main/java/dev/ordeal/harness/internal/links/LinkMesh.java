@@ -115,6 +115,11 @@ public final class LinkMesh implements Network, AutoCloseable {
     return true;
   }
 
+  /** Returns the TLS settings of the proxies. The original Toxiproxy has none. */
+  public ProxyTls tls() {
+    return new ProxyTls(control, api, proxies);
+  }
+
   /** Returns the address of a link's proxy. {@code from} may be {@link #CLIENTS}. */
   public HostPort listening(String from, String to) {
     return listening(from, to, LinkLayout.FIRST);

@@ -23,6 +23,11 @@ final class OrdealApi {
     this.bound = bound;
   }
 
+  /** Returns a client with another timeout. */
+  OrdealApi within(Duration timeout) {
+    return new OrdealApi(address, timeout);
+  }
+
   /** Returns whether the server supports Ordeal's extensions. */
   boolean isThere() throws IOException {
     return call("/ordeal/proxies").getResponseCode() == HttpURLConnection.HTTP_OK;

@@ -1,13 +1,18 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.toxiproxy.tls.internal.shared.Trust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Predicate;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +28,14 @@ public final class HttpQuestion implements Predicate<Node> {
   private static final int BODY_BYTES = 200;
 
   private final String path;
+  private final Optional<SSLSocketFactory> tls;
 
   /** Creates a check that requests a path such as {@code /health}. */
   public HttpQuestion(String path) {
+    this(path, Optional.empty());
+  }
+
+  private HttpQuestion(String path, Optional<SSLSocketFactory> tls) {
     if (!path.startsWith("/") || path.contains(" ")) {
       throw new IllegalArgumentException(
           "path must begin with a slash and contain no spaces, as in /health, but was '"
@@ -33,6 +43,13 @@ public final class HttpQuestion implements Predicate<Node> {
               + "'");
     }
     this.path = path;
+    this.tls = tls;
+  }
+
+  /** Returns a copy that uses HTTPS and, like Kubernetes, does not verify the certificate. */
+  public HttpQuestion overTls() {
+    var context = Trust.context(new KeyManager[0], Trust.any());
+    return new HttpQuestion(path, Optional.of(context.getSocketFactory()));
   }
 
   /**
@@ -41,9 +58,14 @@ public final class HttpQuestion implements Predicate<Node> {
   @Override
   public boolean test(Node node) {
     var address = node.address();
+    String scheme = tls.isPresent() ? "https://" : "http://";
     try {
-      var url = URI.create("http://" + address.getHostString() + ":" + address.getPort() + path);
+      var url = URI.create(scheme + address.getHostString() + ":" + address.getPort() + path);
       var connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+      if (connection instanceof HttpsURLConnection secure) {
+        secure.setSSLSocketFactory(tls.orElseThrow());
+        secure.setHostnameVerifier((host, session) -> true);
+      }
       connection.setConnectTimeout(CONNECT_MILLIS);
       connection.setReadTimeout(ANSWER_MILLIS);
       connection.setInstanceFollowRedirects(false);

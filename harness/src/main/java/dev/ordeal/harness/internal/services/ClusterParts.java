@@ -21,6 +21,8 @@ public final class ClusterParts {
   private final NodeData data;
   private final FileLogs logs;
   private final Agents agents;
+  private final LinkTls tls;
+  private final TrustFiles trust;
   private final LoopbackPorts ports = new LoopbackPorts();
   private final AdvertisedAddresses advertised = new AdvertisedAddresses(this);
   private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
@@ -32,6 +34,8 @@ public final class ClusterParts {
     this.wiring = new Wiring(topology);
     this.agents = new Agents(this::logFile, new AgentPeers(topology, wiring));
     this.data = new NodeData(site, topology);
+    this.tls = new LinkTls(topology, wiring);
+    this.trust = new TrustFiles(tls.identities(), data);
     this.logs = new FileLogs(node -> logFile(node.name()));
     topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));
   }
@@ -59,6 +63,14 @@ public final class ClusterParts {
   /** Returns the source of free loopback ports, which stay reserved until the cluster closes. */
   public LoopbackPorts ports() {
     return ports;
+  }
+
+  LinkTls tls() {
+    return tls;
+  }
+
+  public TrustFiles trust() {
+    return trust;
   }
 
   FileLogs logs() {
@@ -97,7 +109,8 @@ public final class ClusterParts {
   Optional<String> broken() {
     return wiring
         .broken()
-        .or(() -> hosts().stream().flatMap(host -> host.broken().stream()).findFirst());
+        .or(() -> hosts().stream().flatMap(host -> host.broken().stream()).findFirst())
+        .or(tls::broken);
   }
 
   public Agents agents() {

@@ -92,7 +92,8 @@ public final class ServiceCluster implements Cluster {
    */
   public static ServiceCluster open(List<ServiceSpec> services, Site site) {
     try {
-      var resolved = services.stream().map(spec -> spec.runner().resolve(spec)).toList();
+      var resolved =
+          services.stream().map(spec -> spec.runner().resolve(spec)).map(LinkTls::resolve).toList();
       requirePorts(resolved);
       return new ServiceCluster(new Topology(resolved), site).opened();
     } catch (IllegalStateException | UncheckedIOException failure) {
@@ -189,6 +190,7 @@ public final class ServiceCluster implements Cluster {
               parts.ports()::take);
       parts.wiring().add(new LocalLinks(routes, parts.seed()));
     }
+    parts.tls().terminate();
     nodes = names.stream().<Node>map(name -> new ServiceNode(name, parts)).toList();
   }
 

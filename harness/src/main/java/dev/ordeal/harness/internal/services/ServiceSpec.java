@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ public final class ServiceSpec {
   private Optional<KnownServer> server = Optional.empty();
   private boolean isExempt;
   private boolean isHttp;
+  private boolean isHttps;
+  private Optional<TlsIdentity> certificate = Optional.empty();
+  private boolean hasTrustStore;
   private boolean isJob;
   private boolean mayBeJob;
 
@@ -54,6 +58,9 @@ public final class ServiceSpec {
     copy.server = server;
     copy.isExempt = isExempt;
     copy.isHttp = isHttp;
+    copy.isHttps = isHttps;
+    copy.certificate = certificate;
+    copy.hasTrustStore = hasTrustStore;
     copy.isJob = isJob;
     copy.mayBeJob = mayBeJob;
     change.accept(copy);
@@ -98,7 +105,7 @@ public final class ServiceSpec {
   }
 
   public Function<? super NodePlace, ? extends Map<String, String>> environment() {
-    return environment;
+    return hasTrustStore ? place -> TrustFiles.addTo(environment.apply(place), place) : environment;
   }
 
   public Function<? super NodePlace, ? extends Map<String, String>> files() {
@@ -140,6 +147,15 @@ public final class ServiceSpec {
 
   public boolean isHttp() {
     return isHttp;
+  }
+
+  public boolean isHttps() {
+    return isHttps;
+  }
+
+  /** Returns the certificate that the test has supplied for the links to this service. */
+  public Optional<TlsIdentity> certificate() {
+    return certificate;
   }
 
   /** Returns whether the nodes run to their end before the dependents start. */
@@ -238,6 +254,14 @@ public final class ServiceSpec {
 
   public ServiceSpec http() {
     return changed(copy -> copy.isHttp = true);
+  }
+
+  public ServiceSpec https(Optional<TlsIdentity> supplied) {
+    return http().changed(copy -> copy.isHttps = true).changed(copy -> copy.certificate = supplied);
+  }
+
+  public ServiceSpec withTrustStore() {
+    return changed(copy -> copy.hasTrustStore = true);
   }
 
   private static <V> Map<String, V> plus(Map<String, V> map, String key, V value) {

@@ -6,8 +6,10 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +17,23 @@ import org.jspecify.annotations.Nullable;
 public final class StandingLink implements AutoCloseable {
   private final Link link;
   private final Supplier<HostPort> lookUp;
+  private final Optional<TlsIdentity> certificate;
   private final LoopbackPorts ports = new LoopbackPorts();
   private @Nullable Open open;
   private @Nullable Loan loan;
 
   private record Open(HostPort entrance, HostPort upstream, LocalLinks proxy) {}
 
-  /** Creates a link that does not listen yet; {@code lookUp} returns its receiver's address. */
-  public StandingLink(Link link, Supplier<HostPort> lookUp) {
+  /**
+   * Creates a link that does not listen yet.
+   *
+   * @param lookUp returns the receiver's address
+   * @param certificate makes the link decrypt TLS, also on connections that precede a trial
+   */
+  public StandingLink(Link link, Supplier<HostPort> lookUp, Optional<TlsIdentity> certificate) {
     this.link = link;
     this.lookUp = lookUp;
+    this.certificate = certificate;
   }
 
   /** Returns the address of the proxy, which is started if necessary. */
@@ -48,7 +57,20 @@ public final class StandingLink implements AutoCloseable {
             node -> List.of(LinkLayout.FIRST),
             (node, port) -> upstream,
             () -> entrance);
-    return new Open(entrance, upstream, new LocalLinks(routes, 0));
+    var proxy = new LocalLinks(routes, 0);
+    try {
+      certificate.ifPresent(identity -> terminateTls(proxy.meshes().get(0), identity));
+    } catch (RuntimeException failure) {
+      proxy.close();
+      throw failure;
+    }
+    return new Open(entrance, upstream, proxy);
+  }
+
+  private void terminateTls(LinkMesh mesh, TlsIdentity identity) {
+    mesh.tls().terminate(link::equals, identity.certificatePem(), identity.privateKeyPem());
+    // The application may have reconnected before the proxy had its certificate.
+    mesh.drop(link.to());
   }
 
   /**

@@ -83,9 +83,10 @@ public abstract class StartingHost extends ServiceHost {
     var first = LinkLayout.FIRST;
     var endpoints = endpoints(to -> true, (to, port) -> route(node, to, port));
     var advertised = endpoints(ServiceSpec::isStarted, parts().advertised()::of);
+    var trust = parts().trust().paths(spec().kind());
     var place =
         new NodePlace(
-            node, listen(node, first), peers(node, first), data, named, endpoints, advertised);
+            node, listen(node, first), peers(node, first), data, named, endpoints, advertised, trust);
     var routes = new AgentPeers(parts().topology(), parts().wiring()).routes(place);
     parts().agents().place(node, data, routes);
     return place;
@@ -118,7 +119,10 @@ public abstract class StartingHost extends ServiceHost {
     }
     return has(NodeSettings.Option.PACKETS)
         ? ownAddress(to, port)
-        : parts().wiring().entrance(from, to, port);
+        : parts()
+            .tls()
+            .namedAddress(from, to, port)
+            .orElseGet(() -> parts().wiring().entrance(from, to, port));
   }
 
   @Override

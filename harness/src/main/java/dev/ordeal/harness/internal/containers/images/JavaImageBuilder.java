@@ -43,8 +43,12 @@ public record JavaImageBuilder(
   /** Names a dummy registry, because a mirror's prefix would be added to a name without one. */
   private static final String REPOSITORY = "localhost/ordeal/";
 
+  /** Most TLS clients need elliptic curves, which are part of java.base only from JDK 22 on. */
   private static final List<String> MODULES =
-      List.of("java.base", "java.instrument", "java.logging", "jdk.unsupported");
+      Stream.of("java.base", "java.instrument", "java.logging", "jdk.unsupported", "jdk.crypto.ec")
+          .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
+          .toList();
+
   private static final Pattern TOOLS =
       Pattern.compile(
           "jdk\\.(incubator|internal|graal|hotspot|compiler|editpad|jartool|javadoc|jconsole"

@@ -34,6 +34,7 @@ import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
@@ -134,10 +136,14 @@ final class ContainerHost extends StartingHost {
     }
     spec().environment().apply(place).forEach(container::addEnv);
     Secrets.remember(command, container.getEnvMap());
-    spec()
-        .files()
-        .apply(place)
-        .forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
+    Map<String, String> files = spec().files().apply(place);
+    files.forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
+    parts()
+        .trust()
+        .copy(
+            Stream.of(List.of(container.getCommandParts()), container.getEnv(), files.values())
+                .flatMap(Collection::stream),
+            (path, bytes) -> container.withCopyToContainer(Transferable.of(bytes), path));
     clocks.ifPresent(clock -> clock.mountInto(container, name));
     parts().agents().folder(name).ifPresent(folder -> addAgent(container, folder));
     network().addNode(container, name);

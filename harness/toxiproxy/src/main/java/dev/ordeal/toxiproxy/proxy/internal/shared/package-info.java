@@ -1,4 +1,4 @@
-/** What the harness shares with the proxies of its own JVM. */
+/** What the harness reads from the proxies of its own JVM. */
 @NullMarked
 package dev.ordeal.toxiproxy.proxy.internal.shared;
 

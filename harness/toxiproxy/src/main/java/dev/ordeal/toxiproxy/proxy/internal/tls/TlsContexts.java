@@ -1,16 +1,12 @@
 package dev.ordeal.toxiproxy.proxy.internal.tls;
 
 import dev.ordeal.toxiproxy.proxy.internal.ByteQueue;
-import dev.ordeal.toxiproxy.proxy.internal.shared.TlsIdentity;
-import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
+import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
+import dev.ordeal.toxiproxy.tls.internal.shared.Trust;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Creates the TLS engines of a proxy: one towards each client, and one towards the server. */
 public final class TlsContexts {
@@ -26,20 +22,14 @@ public final class TlsContexts {
    * @throws IllegalArgumentException if no handshake with this identity is possible
    */
   public TlsContexts(TlsIdentity identity) {
+    identified = Trust.context(identity.keyManagers(), Trust.any());
+    anonymous = Trust.context(new KeyManager[0], Trust.any());
     try {
-      identified = context(identity.keyManagers());
-      anonymous = context(new KeyManager[0]);
       rehearse();
-    } catch (GeneralSecurityException | SSLException failure) {
+    } catch (SSLException failure) {
       throw new IllegalArgumentException(
           "the certificate cannot be used for TLS: " + failure.getMessage(), failure);
     }
-  }
-
-  private static SSLContext context(KeyManager[] keys) throws GeneralSecurityException {
-    var context = SSLContext.getInstance("TLS");
-    context.init(keys, new TrustManager[] {new AnyServer()}, null);
-    return context;
   }
 
   /** Also loads the classes, which would stall every proxy during the first real handshake. */
@@ -73,34 +63,5 @@ public final class TlsContexts {
     engine.setUseClientMode(false);
     engine.setHandshakeApplicationProtocolSelector((any, offered) -> protocol);
     return engine;
-  }
-
-  /**
-   * Accepts every certificate. The upstream is the server that the test has named, and is usually a
-   * stub with a self-signed certificate.
-   */
-  private static final class AnyServer extends X509ExtendedTrustManager {
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
   }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.toxiproxy.proxy.internal.shared;
+package dev.ordeal.toxiproxy.tls.internal.shared;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

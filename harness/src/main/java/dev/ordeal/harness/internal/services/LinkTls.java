@@ -1,0 +1,116 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.links.LinkMesh;
+import dev.ordeal.harness.internal.links.ProxyTls;
+import dev.ordeal.harness.internal.nodes.HttpQuestion;
+import dev.ordeal.toxiproxy.tls.internal.shared.SelfSigned;
+import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes the links to a cluster's HTTPS services decrypt their traffic. */
+public final class LinkTls {
+  /** The hosts at which senders reach their proxies. */
+  public static final List<String> PROXY_HOSTS = List.of("localhost", "127.0.0.1", "::1", "links");
+
+  private static final int HTTPS_PORT = 443;
+
+  private final Topology topology;
+  private final Wiring wiring;
+
+  /** The certificate of the links to each HTTPS service, by its name. */
+  private final Map<String, TlsIdentity> identities = new LinkedHashMap<>();
+
+  /** Generates a certificate for each HTTPS service that has none. */
+  LinkTls(Topology topology, Wiring wiring) {
+    this.topology = topology;
+    this.wiring = wiring;
+    for (ServiceSpec service : topology.services()) {
+      if (service.isHttps()) {
+        identities.put(service.name(), service.certificate().orElseGet(() -> generate(service)));
+      }
+    }
+  }
+
+  private static TlsIdentity generate(ServiceSpec service) {
+    var hosts = new ArrayList<>(PROXY_HOSTS);
+    hosts.add(service.name());
+    hosts.addAll(service.aliases());
+    return SelfSigned.generate(hosts);
+  }
+
+  /**
+   * Gives an HTTPS service a port number, so that containers reach it under its own name, and makes
+   * its readiness check use TLS.
+   */
+  static ServiceSpec resolve(ServiceSpec service) {
+    if (!service.isHttps() || service.ports().isEmpty()) {
+      return service;
+    }
+    var nodes = service.nodes();
+    var secure =
+        nodes.readyWhen() instanceof HttpQuestion check
+            ? service.with(nodes.withReadyWhen(check.overTls()))
+            : service;
+    boolean mayNumber =
+        service.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED
+            && service.ports().stream().noneMatch(port -> service.number(port) == HTTPS_PORT);
+    return mayNumber ? secure.withPort(LinkLayout.FIRST, HTTPS_PORT) : secure;
+  }
+
+  List<TlsIdentity> identities() {
+    return identities.values().stream().distinct().toList();
+  }
+
+  /** Gives the proxies their certificates. No node may have started yet. */
+  void terminate() {
+    for (ProxyTls server : servers()) {
+      identities.forEach(
+          (service, identity) ->
+              server.terminate(
+                  link -> topology.of(link.to()).name().equals(service) && isDecrypted(link),
+                  identity.certificatePem(),
+                  identity.privateKeyPem()));
+    }
+  }
+
+  private List<ProxyTls> servers() {
+    return wiring.servers().stream()
+        .filter(any -> !identities.isEmpty())
+        .flatMap(server -> server.meshes().stream())
+        .map(LinkMesh::tls)
+        .toList();
+  }
+
+  /** The test's clients and a service's own replicas cannot know a generated certificate. */
+  private boolean isDecrypted(Link link) {
+    var service = topology.of(link.to());
+    boolean isOwn =
+        link.from().equals(Network.CLIENTS) || service.nodeNames().contains(link.from());
+    return !isOwn || service.certificate().isPresent();
+  }
+
+  /** Returns an address with the service's own name, if a container needs one to verify it. */
+  Optional<HostPort> namedAddress(String from, String to, String port) {
+    var service = topology.of(to);
+    boolean isNeeded =
+        service.isHttps()
+            && port.equals(LinkLayout.FIRST)
+            && service.name().equals(to)
+            && service.number(port) != ServiceSpec.UNNUMBERED
+            && topology.of(from).kind() == Runner.Kind.CONTAINERS;
+    return isNeeded ? Optional.of(new HostPort(to, service.number(port))) : Optional.empty();
+  }
+
+  /** Returns why one side of a link has never accepted the proxy's TLS, if that is so. */
+  Optional<String> broken() {
+    return servers().stream().flatMap(server -> server.failure().stream()).findFirst();
+  }
+}

@@ -1,0 +1,165 @@
+package dev.ordeal.systems.apis;
+
+import static dev.ordeal.systems.apis.HttpsDependencyTest.ERRORS;
+import static dev.ordeal.systems.apis.HttpsDependencyTest.finding;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.harness.cluster.services.FaultLink;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.cluster.services.TlsCertificate;
+import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.nemesis.Plan;
+import dev.ordeal.systems.apis.Checkout.Mode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests trials of an application whose dependency is WireMock or a gRPC server. */
+@Tag("long")
+@ExtendWith(OrdealExtension.class)
+class HttpDependenciesTrial {
+  private static Service app(Payments stub, Mode mode) {
+    return stub.isTls()
+        ? stub.checkout(stub.running().https(), mode).withTrustStore()
+        : stub.checkout(stub.running().http(), mode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https", "grpc", "grpcs"})
+  void a_correct_application_meets_every_fault(String scheme, Trial trial) throws IOException {
+    try (var stub = Payments.start(scheme)) {
+      stub.trial(trial, app(stub, Mode.CORRECT))
+          .faults(Plan.dependenciesOf("app"))
+          .time(ofSeconds(30))
+          .run()
+          .assertValid();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "grpc"})
+  void a_lost_response_exposes_a_retry(String scheme, Trial trial) throws IOException {
+    try (var stub = Payments.start(scheme)) {
+      stub.trial(trial, app(stub, Mode.RETRIES))
+          .faults(Plan.parse("lose-responses app->pay 0.5, 800 ms of every 1 s"))
+          .time(ofSeconds(4))
+          .run()
+          .assertAnomaly("duplicated-effect");
+    }
+  }
+
+  /** The wait is longer than WireMock's idle timeout of 30 s. */
+  @Test
+  void a_request_without_a_timeout_hangs(Trial trial) throws IOException {
+    try (var stub = Payments.start("http")) {
+      Run run =
+          stub.trial(trial, app(stub, Mode.NO_TIMEOUT))
+              .faults(Plan.parse("silence app->pay requests, once for 2 s after 3 s"))
+              .time(ofSeconds(7))
+              .recovery(ofSeconds(50))
+              .run();
+
+      finding(run, "connections-hung:app->pay");
+    }
+  }
+
+  @Test
+  void undeclared_tls_is_named_with_its_fix(Trial trial) throws IOException {
+    try (var stub = Payments.start("grpcs");
+        var spare = Payments.start("grpcs")) {
+      // An unused HTTPS service makes the application trust the stub's own certificate.
+      var other = Service.running("other", () -> "127.0.0.1:" + spare.port());
+      var app = stub.checkout(stub.running().http(), Mode.CORRECT).withTrustStore();
+      Run run =
+          stub.trial(trial, app)
+              .on(Stack.of(app, other.https(GrpcPayments.certificate())))
+              .faults(Plan.dependenciesOf("app"))
+              .time(ofSeconds(15))
+              .run();
+
+      assertThat(finding(run, "link-untested:app->pay"))
+          .contains("app->pay carries TLS: declare pay with .https()");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https", "grpcs"})
+  void a_missing_trust_store_is_named_with_its_fix(String scheme, Trial trial) throws IOException {
+    try (var stub = Payments.start(scheme)) {
+      var untrusting = stub.checkout(stub.running().https(), Mode.CORRECT);
+      var brief = stub.trial(trial, untrusting).faults(ERRORS).time(ofSeconds(3));
+
+      assertThatThrownBy(() -> brief.recovery(ofSeconds(5)).run().assertValid())
+          .hasMessageContaining("app never accepted the certificate")
+          .hasMessageContaining(".withTrustStore()");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @RequiresContainers
+  void a_container_verifies_the_name_of_the_service(
+      boolean isSupplied, Trial trial, @TempDir Path folder) throws Exception {
+    try (var stub = Payments.start(isSupplied ? "https" : "grpcs")) {
+      var pay =
+          isSupplied ? stub.running().https(certificateForPay(folder)) : stub.running().https();
+      var image = Service.container("app", JavaImage.of(Checkout.class)).port(8080);
+      stub.trial(trial, stub.configured(image, pay, Mode.CORRECT).withTrustStore())
+          .faults(Plan.dependenciesOf("app"))
+          .time(ofSeconds(30))
+          .run()
+          .assertValid();
+    }
+  }
+
+  /** Unlike a generated certificate, this one is not valid for the host of the proxies. */
+  private static TlsCertificate certificateForPay(Path folder) throws Exception {
+    Path store = folder.resolve("pay.p12");
+    var command = new ArrayList<String>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.addAll(List.of("-genkeypair", "-keystore", store.toString(), "-storepass", "secret"));
+    command.addAll(List.of("-keyalg", "EC", "-dname", "CN=pay", "-ext", "san=dns:pay"));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    return TlsCertificate.fromKeyStore(store, "secret");
+  }
+
+  @Test
+  void an_application_in_this_jvm_uses_a_link_from_before_the_trial(Trial trial) throws Exception {
+    var certificate = TlsCertificate.generate();
+    var before = SSLContext.getDefault();
+    SSLContext.setDefault(certificate.sslContext());
+    try (var stub = Payments.start("https");
+        var link = FaultLink.between("app", stub.running().https(certificate))) {
+      var pay = URI.create("https://" + link.address());
+      var app = new Checkout(new InetSocketAddress("127.0.0.1", 0), pay, Mode.RETRIES);
+      try {
+        var brief =
+            stub.trial(trial, Service.running("app", app::address).dependsOn(link))
+                .faults(ERRORS)
+                .time(ofSeconds(4));
+        brief.run().assertAnomaly("duplicated-effect");
+      } finally {
+        app.stop();
+      }
+    } finally {
+      SSLContext.setDefault(before);
+    }
+  }
+}
