@@ -84,6 +84,14 @@ public record Question(String says, Optional<String> answer) {
   }
 
   /**
+   * Returns a probe that opens an HTTP/2 connection without TLS, which a gRPC server does not log.
+   * It accepts any response, such as the error of an HTTP/1.1 server.
+   */
+  public static Question http2() {
+    return saying("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0");
+  }
+
+  /**
    * Returns a probe that sends PING to Redis, Valkey or Sentinel. It accepts any reply, such as the
    * error of a server that requires a password.
    */

@@ -1,11 +1,12 @@
 package dev.ordeal.systems.apis;
 
 import static dev.ordeal.systems.apis.HttpsDependencyTest.ERRORS;
-import static dev.ordeal.systems.apis.HttpsDependencyTest.finding;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.containers.JavaImage;
@@ -35,6 +36,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class HttpDependenciesTrial {
+  private static String finding(Run run, String code) {
+    assertThatThrownBy(run::assertValid).isInstanceOf(InconclusiveError.class);
+    assertThat(run.verdict().evidence().causes().stream().map(Gap::code)).contains(code);
+    return String.join("\n", run.verdict().evidence().gaps());
+  }
+
   private static Service app(Payments stub, Mode mode) {
     return stub.isTls()
         ? stub.checkout(stub.running().https(), mode).withTrustStore()
@@ -60,8 +67,9 @@ class HttpDependenciesTrial {
       stub.trial(trial, app(stub, Mode.RETRIES))
           .faults(Plan.parse("lose-responses app->pay 0.5, 800 ms of every 1 s"))
           .time(ofSeconds(4))
+          .recovery(ofSeconds(5))
           .run()
-          .assertAnomaly("duplicated-effect");
+          .assertAnomaly("repeated-effect");
     }
   }
 
@@ -153,8 +161,9 @@ class HttpDependenciesTrial {
         var brief =
             stub.trial(trial, Service.running("app", app::address).dependsOn(link))
                 .faults(ERRORS)
-                .time(ofSeconds(4));
-        brief.run().assertAnomaly("duplicated-effect");
+                .time(ofSeconds(4))
+                .recovery(ofSeconds(5));
+        brief.run().assertAnomaly("repeated-effect");
       } finally {
         app.stop();
       }

@@ -3,10 +3,7 @@ package dev.ordeal.systems.apis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.checkers.Gap;
-import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
@@ -24,20 +21,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HttpsDependencyTest {
   static final Plan ERRORS = Plan.parse("http-error app->pay 503 after 0.5, 800 ms of every 1 s");
 
-  static String finding(Run run, String code) {
-    assertThatThrownBy(run::assertValid).isInstanceOf(InconclusiveError.class);
-    assertThat(run.verdict().evidence().causes().stream().map(Gap::code)).contains(code);
-    return String.join("\n", run.verdict().evidence().gaps());
-  }
-
   @Test
   void an_error_after_processing_exposes_a_retry(Trial trial) throws IOException {
     try (var stub = Payments.start("https")) {
       var pay = Service.running("pay", () -> "127.0.0.1:" + stub.port()).https();
       var app = stub.checkout(pay, Mode.RETRIES).withTrustStore();
-      Run run = stub.trial(trial, app).faults(ERRORS).time(ofSeconds(3)).run();
+      Run run =
+          stub.trial(trial, app).faults(ERRORS).time(ofSeconds(3)).recovery(ofSeconds(3)).run();
 
-      run.assertAnomaly("duplicated-effect");
+      run.assertAnomaly("repeated-effect");
       try (var files = Files.walk(run.directory())) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           assertThat(new String(Files.readAllBytes(file), ISO_8859_1))

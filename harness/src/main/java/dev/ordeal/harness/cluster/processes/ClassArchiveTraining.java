@@ -76,7 +76,8 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example li
         folder.toString(),
         more,
         unused(like.place().endpoints(), free),
-        unused(like.place().advertised(), free), like.place().trust());
+        unused(like.place().advertised(), free),
+        like.place().trust());
   }
 
   private static List<NodePlace.Endpoint> unused(List<NodePlace.Endpoint> all, LoopbackPorts free) {

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.cluster.services;
 
-import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.services.KnownServer;
 import java.io.File;
 import java.nio.file.Files;

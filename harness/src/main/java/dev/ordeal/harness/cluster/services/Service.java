@@ -289,7 +289,8 @@ public final class Service {
    * default, a node is ready when its port accepts connections. This implies {@link #http}.
    */
   public Service readyAt(String path) {
-    return readyWhen(new HttpQuestion(path)).http();
+    var ready = readyWhen(new HttpQuestion(path));
+    return ready.with(ready.spec.http());
   }
 
   /**
@@ -321,10 +322,12 @@ public final class Service {
 
   /**
    * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC without TLS, so that {@code
-   * Plan.dependenciesOf} injects error statuses. The link detects the protocol.
+   * Plan.dependenciesOf} injects error statuses. The link detects the protocol. The default probe
+   * becomes {@link Question#http2}.
    */
   public Service http() {
-    return with(spec.http());
+    var http = with(spec.http());
+    return spec.nodes().probe().equals(Question.ours()) ? http.probe(Question.http2()) : http;
   }
 
   /**

@@ -242,11 +242,15 @@ public final class TcpProbes implements Probes {
   }
 
   /**
-   * Returns a request of about the given size. Ordeal's JSON request is padded with spaces. Any
-   * other request is repeated, and the same number of responses is then expected.
+   * Returns a request of about the given size. Ordeal's JSON request is padded with spaces, and
+   * replaces an HTTP/2 preface that is too short. Any other request is repeated, and the same
+   * number of responses is then expected.
    */
   private static String said(Question question, int bytes) {
     var line = question.says();
+    if (question.equals(Question.http2()) && bytes > line.length()) {
+      return said(Question.ours(), bytes);
+    }
     return question.equals(Question.ours())
         ? " ".repeat(Math.max(0, bytes - line.length())) + line
         : line.repeat(times(question, bytes));

@@ -86,7 +86,14 @@ public abstract class StartingHost extends ServiceHost {
     var trust = parts().trust().paths(spec().kind());
     var place =
         new NodePlace(
-            node, listen(node, first), peers(node, first), data, named, endpoints, advertised, trust);
+            node,
+            listen(node, first),
+            peers(node, first),
+            data,
+            named,
+            endpoints,
+            advertised,
+            trust);
     var routes = new AgentPeers(parts().topology(), parts().wiring()).routes(place);
     parts().agents().place(node, data, routes);
     return place;

@@ -1,11 +1,11 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
-import java.io.ByteArrayOutputStream;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  * splits a long line into frames, of which only the first has a timestamp.
  */
 final class StampedFrames {
-  private static final Pattern STAMP = Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z) ");
+  private static final Pattern STAMP =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z) ");
   private static final int LONGEST_STAMP = 31;
 
   private final Instant after;
