@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Peers {
   private static final String UNDECLARED = "others";
 
+  /** The port of a route that covers all ports of a host name. */
+  private static final int ANY_PORT = 0;
+
   private record Route(String peer, String host, int port) {}
 
   private final List<Route> routes = new ArrayList<>();
@@ -75,7 +78,11 @@ final class Peers {
     var candidates = new ArrayList<Route>();
     boolean isAmbiguous = false;
     for (Route route : routes) {
-      if (!route.peer.isEmpty() && route.port == remote.getPort()) {
+      if (route.port == ANY_PORT
+          && !route.peer.isEmpty()
+          && route.host.equals(remote.getHostString())) {
+        return route.peer;
+      } else if (!route.peer.isEmpty() && route.port == remote.getPort()) {
         candidates.add(route);
         isAmbiguous |= !route.peer.equals(candidates.get(0).peer);
       }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Gives the addresses and the traffic of a node the same names: those of its peers' services. */
 record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
@@ -30,6 +31,13 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
     for (NodePlace.Port port : ports) {
       routes.add(new Route(INCOMING, port.listen()));
       port.peers().forEach((peer, address) -> routes.add(new Route(service(peer), address)));
+    }
+    if (topology.isNamed() && topology.of(place.name()).kind() == Runner.Kind.CONTAINERS) {
+      // Port 0 stands for all ports of a host name, which includes those that are discovered.
+      for (ServiceSpec service : topology.services()) {
+        Stream.concat(Stream.of(service.name()), service.aliases().stream())
+            .forEach(host -> routes.add(new Route(service.name(), new HostPort(host, 0))));
+      }
     }
     for (NodePlace.Endpoint to : place.endpoints()) {
       routes.add(new Route(to.service(), to.address()));
