@@ -9,6 +9,7 @@ import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,9 +63,7 @@ public record ActionConnector(
     Declaration declared = Declaration.in(op).orElseThrow();
     Source source = Objects.requireNonNull(observers.get(declared));
     var task = new FutureTask<>(() -> op.ok(ObserverResults.plain(source.read(node), declared)));
-    var thread = new Thread(task, "ordeal-observer");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-observer", task);
     try {
       return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {

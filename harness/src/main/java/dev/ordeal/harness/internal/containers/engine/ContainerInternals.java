@@ -1,17 +1,27 @@
 package dev.ordeal.harness.internal.containers.engine;
 
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Ports;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.LogMessageWaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.images.builder.Transferable;
 
-/** The parts of a Testcontainers object that its public API does not reach. */
+/**
+ * All reflective access to Testcontainers. A method throws {@link IllegalStateException} if the
+ * version in use lacks a member that it needs.
+ */
 public final class ContainerInternals {
   private ContainerInternals() {}
 
@@ -22,12 +32,38 @@ public final class ContainerInternals {
     return () -> setClient(container, client);
   }
 
-  private static void setClient(GenericContainer<?> container, Object client) {
-    try {
-      field(GenericContainer.class, "dockerClient").set(container, client);
-    } catch (ReflectiveOperationException changed) {
-      throw unsupported(changed);
-    }
+  /** Replaces the client through which the object talks to the engine. */
+  static void setClient(GenericContainer<?> container, DockerClient client) {
+    set(container, "dockerClient", client);
+  }
+
+  static void setId(GenericContainer<?> container, String id) {
+    set(container, "containerId", id);
+  }
+
+  /** Sets the description from which the object reads its mapped ports. */
+  static void setInfo(GenericContainer<?> container, InspectContainerResponse info) {
+    set(container, "containerInfo", info);
+  }
+
+  /** Sets the engine's host, which Testcontainers otherwise reads only from the environment. */
+  static void setHost(String host) {
+    var strategy = read(DockerClientFactory.class, "strategy", DockerClientFactory.instance());
+    write(DockerClientProviderStrategy.class, "dockerHostIpAddress", strategy, host);
+  }
+
+  /** Writes the object's configuration into a command, as its own start would. */
+  static void configure(GenericContainer<?> container, CreateContainerCmd command) {
+    call(container, "configure");
+    call(container, "applyConfiguration", command);
+  }
+
+  /** Copies the configured files into the container, which must have been created. */
+  @SuppressWarnings("deprecation") // No other API exposes the files to copy.
+  static void copyFiles(GenericContainer<?> container) {
+    container.getCopyToFileContainerPathMap().forEach(container::copyFileToContainer);
+    ((Map<?, ?>) read(GenericContainer.class, "copyToTransferableContainerPathMap", container))
+        .forEach((data, path) -> container.copyFileToContainer((Transferable) data, (String) path));
   }
 
   /**
@@ -53,13 +89,28 @@ public final class ContainerInternals {
   }
 
   /** Returns the method's result, or its name if it has none. */
-  private static Object call(GenericContainer<?> container, String name) {
+  private static Object call(
+      GenericContainer<?> container, String name, CreateContainerCmd... arguments) {
     try {
-      var method = GenericContainer.class.getDeclaredMethod(name);
+      var types =
+          Stream.of(arguments).map(any -> CreateContainerCmd.class).toArray(Class<?>[]::new);
+      var method = GenericContainer.class.getDeclaredMethod(name, types);
       method.setAccessible(true);
-      return Objects.requireNonNullElse(method.invoke(container), name);
+      return Objects.requireNonNullElse(method.invoke(container, (Object[]) arguments), name);
     } catch (InvocationTargetException failure) {
       throw new IllegalStateException(String.valueOf(failure.getCause()), failure.getCause());
+    } catch (ReflectiveOperationException changed) {
+      throw unsupported(changed);
+    }
+  }
+
+  private static void set(GenericContainer<?> container, String name, Object value) {
+    write(GenericContainer.class, name, container, value);
+  }
+
+  private static void write(Class<?> type, String name, Object owner, Object value) {
+    try {
+      field(type, name).set(owner, value);
     } catch (ReflectiveOperationException changed) {
       throw unsupported(changed);
     }

@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
  * Finds the host address at which published container ports can be reached, for the case that this
@@ -120,16 +118,12 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
         .findFirst();
   }
 
-  /** Sets the host by reflection: Testcontainers otherwise reads it only from the environment. */
+  /** Passes the host to Testcontainers, and returns whether that was possible. */
   private static boolean tell(String host) {
     try {
-      var strategy = DockerClientFactory.class.getDeclaredField("strategy");
-      var address = DockerClientProviderStrategy.class.getDeclaredField("dockerHostIpAddress");
-      strategy.setAccessible(true);
-      address.setAccessible(true);
-      address.set(strategy.get(DockerClientFactory.instance()), host);
+      ContainerInternals.setHost(host);
       return true;
-    } catch (ReflectiveOperationException | RuntimeException changed) {
+    } catch (RuntimeException changed) {
       System.getLogger(EngineHost.class.getName())
           .log(
               System.Logger.Level.DEBUG,

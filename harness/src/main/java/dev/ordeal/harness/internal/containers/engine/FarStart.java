@@ -1,16 +1,10 @@
 package dev.ordeal.harness.internal.containers.engine;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.internal.Waiting;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.images.builder.Transferable;
 
 /**
  * Starts a Testcontainers container on an engine other than the one that Testcontainers uses.
@@ -32,36 +26,14 @@ final class FarStart {
 
   /** Creates and starts the container, and waits until its ports are mapped. */
   void run() {
-    try {
-      var command = client.createContainerCmd(container.getDockerImageName());
-      call(GenericContainer.class.getDeclaredMethod("configure"));
-      call(
-          GenericContainer.class.getDeclaredMethod("applyConfiguration", CreateContainerCmd.class),
-          command);
-      set("dockerClient", client);
-      var id = command.exec().getId();
-      set("containerId", id);
-      copyFiles();
-      client.startContainerCmd(id).exec();
-      set("containerInfo", inspect(id));
-    } catch (InvocationTargetException failure) {
-      throw new IllegalStateException(String.valueOf(failure.getCause()), failure.getCause());
-    } catch (ReflectiveOperationException changed) {
-      throw new IllegalStateException(
-          "this version of Testcontainers cannot start a container on another engine: " + changed,
-          changed);
-    }
-  }
-
-  @SuppressWarnings("deprecation") // No other API exposes the files to copy.
-  private void copyFiles() throws ReflectiveOperationException {
-    container.getCopyToFileContainerPathMap().forEach(container::copyFileToContainer);
-    var field = GenericContainer.class.getDeclaredField("copyToTransferableContainerPathMap");
-    field.setAccessible(true);
-    ((Map<?, ?>) field.get(container))
-        .forEach(
-            (content, path) ->
-                container.copyFileToContainer((Transferable) content, (String) path));
+    var command = client.createContainerCmd(container.getDockerImageName());
+    ContainerInternals.configure(container, command);
+    ContainerInternals.setClient(container, client);
+    var id = command.exec().getId();
+    ContainerInternals.setId(container, id);
+    ContainerInternals.copyFiles(container);
+    client.startContainerCmd(id).exec();
+    ContainerInternals.setInfo(container, inspect(id));
   }
 
   /** Polls, because the engine reports mapped ports shortly after the start. */
@@ -82,16 +54,5 @@ final class FarStart {
             .map(port -> port.getKey().getPort())
             .toList();
     return hasEnded || mapped.containsAll(container.getExposedPorts());
-  }
-
-  private void call(Method method, Object... arguments) throws ReflectiveOperationException {
-    method.setAccessible(true);
-    method.invoke(container, arguments);
-  }
-
-  private void set(String field, Object value) throws ReflectiveOperationException {
-    var found = GenericContainer.class.getDeclaredField(field);
-    found.setAccessible(true);
-    found.set(container, Objects.requireNonNull(value));
   }
 }
