@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -92,8 +93,13 @@ public final class TlsCertificate {
   }
 
   private static IllegalArgumentException unusable(String files, Exception failure) {
-    String why =
-        failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString();
+    String why = failure.toString();
+    if (failure instanceof IllegalArgumentException) {
+      why = failure.getMessage();
+    } else if (failure instanceof UnrecoverableKeyException
+        || failure.getCause() instanceof UnrecoverableKeyException) {
+      why = "the password is wrong";
+    }
     return new IllegalArgumentException(
         "cannot read a certificate from " + files + ": " + why, failure);
   }
