@@ -65,7 +65,8 @@ public final class JsonFields {
     return rows;
   }
 
-  private boolean matches(@Nullable Object item) {
+  /** Returns whether an item satisfies every condition. */
+  public boolean matches(@Nullable Object item) {
     return conditions.stream()
         .allMatch(one -> one.value.equals(ObservedIds.normalized(value(item, one.field))));
   }

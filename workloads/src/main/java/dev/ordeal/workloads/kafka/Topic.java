@@ -1,5 +1,8 @@
 package dev.ordeal.workloads.kafka;
 
+import dev.ordeal.workloads.internal.JsonFields;
+import java.util.stream.Stream;
+import java.util.List;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
 import java.io.IOException;
@@ -22,17 +25,20 @@ public final class Topic {
   private final String name;
   private final Map<String, Object> settings;
   private final Predicate<ConsumerRecord<byte[], byte[]>> filter;
+  private final JsonFields selection;
   private final ReaderPool readers;
 
   private Topic(
       String service,
       String name,
       Map<String, Object> settings,
-      Predicate<ConsumerRecord<byte[], byte[]>> filter) {
+      Predicate<ConsumerRecord<byte[], byte[]>> filter,
+      JsonFields selection) {
     this.service = service;
     this.name = name;
     this.settings = Map.copyOf(settings);
     this.filter = filter;
+    this.selection = selection;
     this.readers = new ReaderPool(this.settings);
   }
 
@@ -42,19 +48,41 @@ public final class Topic {
         Objects.requireNonNull(service, "service"),
         Objects.requireNonNull(name, "name"),
         Map.of(),
-        message -> true);
+        message -> true, JsonFields.ALL);
   }
 
   /** Returns a copy whose consumers have one more setting, such as {@code security.protocol}. */
   public Topic setting(String key, Object value) {
     var more = new HashMap<>(settings);
     more.put(key, value);
-    return new Topic(service, name, more, filter);
+    return new Topic(service, name, more, filter, selection);
   }
 
-  /** Returns a copy that observes only the messages that match. */
+  /**
+   * Returns a copy that keeps only the messages that match, for example by a header. {@link
+   * #where(String, Object)} selects by a JSON field.
+   */
   public Topic where(Predicate<? super ConsumerRecord<byte[], byte[]>> condition) {
-    return new Topic(service, name, settings, filter.and(condition));
+    return new Topic(service, name, settings, filter.and(condition), selection);
+  }
+
+  /** Returns a copy that keeps only the JSON messages in which a field has a value. */
+  public Topic where(String field, Object value) {
+    return new Topic(service, name, settings, filter, selection.where(field, value));
+  }
+
+  /**
+   * Returns an observer with one row for each JSON message: the value of one field, or a list of the
+   * values of several. A field is a name or a JSON Pointer, and the empty field is the message.
+   *
+   * @throws IllegalArgumentException if there is no field
+   */
+  public Observer fields(String... fields) {
+    var columns = List.of(fields);
+    if (columns.isEmpty()) {
+      throw new IllegalArgumentException("fields must name at least one field, such as \"id\"");
+    }
+    return Observer.named(name, node -> selection.rows(read(node).map(Topic::value).toList(), columns));
   }
 
   /** Returns an observer of the messages' keys, as UTF-8 text. */
@@ -64,7 +92,19 @@ public final class Topic {
 
   /** Returns an observer of one item for each message, for formats such as Avro or Protobuf. */
   public Observer messages(Function<? super ConsumerRecord<byte[], byte[]>, ?> item) {
-    return new Messages(this, item);
+    return Observer.named(name, node -> read(node).filter(this::isSelected).map(item).toList());
+  }
+
+  private Stream<ConsumerRecord<byte[], byte[]>> read(Node node) throws IOException {
+    return readers.read(node.direct(service), name).stream().filter(filter);
+  }
+
+  private boolean isSelected(ConsumerRecord<byte[], byte[]> message) {
+    return selection.equals(JsonFields.ALL) || selection.matches(value(message));
+  }
+
+  private static String value(ConsumerRecord<byte[], byte[]> message) {
+    return text(message.value(), "value", message);
   }
 
   private static String text(byte[] bytes, String part, ConsumerRecord<?, ?> message) {
@@ -74,19 +114,5 @@ public final class Topic {
               .formatted(message.offset(), message.partition(), part));
     }
     return new String(bytes, StandardCharsets.UTF_8);
-  }
-
-  private record Messages(Topic topic, Function<? super ConsumerRecord<byte[], byte[]>, ?> item)
-      implements Observer {
-    @Override
-    public String name() {
-      return topic.name;
-    }
-
-    @Override
-    public Collection<?> observe(Node node) throws IOException {
-      var all = topic.readers.read(node.direct(topic.service), topic.name);
-      return all.stream().filter(topic.filter).map(item).toList();
-    }
   }
 }

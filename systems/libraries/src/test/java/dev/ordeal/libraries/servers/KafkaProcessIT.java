@@ -1,5 +1,6 @@
 package dev.ordeal.libraries.servers;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,9 @@ class KafkaProcessIT {
       var broker = Clusters.node(cluster, "kafka");
       assertThat(cluster.capability(Probes.class).orElseThrow().node(broker).answer())
           .isEqualTo(Probes.Answer.ANSWERED);
+      var second = Topic.of("kafka", Publisher.TOPIC).where("id", 2);
+      assertThat(List.<Object>copyOf(second.fields("id").observe(broker))).containsExactly(2L);
+      assertThat(List.<Object>copyOf(second.keys().observe(broker))).containsExactly("2");
       assertThatThrownBy(() -> Topic.of("kafka", "event").keys().observe(broker))
           .hasMessageContainingAll("the topic event does not exist", "[events]");
     }
