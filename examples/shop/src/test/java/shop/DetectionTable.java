@@ -1,6 +1,5 @@
 package shop;
 
-import dev.ordeal.harness.cluster.services.Service;
 import static java.time.Duration.ofMinutes;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -10,6 +9,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package shop;
 
-import dev.ordeal.harness.cluster.services.Service;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
 import java.io.IOException;
 import java.util.Set;

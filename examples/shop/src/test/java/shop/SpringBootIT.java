@@ -28,8 +28,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 class SpringBootIT {
   static final PostgreSQLContainer POSTGRES = Containers.postgres();
   static final GenericContainer<?> REDIS = Containers.redis();
-  static final FaultLink TO_DB =
-      FaultLink.between("app", Service.container("db", POSTGRES));
+  static final FaultLink TO_DB = FaultLink.between("app", Service.container("db", POSTGRES));
   static PaymentStub stub;
 
   @DynamicPropertySource

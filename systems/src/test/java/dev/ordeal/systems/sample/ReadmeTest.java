@@ -33,11 +33,11 @@ class ReadmeTest {
       Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
   /**
-   * All sources of the systems and findings modules and of the examples, without whitespace,
-   * because a page may break lines differently.
+   * All sources of the systems modules and of the examples, without whitespace, because a page may
+   * break lines differently.
    */
   private static final String COMPILED =
-      Stream.of("src", "findings/src", "../examples")
+      Stream.of("src", "findings/src", "libraries/src", "../examples")
           .flatMap(folder -> below(MODULE.resolve(folder), ".java"))
           .map(ReadmeTest::read)
           .map(ReadmeTest::withoutSpaces)

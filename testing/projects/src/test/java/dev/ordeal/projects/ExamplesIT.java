@@ -8,19 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Copies each project in {@code examples}, as a user would, and runs it on this build's jars. The
- * shop's trials take minutes, so they are in {@link ShopIT}.
+ * trials of the Spring Boot applications take minutes, so they are in {@link ShopIT} and {@link
+ * BookingIT}.
  */
 class ExamplesIT {
+  private static final List<String> APPLICATIONS = List.of("booking", "shop");
+
   static List<String> examples() throws IOException {
     try (Stream<Path> files = Files.list(Example.ALL)) {
       var names = files.filter(Files::isDirectory).map(f -> "" + f.getFileName());
-      return names.filter(name -> !name.equals("shop")).sorted().toList();
+      return names.filter(name -> !APPLICATIONS.contains(name)).sorted().toList();
     }
   }
 
@@ -34,8 +37,9 @@ class ExamplesIT {
     example.assertTestsPass(Map.of());
   }
 
-  @Test
-  void the_shop_compiles() throws IOException, InterruptedException {
-    Example.copy("shop").assertCompiles();
+  @ParameterizedTest
+  @FieldSource("APPLICATIONS")
+  void an_application_compiles(String name) throws IOException, InterruptedException {
+    Example.copy(name).assertCompiles();
   }
 }

@@ -1,14 +1,11 @@
 package dev.ordeal.projects;
 
-import dev.ordeal.testing.SharedLibraries;
 import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.testing.SharedLibraries;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 

@@ -2,9 +2,6 @@ package dev.ordeal.projects;
 
 import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;

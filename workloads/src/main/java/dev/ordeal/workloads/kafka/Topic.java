@@ -1,18 +1,17 @@
 package dev.ordeal.workloads.kafka;
 
-import dev.ordeal.workloads.internal.JsonFields;
-import java.util.stream.Stream;
-import java.util.List;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
+import dev.ordeal.workloads.internal.JsonFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -42,13 +41,25 @@ public final class Topic {
     this.readers = new ReaderPool(this.settings);
   }
 
-  /** Returns the topic with the given name on a service or node, such as {@code "kafka"}. */
+  /**
+   * Returns the topic with the given name on a service or node, such as {@code "kafka"}.
+   *
+   * @throws IllegalStateException if the Kafka client is not on the class path
+   */
   public static Topic of(String service, String name) {
+    if (Topic.class
+            .getClassLoader()
+            .getResource("org/apache/kafka/clients/consumer/KafkaConsumer.class")
+        == null) {
+      throw new IllegalStateException(
+          "observing a topic needs the test dependency org.apache.kafka:kafka-clients");
+    }
     return new Topic(
         Objects.requireNonNull(service, "service"),
         Objects.requireNonNull(name, "name"),
         Map.of(),
-        message -> true, JsonFields.ALL);
+        message -> true,
+        JsonFields.ALL);
   }
 
   /** Returns a copy whose consumers have one more setting, such as {@code security.protocol}. */
@@ -72,8 +83,8 @@ public final class Topic {
   }
 
   /**
-   * Returns an observer with one row for each JSON message: the value of one field, or a list of the
-   * values of several. A field is a name or a JSON Pointer, and the empty field is the message.
+   * Returns an observer with one row for each JSON message: the value of one field, or a list of
+   * the values of several. A field is a name or a JSON Pointer, and the empty field is the message.
    *
    * @throws IllegalArgumentException if there is no field
    */
@@ -82,7 +93,8 @@ public final class Topic {
     if (columns.isEmpty()) {
       throw new IllegalArgumentException("fields must name at least one field, such as \"id\"");
     }
-    return Observer.named(name, node -> selection.rows(read(node).map(Topic::value).toList(), columns));
+    return Observer.named(
+        name, node -> selection.rows(read(node).map(Topic::value).toList(), columns));
   }
 
   /** Returns an observer of the messages' keys, as UTF-8 text. */

@@ -56,7 +56,8 @@ final class TopicReader implements AutoCloseable {
     var known = topics.get(topic);
     if (known == null) {
       throw new IOException(
-          "the topic %s does not exist; the broker has %s. Correct the name, or create the topic in a setup hook"
+          ("the topic %s does not exist; the broker has %s. Correct the name, or create the topic"
+                  + " in a setup hook")
               .formatted(topic, new TreeSet<>(topics.keySet())));
     }
     var partitions = known.stream().map(one -> new TopicPartition(topic, one.partition())).toList();

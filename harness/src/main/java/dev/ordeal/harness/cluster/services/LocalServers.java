@@ -4,9 +4,9 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.services.KnownServer;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +59,7 @@ final class LocalServers {
       </configuration>
       """;
 
+  private static final String DEBIAN_POSTGRESQL = "/usr/lib/postgresql";
   private static final String BROKER_CLASS = "kafka.Kafka";
 
   private LocalServers() {}
@@ -72,37 +73,30 @@ final class LocalServers {
 
   /** Debian keeps the programs out of the {@code PATH}, in one folder for each version. */
   private static String postgresFolder() {
-    var versions =
-        Objects.requireNonNullElse(new File("/usr/lib/postgresql").list(), new String[0]);
+    var versions = Objects.requireNonNullElse(new File(DEBIAN_POSTGRESQL).list(), new String[0]);
     var newestFirst = Comparator.comparingInt(String::length).thenComparing(one -> one).reversed();
     var debian =
-        Stream.of(versions).sorted(newestFirst).map("/usr/lib/postgresql/%s/bin"::formatted);
-    return folderOf("initdb", Stream.concat(path(), debian), "PostgreSQL");
+        Stream.of(versions).sorted(newestFirst).map(one -> Path.of(DEBIAN_POSTGRESQL, one, "bin"));
+    var platform = Platform.current();
+    var path = Stream.concat(platform.path().stream(), debian).toList();
+    return String.valueOf(program(platform.withPath(path), "initdb", "PostgreSQL").getParent());
   }
 
   static Service redis(String name) {
     var service =
         Service.process(
-                name, place -> List.of(folderOf("redis-server", path(), "Redis") + "/redis-server"))
+                name,
+                place -> List.of(program(Platform.current(), "redis-server", "Redis").toString()))
             .arguments("--bind", "${host}", "--port", "${port}", "--appendonly", "yes");
     return known(KnownServer.REDIS, service.port(6379));
   }
 
-  private static Stream<String> path() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1));
-  }
-
-  private static String folderOf(String program, Stream<String> folders, String server) {
-    return folders
-        .map(folder -> Path.of(folder).toAbsolutePath())
-        .filter(folder -> Files.isExecutable(folder.resolve(program)))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "%s is not on the PATH: install %s, or use Service.container"
-                        .formatted(program, server)))
-        .toString();
+  private static Path program(Platform platform, String name, String server) {
+    var problem = "%s is not on the PATH: install %s, or use Service.container";
+    return platform
+        .program(name)
+        .orElseThrow(() -> new SetupFailure(problem.formatted(name, server)))
+        .toAbsolutePath();
   }
 
   static Service kafka(String name) {

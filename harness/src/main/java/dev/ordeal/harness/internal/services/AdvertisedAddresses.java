@@ -53,7 +53,10 @@ public final class AdvertisedAddresses implements AutoCloseable {
     var address = parts.ports().take();
     try {
       var local = new InetSocketAddress(address.host(), address.port());
-      routers.add(new Router(local, client -> route(client, node, port)));
+      routers.add(
+          new Router(
+              local,
+              client -> route(client, node, port).map(to -> new Hop(to.host(), to.port(), true))));
       return address;
     } catch (IOException taken) {
       throw new SetupFailure(
@@ -62,7 +65,7 @@ public final class AdvertisedAddresses implements AutoCloseable {
   }
 
   /** Returns where a connection to a port of a node continues; empty once the cluster is closed. */
-  public Optional<Hop> route(Socket client, String to, String port) {
+  public Optional<HostPort> route(Socket client, String to, String port) {
     if (isClosed) {
       return Optional.empty();
     }
@@ -70,13 +73,11 @@ public final class AdvertisedAddresses implements AutoCloseable {
     if (sender.isEmpty()) {
       unattributed.merge(to, 1L, Long::sum);
     }
-    var address =
-        sender
-            .filter(from -> parts.wiring().carries(new Link(from, to)))
-            .filter(from -> !from.equals(Network.CLIENTS) || parts.topology().servesClients(to))
-            .map(from -> parts.wiring().entrance(from, to, port))
-            .orElseGet(() -> parts.host(to).address(to, port));
-    return Optional.of(new Hop(address.host(), address.port(), true));
+    return sender
+        .filter(from -> parts.wiring().carries(new Link(from, to)))
+        .filter(from -> !from.equals(Network.CLIENTS) || parts.topology().servesClients(to))
+        .map(from -> parts.wiring().entrance(from, to, port))
+        .or(() -> Optional.of(parts.host(to).address(to, port)));
   }
 
   /** Returns how many connections of unknown senders have reached a node past the links. */

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.internal.services;
 
-import dev.ordeal.toxiproxy.internal.shared.Router;
+import dev.ordeal.harness.cluster.HostPort;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,5 +11,5 @@ public interface AdvertisingServer {
    * Lets a function route the connections to the advertised address, for as long as it returns a
    * destination. The node may restart for this, and then has a new direct address.
    */
-  void redirect(Function<Socket, Optional<Router.Hop>> route);
+  void redirect(Function<Socket, Optional<HostPort>> route);
 }

@@ -25,8 +25,9 @@ class KnownServersIT {
   private static final String MARIADB =
       """
       PATH=$PATH:/usr/sbin
-      exec mariadbd --no-defaults --user="$(id -un)" --datadir="$PWD" --socket= --skip-grant-tables \\
-        --skip-innodb --default-storage-engine=MyISAM --bind-address=${host} --port=${port}
+      exec mariadbd --no-defaults --user="$(id -un)" --datadir="$PWD" --socket= \\
+        --skip-grant-tables --skip-innodb --default-storage-engine=MyISAM \\
+        --bind-address=${host} --port=${port}
       """;
 
   @TempDir private Path folder;

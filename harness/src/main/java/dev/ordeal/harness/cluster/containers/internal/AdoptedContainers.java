@@ -7,13 +7,13 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.internal.containers.links.KeptPorts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerSockets;
-import dev.ordeal.harness.internal.containers.nodes.MappedPorts;
 import dev.ordeal.harness.internal.containers.nodes.RestartWait;
 import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
-import dev.ordeal.toxiproxy.internal.shared.Router;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -68,11 +68,11 @@ public record AdoptedContainers(
 
     /** Only a restart frees the port that the server advertises. */
     @Override
-    public void redirect(Function<Socket, Optional<Router.Hop>> route) {
+    public void redirect(Function<Socket, Optional<HostPort>> route) {
       var state = container.get();
       var ports = KeptPorts.of(state);
       ports.route(all.port, route);
-      if (!ports.isKept(all.port) && MappedPorts.areLocal(state.getHost())) {
+      if (!ports.isKept(all.port) && LoopbackPorts.isLoopback(state.getHost())) {
         state
             .getDockerClient()
             .restartContainerCmd(state.getContainerId())
@@ -103,7 +103,7 @@ public record AdoptedContainers(
     }
     var first = container.getContainerInfo().getState().getStartedAt();
     if (container instanceof GenericContainer<?> object
-        && MappedPorts.areLocal(container.getHost())
+        && LoopbackPorts.isLoopback(container.getHost())
         && !Objects.equals(first, object.getCurrentContainerInfo().getState().getStartedAt())) {
       RestartWait.await(object, startTimeout);
     }

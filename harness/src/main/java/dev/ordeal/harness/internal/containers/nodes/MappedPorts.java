@@ -3,9 +3,9 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.services.AdvertisedAddresses;
 import dev.ordeal.harness.internal.services.ServiceSpec;
-import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import org.testcontainers.containers.GenericContainer;
  * mapped ports. A server that advertises its mapped port then stays behind the links, and the port
  * outlives a restart.
  */
-public final class MappedPorts {
+final class MappedPorts {
   private final ServiceSpec spec;
   private final AdvertisedAddresses advertised;
   private final Map<String, Runnable> undo = new HashMap<>();
@@ -26,18 +26,12 @@ public final class MappedPorts {
     this.advertised = advertised;
   }
 
-  /** Returns whether the object's mapped ports are on this machine's loopback interface. */
-  public static boolean areLocal(String host) {
-    var address = new InetSocketAddress(host, 0).getAddress();
-    return address != null && address.isLoopbackAddress();
-  }
-
   /** Replaces the mapped ports of a node's new container. A fixed port stays. */
   synchronized void showIn(GenericContainer<?> container, String node) {
     Optional.ofNullable(undo.remove(node)).ifPresent(Runnable::run);
     if (!spec.isNamed()
         || container.getExposedPorts().isEmpty()
-        || !areLocal(container.getHost())) {
+        || !LoopbackPorts.isLoopback(container.getHost())) {
       return;
     }
     var shown = new Ports();

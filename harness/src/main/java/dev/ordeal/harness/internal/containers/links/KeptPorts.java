@@ -1,9 +1,9 @@
-package dev.ordeal.harness.cluster.containers.internal;
+package dev.ordeal.harness.internal.containers.links;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ExposedPort;
-import dev.ordeal.harness.internal.containers.nodes.MappedPorts;
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.toxiproxy.internal.shared.Router;
 import dev.ordeal.toxiproxy.internal.shared.Router.Hop;
@@ -22,13 +22,14 @@ import org.testcontainers.containers.ContainerState;
  * at each start, but the Testcontainers object still reports the old ones, and the server may
  * advertise them. They lead to the container until it is removed.
  */
-final class KeptPorts {
+public final class KeptPorts {
   private static final Map<String, KeptPorts> BY_ID = new HashMap<>();
 
   private final ContainerState container;
   private final String id;
   private final Map<Integer, Router> routers = new ConcurrentHashMap<>();
-  private final Map<Integer, Function<Socket, Optional<Hop>>> routes = new ConcurrentHashMap<>();
+  private final Map<Integer, Function<Socket, Optional<HostPort>>> routes =
+      new ConcurrentHashMap<>();
 
   private KeptPorts(ContainerState container) {
     this.container = container;
@@ -36,7 +37,7 @@ final class KeptPorts {
   }
 
   /** Returns the ports of a container, and releases those of containers that have been removed. */
-  static synchronized KeptPorts of(ContainerState container) {
+  public static synchronized KeptPorts of(ContainerState container) {
     BY_ID.values().removeIf(KeptPorts::closeIfRemoved);
     return BY_ID.computeIfAbsent(container.getContainerId(), any -> new KeptPorts(container));
   }
@@ -58,7 +59,7 @@ final class KeptPorts {
   }
 
   /** Returns the port to which an inspection maps a TCP port of the container. */
-  static Optional<Integer> mapped(InspectContainerResponse inspected, int port) {
+  public static Optional<Integer> mapped(InspectContainerResponse inspected, int port) {
     var bindings = inspected.getNetworkSettings().getPorts().getBindings();
     return Optional.ofNullable(bindings.get(ExposedPort.tcp(port)))
         .filter(all -> all.length > 0)
@@ -66,12 +67,12 @@ final class KeptPorts {
   }
 
   /** Returns whether this JVM listens on the first mapping of a container port. */
-  boolean isKept(int port) {
+  public boolean isKept(int port) {
     return routers.containsKey(port);
   }
 
   /** Lets a function choose the destinations for a port, for as long as it returns any. */
-  void route(int port, Function<Socket, Optional<Hop>> route) {
+  public void route(int port, Function<Socket, Optional<HostPort>> route) {
     routes.put(port, route);
   }
 
@@ -80,7 +81,7 @@ final class KeptPorts {
    *
    * @throws IllegalStateException if another program has taken one of them
    */
-  synchronized void keep() {
+  public synchronized void keep() {
     var first = container.getContainerInfo();
     var now = inspect().orElse(first);
     for (var exposed : first.getNetworkSettings().getPorts().getBindings().keySet()) {
@@ -89,7 +90,7 @@ final class KeptPorts {
       if (old.isPresent()
           && !old.equals(mapped(now, port))
           && !isKept(port)
-          && MappedPorts.areLocal(container.getHost())) {
+          && LoopbackPorts.isLoopback(container.getHost())) {
         routers.put(port, listen(old.get(), port));
       }
     }
@@ -108,6 +109,7 @@ final class KeptPorts {
   private Optional<Hop> next(Socket client, int port) {
     return Optional.ofNullable(routes.get(port))
         .flatMap(route -> route.apply(client))
+        .map(to -> new Hop(to.host(), to.port(), true))
         .or(
             () ->
                 inspect()

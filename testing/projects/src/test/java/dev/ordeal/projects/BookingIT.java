@@ -1,0 +1,14 @@
+package dev.ordeal.projects;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Runs the trial of the booking service, from its jar. */
+class BookingIT {
+  @Test
+  void the_booking_service_passes() throws IOException, InterruptedException {
+    Programs.assumeInstalled();
+    Example.copy("booking").assertIntegrationTestsPass(Map.of());
+  }
+}
