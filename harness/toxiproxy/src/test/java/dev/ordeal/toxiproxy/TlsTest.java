@@ -101,12 +101,21 @@ class TlsTest {
   }
 
   @Test
-  void without_a_certificate_tls_passes_unchanged_and_is_reported() throws Exception {
+  void without_a_certificate_tls_is_reported_and_silenced_only_if_it_cannot_be_http2() throws Exception {
     try (Rig rig = rig(any -> {})) {
       add(rig, "silence_requests", "");
 
-      assertThat(Rig.echo(connect(rig, TRUSTING), 7)).isEqualTo(7);
+      SSLSocket offersHttp2 = connect(rig, TRUSTING);
+      var parameters = offersHttp2.getSSLParameters();
+      parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+      offersHttp2.setSSLParameters(parameters);
+      assertThat(Rig.echo(offersHttp2, 7)).isEqualTo(7);
       assertObstacle(rig, "tls");
+
+      SSLSocket other = connect(rig, TRUSTING);
+      other.setSoTimeout(100);
+      assertThatThrownBy(() -> Rig.echo(other, 7)).isInstanceOf(SocketTimeoutException.class);
+      await().until(() -> rig.wire().get("/ordeal/faults/f").body().contains("1"));
     }
   }
 

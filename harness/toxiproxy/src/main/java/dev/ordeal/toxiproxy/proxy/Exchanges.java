@@ -34,6 +34,7 @@ final class Exchanges {
   private @Nullable Http2Exchanges http2;
   private boolean hasClientSent;
   private boolean isEncrypted;
+  private boolean mayHideHttp2;
   private boolean awaitsResponse;
 
   Exchanges(Parts parts) {
@@ -57,7 +58,7 @@ final class Exchanges {
 
   /** Returns whether a silence must leave this connection open, because it may carry HTTP/2. */
   boolean isSparedBy(Active silence) {
-    return silence.isOfRequests() && (!hasClientSent || isEncrypted || isMultiplexed());
+    return silence.isOfRequests() && (!hasClientSent || mayHideHttp2 || isMultiplexed());
   }
 
   void fromClient(ByteBuffer bytes) {
@@ -83,6 +84,9 @@ final class Exchanges {
   private void recognise(ByteBuffer first) {
     hasClientSent = true;
     isEncrypted = ClientHello.begins(first);
+    mayHideHttp2 =
+        isEncrypted
+            && ClientHello.parse(first.slice()).map(it -> it.protocols().contains("h2")).orElse(true);
     ByteBuffer early = greeting.drain();
     if (FrameRelay.beginsPreface(first) && early.remaining() <= LONGEST_GREETING) {
       http2 = new Http2Exchanges(parts, early);
