@@ -180,7 +180,9 @@ class ArchitectureTest {
         .resideInAnyPackage("dev.ordeal.harness..")
         .and()
         .resideOutsideOfPackages(
-            "dev.ordeal.harness.internal.services", "dev.ordeal.harness.internal.containers.links")
+            "dev.ordeal.harness.internal.relay",
+            "dev.ordeal.harness.internal.services",
+            "dev.ordeal.harness.internal.containers.links")
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage("dev.ordeal.toxiproxy..")

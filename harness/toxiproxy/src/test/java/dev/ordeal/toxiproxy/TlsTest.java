@@ -101,7 +101,8 @@ class TlsTest {
   }
 
   @Test
-  void without_a_certificate_tls_is_reported_and_silenced_only_if_it_cannot_be_http2() throws Exception {
+  void without_a_certificate_tls_is_reported_and_silenced_only_if_it_cannot_be_http2()
+      throws Exception {
     try (Rig rig = rig(any -> {})) {
       add(rig, "silence_requests", "");
 

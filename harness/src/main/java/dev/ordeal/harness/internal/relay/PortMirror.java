@@ -2,17 +2,17 @@ package dev.ordeal.harness.internal.relay;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
+import dev.ordeal.toxiproxy.internal.shared.GatewayClient;
+import dev.ordeal.toxiproxy.internal.shared.GatewayMain;
+import dev.ordeal.toxiproxy.internal.shared.LocalPort;
+import dev.ordeal.toxiproxy.internal.shared.Secret;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.URISyntaxException;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,12 +29,14 @@ import org.jspecify.annotations.Nullable;
  * node's port is, so a connection to a node that is down is refused.
  */
 public final class PortMirror implements AutoCloseable {
-  static final int BACKLOG = 1024;
   private static final int FIRST_UNPRIVILEGED = 1024;
   private static final System.Logger LOG = System.getLogger(PortMirror.class.getName());
 
   private final Path folder;
-  private final Map<InetSocketAddress, ServerSocketChannel> listeners = new HashMap<>();
+  private final Path socket;
+  private final Secret secret = Secret.random();
+  private final GatewayClient gateway;
+  private final Map<HostPort, LocalPort> listeners = new HashMap<>();
   private volatile @Nullable Process relay;
   private volatile @Nullable String conflict;
   private boolean isClosed;
@@ -43,6 +45,8 @@ public final class PortMirror implements AutoCloseable {
   public PortMirror() throws IOException {
     folder = Files.createTempDirectory("ordeal-relay");
     AbandonedData.entrust(folder);
+    socket = folder.resolve("socket");
+    gateway = new GatewayClient(UnixDomainSocketAddress.of(socket), secret);
   }
 
   /**
@@ -51,103 +55,62 @@ public final class PortMirror implements AutoCloseable {
    * @param enter a command prefix that runs a program in the nodes' network
    */
   public void start(List<String> enter) throws IOException {
-    var command = new ArrayList<>(enter);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx128m", "-Xss256k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "-cp", classes()));
-    command.addAll(List.of(RelayMain.class.getName(), socket().getPath().toString()));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    var arguments = List.of(GatewayMain.ON_SOCKET, socket.toString(), secret.digest());
+    var builder =
+        HelperJvm.alone(GatewayMain.class, "-Xmx128m", "-Xss256k", "-XX:+ExitOnOutOfMemoryError")
+            .process(enter, arguments)
+            .redirectErrorStream(true);
     OrphanSweep.mark(builder.environment());
     var process = builder.start();
     relay = process;
     var output = new ArrayList<String>();
-    for (String line; !RelayMain.READY.equals(line = process.inputReader().readLine()); ) {
+    for (String line; !GatewayMain.READY.equals(line = process.inputReader().readLine()); ) {
       if (line == null) {
         throw new IOException("the relay did not start: " + String.join(" ", output));
       }
       output.add(line);
     }
-  }
-
-  private static String classes() throws IOException {
-    try {
-      var location = RelayMain.class.getProtectionDomain().getCodeSource().getLocation();
-      return Path.of(location.toURI()).toString();
-    } catch (URISyntaxException unusual) {
-      throw new IOException(unusual);
-    }
-  }
-
-  private UnixDomainSocketAddress socket() {
-    return UnixDomainSocketAddress.of(folder.resolve("socket"));
+    // The relay would block on a full pipe.
+    process.getInputStream().close();
   }
 
   /** Listens at exactly these ports of an address. Open connections are not affected. */
   public synchronized void mirror(String host, Set<Integer> ports) {
-    for (var at : List.copyOf(listeners.keySet())) {
-      if (at.getHostString().equals(host) && !ports.contains(at.getPort())) {
-        close(listeners.remove(at));
-      }
-    }
-    for (int port : ports) {
-      var at = new InetSocketAddress(host, port);
-      if (!isClosed && !listeners.containsKey(at)) {
-        listen(at);
-      }
+    listeners.forEach(
+        (at, listener) -> {
+          if (at.host().equals(host) && !ports.contains(at.port())) {
+            listener.refuse();
+          }
+        });
+    if (!isClosed) {
+      ports.forEach(port -> listen(new HostPort(host, port)));
     }
   }
 
-  private void listen(InetSocketAddress at) {
-    ServerSocketChannel listener = null;
+  private void listen(HostPort at) {
     try {
-      var opened = ServerSocketChannel.open(StandardProtocolFamily.INET);
-      listener = opened;
-      listeners.put(at, opened.bind(at, BACKLOG));
-      Tunnel.inBackground(() -> serve(opened));
+      var known = listeners.get(at);
+      if (known == null) {
+        listeners.put(at, gateway.mirror(at.host(), at.port()));
+      } else {
+        known.listen();
+      }
     } catch (IOException unavailable) {
-      close(listener);
-      if (at.getPort() >= FIRST_UNPRIVILEGED && isTakenEverywhere(at)) {
+      if (at.port() >= FIRST_UNPRIVILEGED && isTakenEverywhere(at)) {
         conflict =
             ("a node listens on port %d, but so does a program on all addresses of this machine,"
                  + " which the node's clients would reach instead: stop that program, or change the"
                  + " port")
-                .formatted(at.getPort());
+                .formatted(at.port());
       }
       LOG.log(Level.DEBUG, "cannot relay " + at, unavailable);
     }
   }
 
   /** Tries the same port on an address of the nodes' subnet that no node has. */
-  private static boolean isTakenEverywhere(InetSocketAddress at) {
-    var spare = at.getHostString().replaceFirst("\\d+$", "254");
-    return !Listening.isFree(new HostPort(spare, at.getPort()));
-  }
-
-  private void serve(ServerSocketChannel listener) {
-    try {
-      while (true) {
-        var client = listener.accept();
-        Tunnel.inBackground(() -> carry(client));
-      }
-    } catch (IOException closed) {
-      synchronized (this) {
-        listeners.values().remove(listener);
-      }
-      close(listener);
-    }
-  }
-
-  private void carry(SocketChannel client) {
-    try {
-      try {
-        Tunnel.fromClient(client, SocketChannel.open(socket()));
-      } catch (IOException noRelay) {
-        Tunnel.reset(client);
-      }
-    } catch (IOException closed) {
-      LOG.log(Level.TRACE, "the client has gone", closed);
-    }
+  private static boolean isTakenEverywhere(HostPort at) {
+    var spare = at.host().replaceFirst("\\d+$", "254");
+    return !Listening.isFree(new HostPort(spare, at.port()));
   }
 
   /** Describes why clients may not reach the nodes, or returns empty if they do. */
@@ -158,22 +121,11 @@ public final class PortMirror implements AutoCloseable {
         .or(() -> Optional.ofNullable(conflict));
   }
 
-  private static void close(@Nullable ServerSocketChannel listener) {
-    try {
-      if (listener != null) {
-        listener.close();
-      }
-    } catch (IOException failure) {
-      LOG.log(Level.DEBUG, "cannot close a listener", failure);
-    }
-  }
-
   /** Stops listening and ends the relay, which resets all open connections. */
   @Override
   public synchronized void close() {
     isClosed = true;
-    listeners.values().forEach(PortMirror::close);
-    listeners.clear();
+    gateway.close();
     Optional.ofNullable(relay).ifPresent(process -> process.destroyForcibly().onExit().join());
     try {
       Folders.delete(folder);

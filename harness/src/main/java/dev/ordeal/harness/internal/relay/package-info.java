@@ -3,7 +3,7 @@
  * host to such a network, but a Unix socket crosses the boundary.
  *
  * <pre>
- * client --TCP--&gt; PortMirror --Unix socket--&gt; RelayMain (namespace) --TCP--&gt; node
+ * client --TCP--&gt; PortMirror --Unix socket--&gt; Gateway (namespace) --TCP--&gt; node
  * </pre>
  */
 @NullMarked

@@ -86,7 +86,9 @@ final class Exchanges {
     isEncrypted = ClientHello.begins(first);
     mayHideHttp2 =
         isEncrypted
-            && ClientHello.parse(first.slice()).map(it -> it.protocols().contains("h2")).orElse(true);
+            && ClientHello.parse(first.slice())
+                .map(it -> it.protocols().contains("h2"))
+                .orElse(true);
     ByteBuffer early = greeting.drain();
     if (FrameRelay.beginsPreface(first) && early.remaining() <= LONGEST_GREETING) {
       http2 = new Http2Exchanges(parts, early);

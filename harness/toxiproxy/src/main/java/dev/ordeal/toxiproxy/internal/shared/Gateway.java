@@ -1,12 +1,15 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,44 +24,50 @@ public final class Gateway implements AutoCloseable {
   /** The local address from which the gateway opens the connections of probes. */
   static final String PROBE_SOURCE = "127.0.0.2";
 
-  private static final int HEADER_MILLIS = 10_000;
+  private static final Duration HEADER = Duration.ofSeconds(10);
   private static final int CONNECT_MILLIS = 10_000;
   private static final int MAX_UNAUTHENTICATED = 512;
 
-  private final ServerSocket server = new ServerSocket();
+  private final ServerSocketChannel server;
   private final Sockets sockets = new Sockets();
   private final Semaphore unauthenticated = new Semaphore(MAX_UNAUTHENTICATED);
   private final Map<Integer, ServerSocket> inbound = new HashMap<>();
   private final String digest;
 
-  private Gateway(String digest) throws IOException {
+  private Gateway(ServerSocketChannel server, String digest) {
+    this.server = server;
     this.digest = digest;
   }
 
   /**
-   * Starts a gateway.
+   * Starts a gateway on a TCP port or a Unix socket.
    *
    * @param digest the {@linkplain Secret#digest digest} of the secret that clients must present
    * @throws IOException if the address cannot be bound
    */
-  public static Gateway start(InetSocketAddress address, String digest) throws IOException {
-    var gateway = new Gateway(digest);
+  public static Gateway start(SocketAddress address, String digest) throws IOException {
+    var server =
+        address instanceof UnixDomainSocketAddress
+            ? ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+            : ServerSocketChannel.open();
+    var gateway = new Gateway(server, digest);
     try {
-      gateway.server.bind(address, Sockets.BACKLOG);
+      server.bind(address, Sockets.BACKLOG);
     } catch (IOException failure) {
       gateway.close();
       throw failure;
     }
-    var unused = gateway.sockets.accept(gateway.server, gateway::admit);
+    var unused =
+        gateway.sockets.accept(() -> new Carrier(server.accept()), server::isOpen, gateway::admit);
     return gateway;
   }
 
-  /** Returns the port on which the gateway listens. */
+  /** Returns the TCP port on which the gateway listens. */
   public int port() {
-    return server.getLocalPort();
+    return server.socket().getLocalPort();
   }
 
-  private void admit(Socket client) {
+  private void admit(Carrier client) {
     unauthenticated.acquireUninterruptibly();
     sockets.run(
         () ->
@@ -67,16 +76,15 @@ public final class Gateway implements AutoCloseable {
   }
 
   /** Only digests are compared, so the time that the comparison takes reveals nothing secret. */
-  private Optional<Target> authenticate(Socket client) {
+  private Optional<Target> authenticate(Carrier client) {
+    var in = client.input();
     try {
-      client.setSoTimeout(HEADER_MILLIS);
-      var in = new DataInputStream(client.getInputStream());
-      if (!Secret.read(in).digest().equals(digest)) {
-        return Optional.empty();
-      }
-      var target = Target.read(in);
-      client.setSoTimeout(0);
-      return Optional.of(target);
+      return client.within(
+          HEADER,
+          () ->
+              Secret.read(in).digest().equals(digest)
+                  ? Optional.of(Target.read(in))
+                  : Optional.empty());
     } catch (IOException incomplete) {
       return Optional.empty();
     } finally {
@@ -84,7 +92,7 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  private void serve(Socket client, Target target) {
+  private void serve(Carrier client, Target target) {
     if (target.isInbound()) {
       relayInbound(client, target.port());
     } else {
@@ -93,12 +101,11 @@ public final class Gateway implements AutoCloseable {
   }
 
   /** Signals once when the port is open, and again when a connection has arrived at it. */
-  private void relayInbound(Socket client, int port) {
+  private void relayInbound(Carrier client, int port) {
     try {
       var listener = listener(port);
-      var signals = new DataOutputStream(client.getOutputStream());
-      client.setTcpNoDelay(true);
-      signals.writeShort(Tunnel.CONNECTED);
+      client.disableDelay();
+      client.signal(Tunnel.CONNECTED);
       var tunnel = new Tunnel(sockets, sockets.add(listener.accept()), client);
       tunnel.signal(Tunnel.CONNECTED);
       tunnel.run();
@@ -108,7 +115,7 @@ public final class Gateway implements AutoCloseable {
   }
 
   private synchronized ServerSocket listener(int port) throws IOException {
-    if (server.isClosed()) {
+    if (!server.isOpen()) {
       throw new IOException("the gateway is closed");
     }
     var listener = inbound.get(port);
@@ -119,7 +126,7 @@ public final class Gateway implements AutoCloseable {
     return listener;
   }
 
-  private void relay(Socket client, Target target) {
+  private void relay(Carrier client, Target target) {
     var plain = sockets.add(new Socket());
     try {
       if (target.isProbe()) {

@@ -1,12 +1,14 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
+import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,24 +25,27 @@ public final class GatewayClient implements AutoCloseable {
 
   private static final Duration RETRY = Duration.ofMillis(100);
 
-  private final InetSocketAddress gateway;
+  private final SocketAddress gateway;
   private final Secret secret;
   private final Sockets sockets = new Sockets();
   private final List<LocalPort> ports = new ArrayList<>();
   private boolean isClosed;
 
   /** Creates a client of the gateway at this address. It does not connect yet. */
-  public GatewayClient(InetSocketAddress gateway, Secret secret) {
+  public GatewayClient(SocketAddress gateway, Secret secret) {
     this.gateway = gateway;
     this.secret = secret;
   }
 
   /** Returns whether the gateway accepts the secret and can connect to the target in time. */
   public boolean reaches(Target target, Duration timeout) {
-    try (var framed = new Socket()) {
-      connect(framed, target, timeout);
-      framed.setSoTimeout((int) timeout.toMillis());
-      return new DataInputStream(framed.getInputStream()).readShort() == Tunnel.CONNECTED;
+    try {
+      var framed = connect(target, timeout);
+      try {
+        return framed.within(timeout, framed.input()::readShort) == Tunnel.CONNECTED;
+      } finally {
+        sockets.release(framed);
+      }
     } catch (IOException unreachable) {
       return false;
     }
@@ -53,11 +58,27 @@ public final class GatewayClient implements AutoCloseable {
    * @param port the local port, or 0 for a free one
    * @throws IOException if the port cannot be bound, or this client is closed
    */
-  public synchronized LocalPort forward(int port, Target target) throws IOException {
+  public LocalPort forward(int port, Target target) throws IOException {
+    var local = open(LocalPort.HOST, port, target);
+    ListenPorts.add(local.port());
+    return local;
+  }
+
+  /**
+   * Listens at an address, and leads its connections to the same address behind the gateway.
+   *
+   * @throws IOException if the address cannot be bound, or this client is closed
+   */
+  public LocalPort mirror(String host, int port) throws IOException {
+    return open(host, port, new Target(host, port, false));
+  }
+
+  private synchronized LocalPort open(String host, int port, Target target) throws IOException {
     if (isClosed) {
       throw new IOException("the connection to the gateway is closed");
     }
-    var local = new LocalPort(sockets, port, plain -> sockets.run(() -> relay(plain, target)));
+    var local =
+        new LocalPort(sockets, host, port, plain -> sockets.run(() -> relay(plain, target)));
     ports.add(local);
     return local;
   }
@@ -83,13 +104,10 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   /** Returns a connection on which the gateway will pass the next one that arrives at a port. */
-  private Socket awaitingAt(int port) throws IOException {
-    var framed = sockets.add(new Socket());
+  private Carrier awaitingAt(int port) throws IOException {
+    var framed = connect(Target.inbound(port), CONNECT);
     try {
-      connect(framed, Target.inbound(port), CONNECT);
-      framed.setSoTimeout((int) CONNECT.toMillis());
-      new DataInputStream(framed.getInputStream()).readShort();
-      framed.setSoTimeout(0);
+      framed.within(CONNECT, framed.input()::readShort);
       return framed;
     } catch (IOException failure) {
       sockets.release(framed);
@@ -97,7 +115,7 @@ public final class GatewayClient implements AutoCloseable {
     }
   }
 
-  private Optional<Socket> tryAwaitingAt(int port) {
+  private Optional<Carrier> tryAwaitingAt(int port) {
     try {
       return Optional.of(awaitingAt(port));
     } catch (IOException unreachable) {
@@ -107,9 +125,9 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   /** Waits for a connection to arrive, and relays it in the background. */
-  private void relayBack(Socket framed, Supplier<InetSocketAddress> destination) {
+  private void relayBack(Carrier framed, Supplier<InetSocketAddress> destination) {
     try {
-      new DataInputStream(framed.getInputStream()).readShort();
+      framed.input().readShort();
     } catch (IOException closed) {
       sockets.release(framed);
       return;
@@ -130,23 +148,27 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   private void relay(Socket plain, Target target) {
-    var framed = sockets.add(new Socket());
     try {
-      connect(framed, target, CONNECT);
+      new Tunnel(sockets, plain, connect(target, CONNECT)).run();
     } catch (IOException unreachable) {
-      sockets.release(framed);
       sockets.reset(plain);
-      return;
     }
-    new Tunnel(sockets, plain, framed).run();
   }
 
-  private void connect(Socket framed, Target target, Duration timeout) throws IOException {
-    framed.connect(gateway, (int) timeout.toMillis());
-    var header = new DataOutputStream(new BufferedOutputStream(framed.getOutputStream()));
+  private Carrier connect(Target target, Duration timeout) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    var header = new DataOutputStream(bytes);
     secret.write(header);
     target.write(header);
-    header.flush();
+    var framed = sockets.add(Carrier.open(gateway));
+    try {
+      framed.connect(gateway, timeout);
+      framed.send(ByteBuffer.wrap(bytes.toByteArray()));
+      return framed;
+    } catch (IOException failure) {
+      sockets.release(framed);
+      throw failure;
+    }
   }
 
   /** Closes all local ports, and resets their connections. */

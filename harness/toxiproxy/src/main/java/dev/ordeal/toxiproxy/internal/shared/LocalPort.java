@@ -1,6 +1,5 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
-import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A loopback port of a {@link GatewayClient}. It can refuse connections for a while. */
 public final class LocalPort {
-  /** The address on which every local port listens. */
+  /** The address on which a local port listens, unless it mirrors another. */
   public static final String HOST = "127.0.0.1";
 
   private final Sockets sockets;
+  private final String host;
   private final Consumer<Socket> handler;
   private int port;
   private @Nullable Listener listener;
@@ -22,8 +22,9 @@ public final class LocalPort {
 
   private record Listener(ServerSocket server, CompletableFuture<?> ended) {}
 
-  LocalPort(Sockets sockets, int port, Consumer<Socket> handler) throws IOException {
+  LocalPort(Sockets sockets, String host, int port, Consumer<Socket> handler) throws IOException {
     this.sockets = sockets;
+    this.host = host;
     this.handler = handler;
     this.port = port;
     listen();
@@ -45,13 +46,12 @@ public final class LocalPort {
     }
     var server = new ServerSocket();
     try {
-      server.bind(new InetSocketAddress(HOST, port), Sockets.BACKLOG);
+      server.bind(new InetSocketAddress(host, port), Sockets.BACKLOG);
     } catch (IOException failure) {
       server.close();
       throw failure;
     }
     port = server.getLocalPort();
-    ListenPorts.add(port);
     listener = new Listener(server, sockets.accept(server, handler));
   }
 

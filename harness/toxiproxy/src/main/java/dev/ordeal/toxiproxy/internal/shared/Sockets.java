@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The open sockets and the threads of one end of a gateway. Closing it ends all of them. */
@@ -23,7 +24,7 @@ final class Sockets implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Sockets.class.getName());
   private static final Duration ACCEPT_BACKOFF = Duration.ofMillis(100);
 
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newCachedThreadPool(Sockets::daemon);
 
   private static Thread daemon(Runnable task) {
@@ -38,20 +39,27 @@ final class Sockets implements AutoCloseable {
    * @return a future that completes when the accepting thread has ended
    */
   CompletableFuture<?> accept(ServerSocket server, Consumer<Socket> handler) {
+    return accept(server::accept, () -> !server.isClosed(), handler);
+  }
+
+  /** Passes the results of {@code next} to the handler, for as long as the server is open. */
+  <T extends Closeable> CompletableFuture<?> accept(
+      Carrier.Work<T> next, BooleanSupplier isOpen, Consumer<T> handler) {
     return CompletableFuture.runAsync(
         () -> {
-          while (!server.isClosed()) {
-            acceptOne(server, handler);
+          while (isOpen.getAsBoolean()) {
+            acceptOne(next, isOpen, handler);
           }
         },
         task -> daemon(task).start());
   }
 
-  private void acceptOne(ServerSocket server, Consumer<Socket> handler) {
+  private <T extends Closeable> void acceptOne(
+      Carrier.Work<T> next, BooleanSupplier isOpen, Consumer<T> handler) {
     try {
-      handler.accept(add(server.accept()));
+      handler.accept(add(next.run()));
     } catch (IOException failure) {
-      if (!server.isClosed()) {
+      if (isOpen.getAsBoolean()) {
         LOG.log(Level.WARNING, "the gateway cannot accept a connection: {0}", failure.getMessage());
         LockSupport.parkNanos(ACCEPT_BACKOFF.toNanos());
       }
@@ -59,7 +67,7 @@ final class Sockets implements AutoCloseable {
   }
 
   /** Registers a socket, so that {@link #close} resets it. */
-  Socket add(Socket socket) {
+  <T extends Closeable> T add(T socket) {
     open.add(socket);
     if (threads.isShutdown()) {
       reset(socket);
@@ -76,10 +84,12 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /** Closes a socket with a reset (RST). */
-  void reset(Socket socket) {
+  /** Closes a socket with a reset (RST). The end of a {@link Carrier} always means one. */
+  void reset(Closeable socket) {
     try {
-      socket.setSoLinger(true, 0);
+      if (socket instanceof Socket plain) {
+        plain.setSoLinger(true, 0);
+      }
     } catch (SocketException closed) {
       LOG.log(Level.TRACE, "a socket was closed before it was reset", closed);
     }
@@ -87,7 +97,7 @@ final class Sockets implements AutoCloseable {
   }
 
   /** Closes a socket normally (FIN). */
-  void release(Socket socket) {
+  void release(Closeable socket) {
     closeQuietly(socket);
     open.remove(socket);
   }

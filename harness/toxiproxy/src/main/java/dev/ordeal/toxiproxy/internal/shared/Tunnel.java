@@ -28,14 +28,13 @@ final class Tunnel {
 
   private final Sockets sockets;
   private final Socket plain;
-  private final Socket framed;
-  private final Object sending = new Object();
+  private final Carrier framed;
   private boolean isOutboundOver;
   private boolean isEndSent;
   private boolean isInboundFinished;
   private boolean isBroken;
 
-  Tunnel(Sockets sockets, Socket plain, Socket framed) {
+  Tunnel(Sockets sockets, Socket plain, Carrier framed) {
     this.sockets = sockets;
     this.plain = plain;
     this.framed = framed;
@@ -45,7 +44,7 @@ final class Tunnel {
   void run() {
     try {
       plain.setTcpNoDelay(true);
-      framed.setTcpNoDelay(true);
+      framed.disableDelay();
       sockets.run(this::sendAll);
       receiveAll();
     } catch (IOException ended) {
@@ -65,7 +64,7 @@ final class Tunnel {
   }
 
   private void receiveAll() throws IOException {
-    var in = new DataInputStream(new BufferedInputStream(framed.getInputStream()));
+    var in = new DataInputStream(new BufferedInputStream(framed.input()));
     var data = new byte[DATA_BYTES];
     for (short frame; (frame = in.readShort()) != RESET && frame <= DATA_BYTES; ) {
       if (frame > 0) {
@@ -110,7 +109,7 @@ final class Tunnel {
     try {
       var in = plain.getInputStream();
       for (int length; (length = in.read(frame.array(), Short.BYTES, DATA_BYTES)) >= 0; ) {
-        send(frame.putShort(0, (short) length).array(), Short.BYTES + length);
+        framed.send(frame.putShort(0, (short) length).slice(0, Short.BYTES + length));
       }
       finishOutbound();
     } catch (IOException reset) {
@@ -140,15 +139,9 @@ final class Tunnel {
   /** Sends a signal. If that fails, the tunnel is closed, which the other end takes as a reset. */
   void signal(short signal) {
     try {
-      send(ByteBuffer.allocate(Short.BYTES).putShort(signal).array(), Short.BYTES);
+      framed.signal(signal);
     } catch (IOException ended) {
       sockets.release(framed);
-    }
-  }
-
-  private void send(byte[] bytes, int length) throws IOException {
-    synchronized (sending) {
-      framed.getOutputStream().write(bytes, 0, length);
     }
   }
 }

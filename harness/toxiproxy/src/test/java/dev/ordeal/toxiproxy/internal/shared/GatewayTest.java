@@ -15,18 +15,29 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the gateway behind a relay that, like Docker's port mapper, turns resets into closes. */
 class GatewayTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
+  private enum Transport {
+    TCP,
+    UNIX
+  }
+
+  @TempDir private Path folder;
   private final Secret secret = Secret.random();
   private ToxiproxyServer proxies;
   private Gateway gateway;
@@ -67,6 +78,17 @@ class GatewayTest {
 
   private Socket tunnel() throws IOException {
     return connect(client.forward(0, at(server.getLocalPort())).port());
+  }
+
+  private Socket tunnel(Transport transport) throws IOException {
+    if (transport == Transport.UNIX) {
+      client.close();
+      gateway.close();
+      var socket = UnixDomainSocketAddress.of(folder.resolve("s"));
+      gateway = Gateway.start(socket, secret.digest());
+      client = new GatewayClient(socket, secret);
+    }
+    return tunnel();
   }
 
   /** Asserts a reset, which can arrive before the connection is reported as established. */
@@ -148,9 +170,10 @@ class GatewayTest {
     assertTunnelIsReset(client.forward(0, at(server.getLocalPort())).port());
   }
 
-  @Test
-  void a_reset_arrives_as_a_reset() throws IOException {
-    try (var near = tunnel()) {
+  @ParameterizedTest
+  @EnumSource
+  void a_reset_arrives_as_a_reset(Transport transport) throws IOException {
+    try (var near = tunnel(transport)) {
       try (var far = server.accept()) {
         far.setSoLinger(true, 0);
       }
@@ -159,9 +182,30 @@ class GatewayTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void a_reset_by_the_client_reaches_the_server(Transport transport) throws IOException {
+    try (var near = tunnel(transport);
+        var far = server.accept()) {
+      near.setSoLinger(true, 0);
+      Sockets.closeQuietly(near);
+
+      assertThatThrownBy(() -> far.getInputStream().read()).isInstanceOf(SocketException.class);
+    }
+  }
+
   @Test
-  void a_response_follows_a_half_close() throws IOException {
-    try (var near = tunnel()) {
+  void a_gateway_that_never_responds_is_given_up() {
+    var address = new InetSocketAddress(LOOPBACK, server.getLocalPort());
+    try (var waiting = new GatewayClient(address, secret)) {
+      assertThat(waiting.reaches(at(1), Duration.ofMillis(50))).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_response_follows_a_half_close(Transport transport) throws IOException {
+    try (var near = tunnel(transport)) {
       near.getOutputStream().write("request".getBytes(UTF_8));
       near.shutdownOutput();
       try (var far = server.accept()) {
@@ -173,11 +217,12 @@ class GatewayTest {
     }
   }
 
-  @Test
-  void more_data_than_the_buffers_hold_arrives_intact() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void more_data_than_the_buffers_hold_arrives_intact(Transport transport) throws IOException {
     var data = new byte[16 << 20];
     new Random(35).nextBytes(data);
-    try (var near = tunnel();
+    try (var near = tunnel(transport);
         var far = server.accept()) {
       near.shutdownOutput();
       var sent = CompletableFuture.runAsync(() -> sendAndClose(far, data));
