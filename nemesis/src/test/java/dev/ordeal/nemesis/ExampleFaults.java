@@ -34,6 +34,7 @@ final class ExampleFaults {
           Map.entry("then", "reset"),
           Map.entry("status", "503"),
           Map.entry("processing", "after"),
+          Map.entry("scope", "requests"),
           Map.entry("type", "*"),
           Map.entry("mean", "20 ms"),
           Map.entry("count", "3"),
