@@ -33,6 +33,11 @@
       <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- HttpJson is tested against its journal. -->
+    <dependency>
+      <groupId>org.wiremock</groupId>
+      <artifactId>wiremock-standalone</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-test-support</artifactId>

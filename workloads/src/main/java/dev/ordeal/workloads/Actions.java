@@ -277,6 +277,11 @@ public final class Actions implements Workload.Builder {
       throw new IllegalStateException(
           "a step must follow one action, but could follow any of %s: call then(...) on that action first"
               .formatted(ends));
+    } else if (kinds.stream()
+        .flatMap(kind -> kind.effects.stream())
+        .anyMatch(one -> one.rule == Rule.STATE)) {
+      throw new IllegalStateException(
+          "states(...) must name the state of every step: call it after the last step");
     } else if (steps.length == 0) {
       throw new IllegalArgumentException("steps must not be empty");
     }

@@ -31,7 +31,9 @@ public final class ActionCheckers {
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("observers", new ObserverCheck(run).verdict());
-    if (!run.flows().kinds().isEmpty()) {
+    // A run without a load is undecided anyway, and further findings would hide the cause.
+    boolean hasLoad = !run.attempts().isEmpty();
+    if (hasLoad && !run.flows().kinds().isEmpty()) {
       parts.put("flows", new FlowCheck(run).verdict());
     }
     if (run.observers().stream().anyMatch(one -> !one.declared().rule().isInvariant())) {
@@ -41,7 +43,7 @@ public final class ActionCheckers {
     if (rules.stream().anyMatch(rule -> rule == Rule.ALWAYS || rule.isEventual())) {
       parts.put("invariants", new InvariantCheck(run).verdict());
     }
-    if (rules.contains(Rule.ORDER) || rules.contains(Rule.RECURRENCE)) {
+    if (hasLoad && (rules.contains(Rule.ORDER) || rules.contains(Rule.RECURRENCE))) {
       parts.put("logs", new LogCheck(run).verdict());
     }
     parts.put("progress", new ProgressCheck(run).verdict());

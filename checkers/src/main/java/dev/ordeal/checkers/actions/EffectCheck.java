@@ -5,7 +5,6 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
-import dev.ordeal.checkers.actions.internal.shared.EffectRules.Effect;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Kind;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Violation;
@@ -137,7 +136,7 @@ final class EffectCheck {
 
   private void check(Entity entity, FlowRules rules, FinalWindow end) {
     var atEnd = rules.violations(entity, counts(entity, this::last));
-    if (atEnd.isEmpty()) {
+    if (atEnd.isEmpty() || (entity.actions().isEmpty() && mayBeOld(entity.flow()))) {
       return;
     }
     boolean isOfLoad = isOfLoad(entity, end);
@@ -213,23 +212,34 @@ final class EffectCheck {
             .filter(one -> rules.evidence(counts(one, this::last)).isPresent())
             .count();
     var proved = anonymous.stream().filter(one -> isCreatedForGood(one, rules, end)).toList();
-    if (created > tally.most() && !rules.effects(flow).stream().allMatch(this::hasBaseline)) {
-      doubts.add(
-          Gap.Cause.OBSERVER_FAILED,
-          flow,
-          "an observer of %s failed before the first action, so the ids cannot be counted"
-              .formatted(flow));
+    if (rules.allows(created, tally) || mayBeOld(flow)) {
+      return;
     } else if (proved.size() > tally.most()) {
       findings.add(flow, EffectWitness.surplus(run, flow, proved, rules));
-    } else if (!rules.allows(created, tally)) {
+    } else {
       unsettled(
           "%s has %d entities with unknown ids, instead of %d to %d"
               .formatted(flow, created, tally.least(), tally.most()));
     }
   }
 
-  private boolean hasBaseline(Effect effect) {
-    return !run.baseline(run.observer(effect.observer())).isEmpty();
+  /** Returns whether unknown ids may be older than the run, and if so, records that doubt. */
+  private boolean mayBeOld(String flow) {
+    boolean isUnknown =
+        run.observers().stream()
+            .filter(one -> !one.declared().rule().isInvariant())
+            .anyMatch(
+                one ->
+                    run.entities().flow(one.declared()).equals(flow)
+                        && run.baseline(one).isEmpty());
+    if (isUnknown) {
+      doubts.add(
+          Gap.Cause.OBSERVER_FAILED,
+          flow,
+          "an observer of %s failed before the first action, so unknown ids cannot be counted. Begin the faults later"
+              .formatted(flow));
+    }
+    return isUnknown;
   }
 
   private boolean isCreatedForGood(Entity entity, FlowRules rules, FinalWindow end) {

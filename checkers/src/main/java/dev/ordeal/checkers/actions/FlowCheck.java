@@ -56,7 +56,7 @@ final class FlowCheck {
   private void uniqueIds(List<Action> actions) {
     var owners = new HashMap<Object, Action>();
     for (Action action : actions) {
-      var ids = responses(action);
+      var ids = action.generatedIds();
       if (ids.size() > 1) {
         String problem = "was repeated, and got different ids: " + Notation.value(ids);
         report("repeated-effect", action.title() + " " + problem, action, action);
@@ -71,14 +71,6 @@ final class FlowCheck {
         }
       }
     }
-  }
-
-  private static List<Object> responses(Action action) {
-    return action.attempts().stream()
-        .flatMap(one -> one.generatedId().stream())
-        .map(ObservedIds::normalized)
-        .distinct()
-        .toList();
   }
 
   /** The effects on an id that already existed cannot be told from older ones. */
@@ -96,7 +88,7 @@ final class FlowCheck {
                   + " together, such as the database and the topic")
               .formatted(kind, ObservedIds.excerpt(reused)));
     } else if (actions.stream().anyMatch(one -> one.last().type() == Op.Type.OK)
-        && actions.stream().allMatch(one -> responses(one).isEmpty())) {
+        && actions.stream().allMatch(one -> one.generatedIds().isEmpty())) {
       doubts.add(
           Gap.Cause.NOTHING_TO_CHECK,
           kind,
@@ -117,7 +109,7 @@ final class FlowCheck {
         actions.stream()
             .filter(one -> one.outcome() == Op.Type.OK && sent(one).count() > 1)
             .toList();
-    var obligation = obligation("of repeats of " + name);
+    var obligation = obligation("repeats of " + name);
     boolean showsDuplicates =
         kind.generatesId()
             || run.observers().stream()
@@ -195,7 +187,8 @@ final class FlowCheck {
           "the steps %s never competed for an entity: raise the rate or the time".formatted(names));
     } else {
       obligations.add(
-          obligation("of " + names).met("they competed for " + contested + " entities"));
+          obligation("competition of " + names)
+              .met("they competed for " + contested + " entities"));
     }
   }
 

@@ -113,7 +113,8 @@ final class InvariantCheck {
     }
     String name = observer.declared().name();
     String all = ObservedIds.excerpt(left);
-    run.baseline(observer).forEach(result -> left.removeAll(observer.offences(result)));
+    run.baseline(observer)
+        .forEach(result -> left.removeAll(new HashSet<>(observer.offences(result))));
     if (left.isEmpty()) {
       doubts.add(
           Gap.Cause.OBSERVER_MISMATCH,
@@ -123,7 +124,7 @@ final class InvariantCheck {
     }
     List<Op> window = observer.lasting(end, end.halfway());
     if (!window.isEmpty() && isBusy(window.get(0).time())) {
-      window.forEach(result -> left.retainAll(observer.offences(result)));
+      window.forEach(result -> left.retainAll(new HashSet<>(observer.offences(result))));
     }
     if (window.isEmpty()
         || left.isEmpty()

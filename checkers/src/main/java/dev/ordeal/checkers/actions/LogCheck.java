@@ -82,7 +82,7 @@ final class LogCheck {
             .filter(event -> !shown.contains(declared.rank(event)))
             .toList();
     if (tested > 0 && unseen.isEmpty()) {
-      obligations.add(obligation("of the order in ", log).met(tested + " keys had several events"));
+      obligations.add(obligation("order in ", log).met(tested + " keys had several events"));
       return;
     }
     doubts.add(
@@ -140,7 +140,7 @@ final class LogCheck {
               .formatted(name));
     } else {
       obligations.add(
-          obligation("of the job ", job).met(since.runs() + " runs after the final heal"));
+          obligation("recurrence of ", job).met(since.runs() + " runs after the final heal"));
     }
     if (ObservedIds.items(job.last().value()).stream()
             .filter(row -> ObservedRows.width(row) > 1)

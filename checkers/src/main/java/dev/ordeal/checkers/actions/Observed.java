@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The operations of one observer. */
@@ -22,6 +23,9 @@ final class Observed {
   private final Map<Integer, List<?>> offences = new HashMap<>();
   private final List<Op> failures = new ArrayList<>();
 
+  /** For each result, the first of a series of equal ones. They share the caches. */
+  private final Map<Integer, Integer> originals = new HashMap<>();
+
   Observed(History history, Declaration declared, Supplier<Entities> entities) {
     this.entities = entities;
     this.history = history;
@@ -30,10 +34,16 @@ final class Observed {
 
   void add(Op completion) {
     if (completion.type() == Op.Type.OK) {
+      boolean isSame = !results.isEmpty() && Objects.equals(last().value(), completion.value());
+      originals.put(completion.index(), isSame ? original(last()) : completion.index());
       results.add(completion);
     } else {
       failures.add(completion);
     }
+  }
+
+  private int original(Op result) {
+    return originals.getOrDefault(result.index(), result.index());
   }
 
   Declaration declared() {
@@ -95,12 +105,12 @@ final class Observed {
 
   /** Returns how often a result has the id of each entity, or each offending item. */
   Map<Object, Integer> counts(Op result) {
-    return counts.computeIfAbsent(result.index(), any -> entities.get().counts(declared, result));
+    return counts.computeIfAbsent(original(result), any -> entities.get().counts(declared, result));
   }
 
   /** Returns the items of a result that violate an invariant. */
   List<?> offences(Op result) {
-    return offences.computeIfAbsent(result.index(), any -> declared.offences(result));
+    return offences.computeIfAbsent(original(result), any -> declared.offences(result));
   }
 
   /** Returns the least and the greatest count of an id in some results, of which there is one. */

@@ -80,7 +80,8 @@ final class ObserverTrust {
             .filter(id -> run.action(id) == null && !run.entities().isPreexisting(id))
             .toList();
     var foreign = unknown.stream().filter(id -> run.entities().anonymous(id).isEmpty()).toList();
-    if (!unknown.isEmpty() && last.stream().allMatch(id -> run.action(id) == null)) {
+    if ((!unknown.isEmpty() && last.stream().noneMatch(id -> isOfAction(declared, id)))
+        || contradictsResponses(observer)) {
       mismatch(
           declared,
           "the observer %s returned no id of any action, but %s. Make it return %s"
@@ -104,6 +105,31 @@ final class ObserverTrust {
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
               .formatted(name, ObservedIds.excerpt(foreign)));
     }
+  }
+
+  /** Returns whether an identity has rows, but none with an id that a client received. */
+  private boolean contradictsResponses(Observed observer) {
+    var identified = acknowledged(observer).filter(one -> !one.generatedIds().isEmpty()).toList();
+    return observer.declared().rule() == Rule.IDENTITY
+        && !identified.isEmpty()
+        && !ObservedIds.items(observer.last().value()).isEmpty()
+        && identified.stream()
+            .map(Action::id)
+            .noneMatch(observer.counts(observer.last())::containsKey);
+  }
+
+  /** Only failed actions may be compensated, and no client learns their generated ids. */
+  private boolean isOfAction(Declaration observer, Object id) {
+    return run.action(id) != null
+        || (observer.rule() == Rule.COMPENSATION
+            && run.entities().anonymous(id).isPresent()
+            && all.stream()
+                .filter(effect -> effect.name().equals(observer.subject()))
+                .map(run::observer)
+                .anyMatch(
+                    effect ->
+                        effect.results().stream()
+                            .anyMatch(result -> effect.counts(result).containsKey(id))));
   }
 
   private static List<?> shown(Observed observer, List<Object> unknown) {

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
@@ -28,9 +29,15 @@ final class Script {
   private int process;
   private long nextId = 1_000;
   private boolean probes = true;
+  private Flows flows = Flows.NONE;
 
   Script() {
-    var input = Map.of("clients", List.of("n1", "n2"), "recovery-ms", 10_000);
+    this(10_000);
+  }
+
+  /** Declares another recovery time. The rounds of observations stay as they are. */
+  Script(int recoveryMillis) {
+    var input = Map.of("clients", List.of("n1", "n2"), "recovery-ms", recoveryMillis);
     nemesis(50, "agenda", null, null);
     nemesis(2_000, "heal", input, null);
     for (int i = 0; i < 8; i++) {
@@ -38,15 +45,25 @@ final class Script {
     }
   }
 
-  /** Adds an order. An indeterminate one ends in an error, and a failed one is rejected. */
+  /** Makes the observers that are added later declare flows. */
+  Script declaring(Flows declared) {
+    flows = declared;
+    return this;
+  }
+
   Script order(int millis, Object id, Op.Type outcome) {
+    return attempt(millis, Op.invoke("order", id), outcome, id);
+  }
+
+  /** Adds an attempt. An indeterminate one ends in an error, and a failed one is rejected. */
+  Script attempt(int millis, Op invocation, Op.Type outcome, Object result) {
     return add(
         millis,
         0,
-        Op.invoke("order", id),
+        invocation,
         op ->
             switch (outcome) {
-              case OK -> op.ok();
+              case OK -> op.ok(result);
               case FAIL -> op.fail("409");
               default -> op.info(FailureCause.ERROR, "500");
             });
@@ -92,7 +109,7 @@ final class Script {
     return add(
         millis,
         0,
-        declared.invocation(),
+        flows.declaredIn(declared.invocation()),
         op -> result == null ? op.fail(FailureCause.ERROR, "no such table") : op.ok(result));
   }
 

@@ -22,7 +22,11 @@ public final class JsonFields {
   /** Selects every item. */
   public static final JsonFields ALL = new JsonFields(List.of(), Optional.empty());
 
-  private record Condition(String field, Object value) {}
+  private record Condition(String field, Object wanted) {
+    boolean holds(@Nullable Object item) {
+      return wanted.equals(ObservedIds.normalized(value(item, field)));
+    }
+  }
 
   private final List<Condition> conditions;
   private final Optional<String> key;
@@ -52,10 +56,13 @@ public final class JsonFields {
    * @throws IllegalStateException if an item lacks the first field, or all items lack another
    */
   public RowList rows(List<?> items, List<String> fields) {
-    var all = items.stream().map(JsonFields::parsed).toList();
-    conditions.forEach(one -> requireInAny(all, one.field));
+    List<?> matching = items.stream().map(JsonFields::parsed).toList();
+    for (Condition condition : conditions) {
+      requireInAny(matching, condition.field);
+      matching = matching.stream().filter(condition::holds).toList();
+    }
     var keys = new HashSet<Object>();
-    var selected = all.stream().filter(this::matches).filter(item -> isFirst(item, keys)).toList();
+    var selected = matching.stream().filter(item -> isFirst(item, keys)).toList();
     fields.forEach(field -> requireInAny(selected, field));
     var rows = new RowList(fields.size());
     for (Object item : selected) {
@@ -67,8 +74,7 @@ public final class JsonFields {
 
   /** Returns whether an item satisfies every condition. */
   public boolean matches(@Nullable Object item) {
-    return conditions.stream()
-        .allMatch(one -> one.value.equals(ObservedIds.normalized(value(item, one.field))));
+    return conditions.stream().allMatch(one -> one.holds(item));
   }
 
   private boolean isFirst(@Nullable Object item, Set<Object> keys) {
@@ -92,9 +98,23 @@ public final class JsonFields {
     }
     Object found = item;
     for (String token : field.substring(1).split("/", -1)) {
-      found = PlainJson.at(parsed(found), "/" + token);
+      Object whole = parsed(found);
+      found = PlainJson.at(whole, "/" + token);
+      if (found == null && whole instanceof Map<?, ?> object && !object.containsKey(token)) {
+        found = inAnyCase(object, token);
+      }
     }
     return found;
+  }
+
+  /** The case of a recorded header's name depends on the version of HTTP. */
+  private static @Nullable Object inAnyCase(Map<?, ?> object, String name) {
+    for (var entry : object.entrySet()) {
+      if (name.equalsIgnoreCase(String.valueOf(entry.getKey()))) {
+        return entry.getValue();
+      }
+    }
+    return null;
   }
 
   private static @Nullable Object parsed(@Nullable Object value) {

@@ -76,6 +76,15 @@ public record Action(Object id, Op.Type outcome, List<Attempt> attempts) {
         .flatMap(one -> Stream.of(one.invocation, one.last));
   }
 
+  /** Returns the different ids that its responses had. */
+  public List<Object> generatedIds() {
+    return attempts.stream()
+        .flatMap(one -> one.generatedId().stream())
+        .map(ObservedIds::normalized)
+        .distinct()
+        .toList();
+  }
+
   /** Returns the name and the input, such as {@code pay 17}. */
   public String title() {
     return kind() + " " + Notation.value(invocation().value());

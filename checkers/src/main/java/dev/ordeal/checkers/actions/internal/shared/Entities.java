@@ -4,6 +4,7 @@ import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -192,16 +193,39 @@ public final class Entities {
     }
     String flow = flow(observer);
     var counts = new LinkedHashMap<Object, Integer>();
-    for (Object item : ObservedIds.items(result.value())) {
-      Object id = ObservedRows.cell(item, 0);
-      if (observer.rule() == Rule.IDENTITY) {
-        var unmatched = new Unmatched(flow, ObservedIds.normalized(id));
-        counts.merge(namedIn(flow, item).orElse(unmatched), 1, Integer::sum);
-      } else if (observer.counts(item)) {
-        counts.merge(translated(flow, id), 1, Integer::sum);
-      }
+    if (observer.rule() == Rule.IDENTITY) {
+      identities(flow, result).forEach((id, rows) -> counts.put(id, rows.size()));
+    } else {
+      ObservedIds.items(result.value()).stream()
+          .filter(observer::counts)
+          .forEach(
+              row -> counts.merge(translated(flow, ObservedRows.cell(row, 0)), 1, Integer::sum));
     }
     return counts;
+  }
+
+  /** An action is left out if its rows lack the id that its client received. */
+  private Map<Object, List<Object>> identities(String flow, Op result) {
+    var byAction = new LinkedHashMap<Object, List<Object>>();
+    for (Object row : ObservedIds.items(result.value())) {
+      Object id = ObservedIds.normalized(ObservedRows.cell(row, 0));
+      byAction
+          .computeIfAbsent(
+              namedIn(flow, row).orElse(new Unmatched(flow, id)), any -> new ArrayList<>())
+          .add(id);
+    }
+    byAction
+        .entrySet()
+        .removeIf(
+            rows -> {
+              var received =
+                  entity(rows.getKey())
+                      .flatMap(Entity::first)
+                      .map(Action::generatedIds)
+                      .orElse(List.of());
+              return !received.isEmpty() && Collections.disjoint(received, rows.getValue());
+            });
+    return byAction;
   }
 
   /** Returns the part of a result that must stay unchanged for the quiet period. */

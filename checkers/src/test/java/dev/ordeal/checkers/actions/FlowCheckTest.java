@@ -1,0 +1,224 @@
+package dev.ordeal.checkers.actions;
+
+import static dev.ordeal.history.Op.Type.FAIL;
+import static dev.ordeal.history.Op.Type.INFO;
+import static dev.ordeal.history.Op.Type.OK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.Op;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests when flows, logs and views prove nothing. The differential tests cover the violations. */
+class FlowCheckTest {
+  private static final Flows.Kind BOOK = new Flows.Kind("book", "", false, true);
+  private static final Declaration ROWS = new Declaration("rows", Rule.EXACTLY_ONCE, "book");
+
+  private static Script booked(Flows.Kind... kinds) {
+    return new Script()
+        .declaring(new Flows(List.of(kinds)))
+        .attempt(200, Op.invoke("book", 501), OK, 1);
+  }
+
+  private static Verdict part(Script script, String name) {
+    return script.verdict().parts().get(name);
+  }
+
+  @Test
+  void an_idempotent_action_must_have_reached_the_server_twice() {
+    var script =
+        booked(new Flows.Kind("book", "", true, true))
+            .observer(ROWS, List.of(), round -> List.of(1));
+    assertThat(part(script, "flows").reason()).contains("no acknowledged book was repeated");
+
+    script.attempt(300, Op.invoke("book", 501), OK, 1);
+    assertThat(part(script, "flows").validity()).isEqualTo(Verdict.Validity.VALID);
+
+    script.attempt(400, Op.invoke("book", 501), OK, 2);
+    assertThat(script.result()).isEqualTo("repeated-effect");
+  }
+
+  @Test
+  void steps_must_have_competed() {
+    var script =
+        booked(
+                BOOK,
+                new Flows.Kind("pay", "book", false, false),
+                new Flows.Kind("cancel", "book", false, false))
+            .attempt(300, Op.invoke("pay", 1), OK, 1)
+            .observer(ROWS, List.of(), round -> List.of(1));
+    assertThat(part(script, "flows").reason()).contains("pay/cancel never competed");
+    assertThat(part(script, "progress").toString()).contains("no cancel was invoked");
+
+    script.attempt(400, Op.invoke("cancel", 1), FAIL, null);
+    assertThat(part(script, "flows").validity()).isEqualTo(Verdict.Validity.VALID);
+  }
+
+  @Test
+  void an_id_that_existed_before_the_run_proves_nothing() {
+    var script =
+        booked(BOOK)
+            .attempt(300, Op.invoke("book", 502), OK, 2)
+            .observer(ROWS, List.of(1), round -> List.of(1, 1, 2));
+
+    assertThat(script.result()).isEqualTo("unknown");
+    assertThat(part(script, "flows").reason()).contains("had before the first action: [1]");
+  }
+
+  @Test
+  void ids_are_not_counted_without_knowing_the_old_ones() {
+    assertThat(booked(BOOK).observer(ROWS, List.of(), round -> List.of(1, 7)).result())
+        .isEqualTo("surplus-effect");
+    assertThat(booked(BOOK).observer(ROWS, List.of(7), round -> List.of(1, 7)).result())
+        .isEqualTo("unknown");
+    assertThat(part(booked(BOOK).observer(ROWS, null, round -> List.of(1, 7)), "effects").reason())
+        .contains("cannot be counted");
+  }
+
+  @Test
+  void an_unknown_id_with_only_some_effects_may_be_old_if_the_old_ones_are_unknown() {
+    var events = new Declaration("events", Rule.AT_LEAST_ONCE, "book");
+    Function<List<?>, Script> initially =
+        old ->
+            booked(BOOK)
+                .attempt(300, Op.invoke("book", 502), INFO, null)
+                .observer(ROWS, old, round -> List.of(1, 7))
+                .observer(events, List.of(), round -> List.of(1));
+
+    assertThat(initially.apply(List.of()).result()).isEqualTo("partial-effect");
+    assertThat(initially.apply(null).result()).isEqualTo("unknown");
+  }
+
+  @Test
+  void a_failed_action_may_be_compensated_under_an_id_that_no_client_learnt() {
+    var script =
+        booked(BOOK)
+            .attempt(300, Op.invoke("book", 502), FAIL, null)
+            .observer(ROWS, List.of(), round -> List.of(1, 2))
+            .observer(
+                new Declaration("undone", Rule.COMPENSATION, "rows"),
+                List.of(),
+                round -> List.of(2));
+
+    assertThat(part(script, "effects").validity()).isEqualTo(Verdict.Validity.VALID);
+  }
+
+  @Test
+  void a_long_id_matches_its_text() {
+    var script =
+        booked(BOOK)
+            .attempt(300, Op.invoke("book", 502), OK, Long.MAX_VALUE)
+            .observer(ROWS, List.of(), round -> List.of(1, "" + Long.MAX_VALUE));
+
+    assertThat(part(script, "effects").validity()).isEqualTo(Verdict.Validity.VALID);
+  }
+
+  @Test
+  void rows_of_other_writers_are_ignored_if_the_ids_are_matched() {
+    var owners = new Declaration("owners", Rule.IDENTITY, "book");
+    var script =
+        booked(BOOK)
+            .attempt(300, Op.invoke("book", 502), INFO, null)
+            .observer(
+                owners,
+                List.of(),
+                round ->
+                    List.of(
+                        List.of(1, "c-501"), List.of(2, "502@example.org"), List.of(3, "c-5012")))
+            .observer(ROWS, List.of(), round -> List.of(1, 502, 3, 3));
+
+    assertThat(part(script, "effects").validity()).isEqualTo(Verdict.Validity.VALID);
+  }
+
+  @Test
+  void a_misspelt_state_or_a_wrong_field_is_no_violation() {
+    var states = new Declaration("states", Rule.STATE, "book", List.of("CREATED", "PAID"));
+    var misspelt =
+        booked(BOOK)
+            .attempt(300, Op.invoke("book", 502), OK, 2)
+            .observer(states, List.of(), round -> List.of(List.of(1, "NEW"), List.of(2, "PAID")));
+    assertThat(part(misspelt, "effects").reason())
+        .contains("never returned the state CREATED, but [NEW PAID]");
+
+    var owners = new Declaration("owners", Rule.IDENTITY, "book");
+    var wrong = booked(BOOK).observer(owners, List.of(), round -> List.of(List.of(1, "NEW")));
+    assertThat(part(wrong, "effects").reason()).contains("no id of any action, but [[1 NEW]]");
+  }
+
+  @Test
+  void an_entity_must_have_the_id_that_its_client_received() {
+    var owners = new Declaration("owners", Rule.IDENTITY, "book");
+    Function<Integer, Script> firstRow =
+        id ->
+            booked(BOOK)
+                .attempt(300, Op.invoke("book", 502), OK, 2)
+                .attempt(400, Op.invoke("book", 503), INFO, null)
+                .observer(
+                    owners,
+                    List.of(),
+                    round -> List.of(List.of(id, 501), List.of(8, 502), List.of(9, 503)));
+
+    assertThat(firstRow.apply(1).result()).isEqualTo("lost-effect");
+    assertThat(part(firstRow.apply(7), "effects").reason())
+        .contains("Make it return the generated id");
+  }
+
+  @Test
+  void a_wrong_order_from_before_the_run_is_ignored_and_is_no_evidence() {
+    var order = new Declaration("topic", Rule.ORDER, "");
+    List<?> old = List.of(List.of(7, 2), List.of(7, 1));
+    List<?> all = List.of(List.of(7, 2), List.of(7, 1), List.of(8, 1), List.of(8, 2));
+
+    assertThat(new Script().observer(order, old, round -> old).result()).isEqualTo("unknown");
+    assertThat(new Script().observer(order, old, round -> all).result()).isEqualTo("valid");
+  }
+
+  @Test
+  void a_view_that_is_still_catching_up_is_no_violation() {
+    var views = new Declaration("views", Rule.AGREEMENT, "");
+    IntFunction<List<?>> rows = count -> IntStream.range(0, count).boxed().toList();
+    var script =
+        new Script()
+            .observer(
+                views,
+                List.of(List.of(), List.of()),
+                round -> List.of(rows.apply(20), rows.apply(1 + round)));
+
+    assertThat(script.result()).isEqualTo("unknown");
+    assertThat(script.verdict().reason()).contains("not seen to settle");
+  }
+
+  @Test
+  void a_job_that_only_a_restart_revived_is_not_valid() {
+    var job = new Declaration("job", Rule.RECURRENCE, "", List.of(50L));
+    var script =
+        new Script(2_000)
+            .kill(1_700, 1_800, "n1")
+            .sample(150, job, List.of(-2))
+            .sample(1_650, job, List.of(-2));
+    script.observer(job, List.of(), List::of);
+
+    assertThat(script.verdict().evidence().gaps())
+        .anyMatch(text -> text.startsWith("job made no progress"));
+  }
+
+  @Test
+  void a_malformed_history_is_named() {
+    var stray =
+        booked(BOOK, new Flows.Kind("pay", "book", false, false))
+            .attempt(300, Op.invoke("pay", 9), OK, 9);
+    assertThat(stray.observer(ROWS, List.of(), round -> List.of(1)).verdict().reason())
+        .contains("must be the id of an entity");
+
+    var cyclic = booked(new Flows.Kind("book", "book", false, false));
+    assertThat(cyclic.observer(ROWS, List.of(), round -> List.of(1)).verdict().reason())
+        .contains("flows must list each action once");
+  }
+}
