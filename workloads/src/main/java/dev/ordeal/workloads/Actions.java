@@ -275,7 +275,8 @@ public final class Actions implements Workload.Builder {
     var ends = names().stream().filter(name -> flows.next(name).isEmpty()).toList();
     if (ends.size() > 1) {
       throw new IllegalStateException(
-          "a step must follow one action, but could follow any of %s: call then(...) on that action first"
+          ("a step must follow one action, but could follow any of %s: call"
+                  + " then(...) on that action first")
               .formatted(ends));
     } else if (kinds.stream()
         .flatMap(kind -> kind.effects.stream())

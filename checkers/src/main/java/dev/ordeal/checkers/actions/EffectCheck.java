@@ -236,7 +236,8 @@ final class EffectCheck {
       doubts.add(
           Gap.Cause.OBSERVER_FAILED,
           flow,
-          "an observer of %s failed before the first action, so unknown ids cannot be counted. Begin the faults later"
+          ("an observer of %s failed before the first action, so unknown ids"
+                  + " cannot be counted. Begin the faults later")
               .formatted(flow));
     }
     return isUnknown;

@@ -123,7 +123,8 @@ final class FlowCheck {
       doubts.add(
           Gap.Cause.NOTHING_TO_CHECK,
           name,
-          "no acknowledged %s was repeated, so its idempotence was not tested: raise the rate or the time"
+          ("no acknowledged %s was repeated, so its idempotence was not tested:"
+                  + " raise the rate or the time")
               .formatted(name));
     } else if (showsDuplicates) {
       obligations.add(

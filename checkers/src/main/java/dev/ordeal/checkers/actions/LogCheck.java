@@ -136,7 +136,8 @@ final class LogCheck {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           name,
-          "the job %s was not seen to keep running after the final heal. Raise the recovery time well above two of its periods"
+          ("the job %s was not seen to keep running after the final heal. Raise"
+                  + " the recovery time well above two of its periods")
               .formatted(name));
     } else {
       obligations.add(

@@ -86,9 +86,8 @@ public final class HttpCall {
   }
 
   /**
-   * Replaces a random idempotency key by one that all calls with this identity share.
-   *
-   * @hidden
+   * Replaces a random idempotency key by one that all calls with this identity share. Public only
+   * for the workloads that repeat requests.
    */
   @API(status = API.Status.INTERNAL)
   public HttpCall identifiedAs(String identity) {
