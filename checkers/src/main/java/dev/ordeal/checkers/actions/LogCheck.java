@@ -16,8 +16,9 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,6 +34,7 @@ final class LogCheck {
   private final Findings findings = new Findings();
   private final Doubts doubts = new Doubts();
   private final List<Obligation> obligations = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   LogCheck(ActionHistory run) {
     this.run = run;
@@ -50,13 +52,21 @@ final class LogCheck {
             .ifPresent(end -> recurs(log, end));
       }
     }
-    return doubts.verdict(findings).withEvidence(Evidence.of(obligations));
+    return doubts
+        .verdict(findings)
+        .withEvidence(
+            Evidence.of(obligations).and(new Evidence(Map.of(), Map.of(), List.of(), notes)));
   }
 
   private void report(Observed log, String anomaly) {
     String name = log.declared().name();
-    var known = new HashSet<Object>();
+    var known = new LinkedHashSet<Object>();
     run.baseline(log).forEach(result -> known.addAll(log.offences(result)));
+    if (!known.isEmpty()) {
+      notes.add(
+          "Violations from before the first action were ignored in %s: %s."
+              .formatted(name, ObservedIds.excerpt(List.copyOf(known))));
+    }
     for (Op result : log.results()) {
       for (Object offence : log.offences(result)) {
         if (known.add(offence)) {

@@ -178,6 +178,8 @@ class FlowCheckTest {
 
     assertThat(new Script().observer(order, old, round -> old).result()).isEqualTo("unknown");
     assertThat(new Script().observer(order, old, round -> all).result()).isEqualTo("valid");
+    assertThat(new Script().observer(order, old, round -> all).verdict().evidence().notes())
+        .anyMatch(note -> note.contains("event 1 of key 7 arrived after event 2"));
   }
 
   @Test

@@ -302,23 +302,39 @@ final class BookingService {
 
   /** A run that a crash interrupts never gets an end. */
   private void runJob() {
-    if (wasKilled && world.has(BookingBug.JOB_DIES)) {
+    if (wasKilled && hasDyingJob()) {
       return;
     }
     if (isRunning()) {
       List<Long> run = Arrays.asList(world.now(), null);
       runs.add(run);
       boolean isLong =
-          world.now() < ofMillis(500).toNanos() && misbehaves(BookingBug.JOB_OVERLAPS, 0.7);
-      long length = isLong ? PERIOD.toNanos() + 1 : 1 + world.upTo(ofMillis(50));
-      world.after(length, () -> run.set(1, isRunning() ? (Long) world.now() : null));
+          world.has(BookingBug.JOB_OVERLAPS)
+              && !world.isHealed()
+              && !keys.isEmpty()
+              && world.chance(0.7);
+      world.after(isLong ? PERIOD.toNanos() : 1 + world.upTo(ofMillis(50)), () -> finish(run));
     }
     world.after(PERIOD.minusMillis(50).toNanos(), this::runJob);
   }
 
+  private void finish(List<Long> run) {
+    if (isRunning()) {
+      run.set(1, world.now());
+      if (runs.get(runs.size() - 1).get(0) > run.get(0)) {
+        world.violated();
+      }
+    }
+  }
+
+  /** An observer that fails during a slow recovery may have too little time to prove the stall. */
+  private boolean hasDyingJob() {
+    return world.has(BookingBug.JOB_DIES) && !(observersFail && world.has(Quirk.SLOW_RECOVERY));
+  }
+
   private void killed() {
     wasKilled = true;
-    if (world.has(BookingBug.JOB_DIES) || hasFailingStep()) {
+    if (hasDyingJob() || hasFailingStep()) {
       world.violated();
     }
   }
