@@ -28,7 +28,7 @@ public final class RunJson {
    * sequence diagram, version 6 adds the recorded facts, obligations and the subjects of findings,
    * and version 7 changes the measures of direct traffic.
    */
-  static final int VERSION = 7;
+  static final int VERSION = 8;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;

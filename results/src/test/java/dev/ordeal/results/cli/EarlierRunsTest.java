@@ -102,7 +102,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 7,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 8,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -121,7 +121,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 7,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 8,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -135,7 +135,9 @@ class EarlierRunsTest {
     "5, lossy, 1, lost-effect",
     "5, register, 1, stale-read",
     "6, valid, 0, partition",
-    "6, bypassed, 2, Direct connections bypassed the link"
+    "6, bypassed, 2, Direct connections bypassed the link",
+    "7, orders, 0, late duplicates",
+    "7, lossy-orders, 1, stalled-effect"
   })
   void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)
       throws IOException {
@@ -149,7 +151,7 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 7,", "obligations", text)
+          .contains("\"version\": 8,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
@@ -164,9 +166,9 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", SOUND)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 8,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 9,"));
     assertThat(ordeal("show", SOUND)).isGreaterThan(1);
-    assertThat(out.toString()).contains("its version is 8", "versions 1 to 7: use a newer Ordeal");
+    assertThat(out.toString()).contains("its version is 9", "versions 1 to 8: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

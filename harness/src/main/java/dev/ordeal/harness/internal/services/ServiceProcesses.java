@@ -27,7 +27,9 @@ record ServiceProcesses(ClusterParts parts, Supervisor supervisor) implements Pr
 
   @Override
   public Optional<String> objection(Deed deed, Node node) {
-    return host(node).objection(deed);
+    return host(node)
+        .objection(deed)
+        .or(() -> parts.topology().restartObjection(node.name()).filter(any -> deed != Deed.PAUSE));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.services;
 
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
@@ -32,6 +33,7 @@ public final class ServiceSpec {
   private List<String> dependencies = List.of();
   private List<String> aliases = List.of();
   private Optional<KnownServer> server = Optional.empty();
+  private boolean losesAdvertisedPort;
   private boolean isExempt;
   private boolean isHttp;
   private boolean isHttps;
@@ -56,6 +58,7 @@ public final class ServiceSpec {
     copy.dependencies = dependencies;
     copy.aliases = aliases;
     copy.server = server;
+    copy.losesAdvertisedPort = losesAdvertisedPort;
     copy.isExempt = isExempt;
     copy.isHttp = isHttp;
     copy.isHttps = isHttps;
@@ -135,6 +138,17 @@ public final class ServiceSpec {
   /** Returns the common dependency that the nodes run, if it is known. */
   public Optional<KnownServer> server() {
     return server;
+  }
+
+  /** Returns whether a restart closes the port that the nodes advertise to this machine. */
+  boolean losesAdvertisedPort() {
+    return losesAdvertisedPort;
+  }
+
+  /** Returns a copy for containers whose mapped ports are on the given host. */
+  public ServiceSpec mappedOn(String host) {
+    boolean advertises = server.filter(KnownServer::advertisesItself).isPresent();
+    return changed(copy -> copy.losesAdvertisedPort = advertises && !LoopbackPorts.isLoopback(host));
   }
 
   ServiceSpec with(KnownServer known) {

@@ -172,6 +172,21 @@ public final class Topology {
                     : Stream.of(one.name()).filter(any -> !one.ports().isEmpty()));
   }
 
+  /** Returns why a restart of a node would cut off its senders on this machine for good. */
+  Optional<String> restartObjection(String node) {
+    var server = of(node);
+    boolean hasLocalSenders =
+        servesClients(node)
+            || services().stream()
+                .filter(one -> one.kind() != Runner.Kind.CONTAINERS)
+                .anyMatch(one -> one.dependencies().contains(server.name()));
+    return Optional.of(
+            node
+                + " advertises a mapped port on another machine, which changes at a restart: use a"
+                + " local container engine, or run its clients in containers")
+        .filter(any -> server.losesAdvertisedPort() && hasLocalSenders);
+  }
+
   /** Returns the longest default timeout of the clients of the known servers, if there are any. */
   Optional<ClientTimeout> clientTimeout() {
     return services().stream()

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.services;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Question;
@@ -60,6 +61,21 @@ class KnownServerTest {
     assertThat(new Topology(List.of(db, broker)).clientTimeout().orElseThrow().longest())
         .isGreaterThan(Duration.ofSeconds(305));
     assertThat(new Topology(List.of(service(9092))).clientTimeout()).isEmpty();
+  }
+
+  @Test
+  void a_broker_on_a_remote_engine_must_not_restart() {
+    var app = service(8080).named("app").dependingOn(List.of("db"));
+    var broker = KnownServer.KAFKA.appliedTo(service(9092));
+    var database = KnownServer.POSTGRESQL.appliedTo(service(5432));
+
+    assertThat(objection(app, broker.mappedOn("192.0.2.1"))).isPresent();
+    assertThat(objection(app, broker.mappedOn("127.0.0.1"))).isEmpty();
+    assertThat(objection(app, database.mappedOn("192.0.2.1"))).isEmpty();
+  }
+
+  private static Optional<String> objection(ServiceSpec app, ServiceSpec db) {
+    return new Topology(List.of(app, db)).restartObjection("db");
   }
 
   private static ServiceSpec service(int port) {
