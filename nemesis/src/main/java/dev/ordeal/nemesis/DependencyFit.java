@@ -86,7 +86,7 @@ final class DependencyFit {
     if (dependencies.stream().noneMatch(Member::isHttp)) {
       lacks.put(
           "http-error",
-          "HTTP errors were left out: no tested dependency is declared with .http().");
+          "HTTP errors were left out: no tested dependency is declared with .http() or .https().");
     }
     return stages;
   }

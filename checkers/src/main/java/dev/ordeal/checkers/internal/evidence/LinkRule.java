@@ -81,6 +81,7 @@ public final class LinkRule {
         checkSpared(subject);
       } else {
         checkDisturbed(subject);
+        undeclaredHttp(subject).ifPresent(gaps::add);
       }
     }
     agendas.forEach(agenda -> undeclared(agenda.service()).ifPresent(gaps::add));
@@ -252,6 +253,27 @@ public final class LinkRule {
                     Cause.LINK_UNPLANNED,
                     service + "->undeclared",
                     text.formatted(service, address)));
+  }
+
+  /** A plan for a service's dependencies returns error statuses only where HTTP is declared. */
+  private Optional<Gap> undeclaredHttp(Subject subject) {
+    var ends = List.of(subject.name.split("->"));
+    String receiver = ends.get(ends.size() - 1);
+    boolean lacksErrors =
+        subject.isDeclared
+            && agendas.stream().anyMatch(agenda -> agenda.service().equals(ends.get(0)))
+            && subject.faults.stream().noneMatch(fault -> fault.kind().equals("http-error"));
+    return Optional.ofNullable(links.undeclaredHttp().get(receiver))
+        .filter(any -> lacksErrors)
+        .map(
+            scheme ->
+                scheme.equals("http")
+                    ? "The link %s carried HTTP, but met no error status: declare %s with .http()."
+                    : "The link %s carried TLS, and met no error status: declare %s with .https(),"
+                        + " or waive this finding if it is not HTTPS.")
+        .map(
+            text ->
+                Gap.of(Cause.LINK_UNPLANNED, subject.name, text.formatted(subject.name, receiver)));
   }
 
   private Gap hung(LinkFacts.Silenced link) {

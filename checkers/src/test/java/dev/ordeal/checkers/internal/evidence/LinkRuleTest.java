@@ -35,14 +35,20 @@ class LinkRuleTest {
 
   /** Returns the codes for one partition, 100 operations and 60 observations. */
   private static String codes(String partition, boolean isConfirmed, LinkUse use) {
+    return codes("", Map.of(), partition, isConfirmed, use);
+  }
+
+  private static String codes(
+      String before, Map<String, String> http, String partition, boolean isConfirmed, LinkUse use) {
     var history =
         History.parse(
-            "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
+            before
+                + "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
                     .formatted(partition, isConfirmed)
                 + "p0 invoke add\np0 ok add\n".repeat(100));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
     var recorded =
-        new LinkFacts(SERVICES, List.of(use), Map.of(), List.of(), false)
+        new LinkFacts(SERVICES, List.of(use), Map.of(), http, List.of(), false)
             .addedTo(new RecordedFacts(declared, List.of(), List.of(), Map.of(), Optional.empty()));
     var facts =
         new RunFacts(
@@ -108,11 +114,30 @@ class LinkRuleTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, queue, true", "true, db, false", "false, queue, false"})
+  void a_plan_for_dependencies_needs_their_http_declared(
+      boolean hasAgenda, String service, boolean isUnplanned) {
+    var agenda =
+        "nemesis invoke agenda %1$s\nnemesis info agenda %1$s\n"
+            .formatted("{service app, faults [\"partition app->queue blackhole\"]}");
+    var use = new LinkUse("app", "queue", 100, List.of(), StrayTraffic.NONE, false, "");
+
+    var codes =
+        codes(
+            hasAgenda ? agenda : "",
+            Map.of(service, "http"),
+            "\"app->queue\" {queue [app]}",
+            true,
+            use);
+    assertThat(codes.contains("link-unplanned:app->queue")).as(codes).isEqualTo(isUnplanned);
+  }
+
   @Test
   void stray_traffic_counts_on_an_idle_link_that_random_faults_avoid() {
     var use =
         new LinkUse("app", "queue", 0, List.of(), new StrayTraffic(50, "port 9092", ""), false, "");
-    var links = new LinkFacts(SERVICES, List.of(use), Map.of(), List.of(), false);
+    var links = new LinkFacts(SERVICES, List.of(use), Map.of(), Map.of(), List.of(), false);
 
     assertThat(codes("one-pair {db [app]}", use)).isEqualTo("link-unverified:app->queue");
     assertThat(codes("\"app->db\" {db [app]}", use)).isEmpty();

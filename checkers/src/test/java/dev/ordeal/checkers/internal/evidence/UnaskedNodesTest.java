@@ -85,6 +85,7 @@ class UnaskedNodesTest {
             List.of(
                 new LinkUse("clients", "n2", requests, List.of(), StrayTraffic.NONE, false, "")),
             Map.of(),
+            Map.of(),
             List.of(),
             false);
     var facts =

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.internal.services;
 
-import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,7 +148,8 @@ public final class ServiceSpec {
   /** Returns a copy for containers whose mapped ports are on the given host. */
   public ServiceSpec mappedOn(String host) {
     boolean advertises = server.filter(KnownServer::advertisesItself).isPresent();
-    return changed(copy -> copy.losesAdvertisedPort = advertises && !LoopbackPorts.isLoopback(host));
+    return changed(
+        copy -> copy.losesAdvertisedPort = advertises && !LoopbackPorts.isLoopback(host));
   }
 
   ServiceSpec with(KnownServer known) {

@@ -11,6 +11,7 @@ import dev.ordeal.harness.internal.sockets.SocketSample;
 import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,6 +79,23 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   @Override
   public long lookups(String node) {
     return parts.lookups(node).get();
+  }
+
+  @Override
+  public Map<String, String> undeclaredHttp() {
+    var found = new HashMap<String, String>();
+    var servers = parts.topology().isNamed() ? parts.wiring().servers() : List.<LinkServer>of();
+    servers.stream()
+        .flatMap(server -> server.meshes().stream())
+        .flatMap(mesh -> mesh.tls().schemes().entrySet().stream())
+        .forEach(
+            link -> {
+              var service = parts.topology().of(link.getKey().to());
+              if (!service.isHttp() && service.server().isEmpty()) {
+                found.put(service.name(), link.getValue());
+              }
+            });
+    return found;
   }
 
   @Override

@@ -23,6 +23,14 @@ public interface ProxiedLinks {
   /** Returns how often probes and test code have requested a node's direct address. */
   long lookups(String node);
 
+  /**
+   * Returns the services that receive HTTP, or TLS that may carry it, although they are not
+   * declared as such. The value is {@code http} or {@code https}.
+   */
+  default Map<String, String> undeclaredHttp() {
+    return Map.of();
+  }
+
   /** Returns how many connections of unknown senders a node's advertised addresses have had. */
   long unattributed(String node);
 }

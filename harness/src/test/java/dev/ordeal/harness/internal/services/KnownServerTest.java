@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.services;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Question;
@@ -8,6 +7,7 @@ import dev.ordeal.harness.cluster.processes.ProcessRunner;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

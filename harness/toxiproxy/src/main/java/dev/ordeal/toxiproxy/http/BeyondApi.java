@@ -41,6 +41,7 @@ import java.util.function.Supplier;
  *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
  *   <li>{@code POST /ordeal/tls} gives proxies a certificate with which they decrypt TLS.
  *   <li>{@code GET /ordeal/obstacles} returns why HTTP faults missed the connections of a proxy.
+ *   <li>{@code GET /ordeal/schemes} returns which proxies have carried HTTP or opaque TLS.
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
  *   <li>{@code POST /ordeal/probes} sets the source ports from which Ordeal's own probes connect.
@@ -75,6 +76,7 @@ final class BeyondApi {
         (request, names) -> counts(() -> proxies.removeFault(names.get(0))));
     api.on("POST", "/ordeal/tls", (request, names) -> terminateTls(request));
     api.on("GET", "/ordeal/obstacles", (request, names) -> obstacles());
+    api.on("GET", "/ordeal/schemes", (request, names) -> schemes());
     api.on("GET", "/ordeal/traffic", (request, names) -> traffic());
     api.on("POST", "/ordeal/probes", (request, names) -> probes(request));
     api.on("GET", "/ordeal/events", (request, names) -> events(request));
@@ -118,6 +120,12 @@ final class BeyondApi {
   private Response obstacles() {
     JsonObject object = new JsonObject();
     calls.call(proxies::obstacles).forEach((proxy, one) -> object.add(proxy, encode(one)));
+    return Response.json(200, object);
+  }
+
+  private Response schemes() {
+    JsonObject object = new JsonObject();
+    calls.call(proxies::schemes).forEach(object::addProperty);
     return Response.json(200, object);
   }
 

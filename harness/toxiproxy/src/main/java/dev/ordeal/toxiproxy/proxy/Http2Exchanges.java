@@ -128,6 +128,7 @@ final class Http2Exchanges {
   }
 
   private Http2Stream begin(Frame head) {
+    faults.obstacles().sawHttp();
     var stream = Http2Stream.of(shared, head);
     Active fault = faults.awaitingRequest();
     if (fault != null) {

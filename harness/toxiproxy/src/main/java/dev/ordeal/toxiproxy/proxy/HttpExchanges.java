@@ -115,6 +115,7 @@ final class HttpExchanges {
     if (step == Step.INVALID || awaited.size() > MOST_PIPELINED) {
       giveUp();
     } else if (step == Step.HEAD) {
+      faults.obstacles().sawHttp();
       requests.beginBody(true, 0);
       if (rejecting == null) {
         awaited.add(isHead);

@@ -19,6 +19,18 @@ final class Obstacles {
   private final Map<Kind, Long> closes = new EnumMap<>(Kind.class);
   private final Set<Kind> working = EnumSet.noneOf(Kind.class);
   private @Nullable Obstacle protocol;
+  private boolean hasHttp;
+
+  /** Records an HTTP request. */
+  void sawHttp() {
+    hasHttp = true;
+  }
+
+  /** Returns the URL scheme that the connections use or may use; empty for other protocols. */
+  Optional<String> scheme() {
+    boolean isEncrypted = protocol != null && protocol.kind() == Kind.TLS;
+    return hasHttp ? Optional.of("http") : Optional.of("https").filter(any -> isEncrypted);
+  }
 
   /** Records a connection that the proxy cannot follow as HTTP/1.1 or HTTP/2. */
   void unknownProtocol(boolean isEncrypted) {

@@ -17,6 +17,8 @@ import java.util.TreeMap;
  * @param uses the links that are proxies
  * @param undeclared for each node that has one, a server outside the trial to which it was
  *     connected for most of the run
+ * @param undeclaredHttp for each service that received HTTP or TLS without being declared as such,
+ *     {@code http} or {@code https}
  * @param silenced the requests that waited on silenced connections when the final phase ended
  * @param mayMissBypass whether a backend without proxies reports that it cannot see all connections
  */
@@ -24,6 +26,7 @@ public record LinkFacts(
     List<Service> services,
     List<LinkUse> uses,
     Map<String, String> undeclared,
+    Map<String, String> undeclaredHttp,
     List<Silenced> silenced,
     boolean mayMissBypass) {
   /** The subject that stands for the links of the clients. */
@@ -34,7 +37,7 @@ public record LinkFacts(
 
   /** The facts of a run whose links were not measured. */
   public static final LinkFacts NONE =
-      new LinkFacts(List.of(), List.of(), Map.of(), List.of(), false);
+      new LinkFacts(List.of(), List.of(), Map.of(), Map.of(), List.of(), false);
 
   private static final String KEY = "links";
 
@@ -92,6 +95,7 @@ public record LinkFacts(
                     fields.each("services", Service::of),
                     fields.each("uses", LinkUse::of),
                     PlainFields.of(fields.map().get("undeclared")).texts(),
+                    PlainFields.of(fields.map().get("undeclared-http")).texts(),
                     fields.each("silenced", Silenced::of),
                     fields.flag("may-miss-bypass")));
   }
@@ -102,6 +106,7 @@ public record LinkFacts(
     plain.put("services", services.stream().map(Service::plain).toList());
     plain.put("uses", uses.stream().map(LinkUse::plain).toList());
     plain.put("undeclared", new TreeMap<>(undeclared));
+    plain.put("undeclared-http", new TreeMap<>(undeclaredHttp));
     plain.put("silenced", silenced.stream().map(Silenced::plain).toList());
     plain.put("may-miss-bypass", mayMissBypass);
     return recorded.with(KEY, plain);

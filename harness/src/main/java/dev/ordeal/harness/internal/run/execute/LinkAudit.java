@@ -103,6 +103,10 @@ final class LinkAudit implements AutoCloseable {
                 ? watch.get().finish()
                 : traffic.map(LinkAudit::uses).orElse(List.of()),
             watch.map(SocketWatch::undeclared).orElse(Map.of()),
+            cluster
+                .capability(ProxiedLinks.class)
+                .map(ProxiedLinks::undeclaredHttp)
+                .orElse(Map.of()),
             traffic.isPresent() ? silenced(traffic.get()) : List.of(),
             watch.isEmpty() && traffic.filter(Traffic::mayMissBypass).isPresent())
         .addedTo(facts);
