@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -146,7 +147,13 @@ public final class HttpJson {
             .template()
             .replaceFirst("/*([?#].*)?$", "")
             .replaceFirst("^\\w+://[^/]*(.*/)?", "");
-    return Observer.named(name, node -> selection.rows(read(node), columns));
+    return Observer.named(
+        name,
+        node -> {
+          var rows = selection.rows(read(node), columns);
+          // An effect that must show duplicates rejects a set.
+          return selection.hidesDuplicatesOf(columns) ? new LinkedHashSet<>(rows) : rows;
+        });
   }
 
   private List<?> read(Node node) throws IOException, InterruptedException {

@@ -14,6 +14,7 @@ import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.Http;
@@ -21,6 +22,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.running.RunningBackend;
+import dev.ordeal.harness.cluster.simulated.LatencyDistribution;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -40,6 +42,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +102,29 @@ class ActionsTest {
         .seed(1)
         .store(RunStore.at(store).withoutReports())
         .quiet();
+  }
+
+  @Test
+  void effects_are_sampled_while_a_slow_system_keeps_every_client_busy() {
+    Client.Connector slow =
+        node -> {
+          var rpc = node.rpc();
+          return (AsyncClient)
+              op -> {
+                charges.add((Long) op.value());
+                return rpc.call(Map.of("type", "read"), ofSeconds(1))
+                    .handle((any, error) -> op.ok());
+              };
+        };
+    var backend =
+        SimulatedBackend.of(2, name -> new LockNode(MemoryLock.withoutLease(Flaw.NONE)))
+            .clientLatency(LatencyDistribution.constant(Duration.ofMillis(300)));
+    var actions = Actions.of("order", slow).eventually(exactlyOnce(this::charges));
+
+    var history = trial(actions).on(backend).time(ofSeconds(20)).run().assertValid().history();
+
+    assertThat(history.oks("observe:charges").map(op -> Duration.ofNanos(op.time()).toSeconds()))
+        .anyMatch(second -> second >= 10 && second < 20);
   }
 
   @Test

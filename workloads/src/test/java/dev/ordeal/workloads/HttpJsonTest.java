@@ -27,6 +27,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,16 @@ class HttpJsonTest {
   }
 
   /** After its first request, this client uses HTTP/2, whose header names are in lower case. */
+  @Test
+  void ids_that_are_made_distinct_are_a_set_which_cannot_show_duplicates() throws Exception {
+    var journal = HttpJson.at("http://${pay.address}/__admin/requests").items("requests");
+
+    assertThat(journal.distinctBy("id").fields("id").observe(new At(SERVER.port())))
+        .isInstanceOf(Set.class);
+    assertThat(journal.distinctBy("key").fields("id").observe(new At(SERVER.port())))
+        .isInstanceOf(List.class);
+  }
+
   @Test
   void the_journal_shows_each_accepted_charge_once_for_its_key() throws Exception {
     Observer charges =

@@ -174,7 +174,7 @@ final class Delivery {
         ("The effect has stalled%s: %d of the %d actions acknowledged since %s wait for it, and the"
              + " backlog has not shrunk since %s. The first of them ran %s. A consumer has ended or"
              + " hangs, waits for a long timeout, or the recovery time is too short for it, unless"
-             + " the observer is stale%s")
+             + " the observer is stale, or returns only a page of its rows%s")
             .formatted(
                 isTotal ? "" : " in part, as on one partition",
                 missing,

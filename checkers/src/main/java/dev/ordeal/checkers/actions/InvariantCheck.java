@@ -108,10 +108,15 @@ final class InvariantCheck {
 
   private void eventually(Observed observer, FinalWindow end) {
     var left = new ArrayList<@Nullable Object>(observer.offences(observer.last()));
+    String name = observer.declared().name();
     if (left.isEmpty()) {
+      if (observer.declared().rule() == Rule.AGREEMENT) {
+        new Coverage(run, observer)
+            .omission()
+            .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, name, text));
+      }
       return;
     }
-    String name = observer.declared().name();
     String all = ObservedIds.excerpt(left);
     run.baseline(observer)
         .forEach(result -> left.removeAll(new HashSet<>(observer.offences(result))));

@@ -44,7 +44,11 @@ final class LogCheck {
     for (Observed log : run.observers()) {
       if (log.declared().rule() == Rule.ORDER && !log.results().isEmpty()) {
         report(log, "reordered-events");
-        exercisedOrder(log);
+        new Coverage(run, log)
+            .omission()
+            .ifPresentOrElse(
+                text -> doubts.add(Gap.Cause.OBSERVER_FAILED, log.declared().name(), text),
+                () -> exercisedOrder(log));
       } else if (log.declared().rule() == Rule.RECURRENCE && !log.results().isEmpty()) {
         report(log, "overlapping-runs");
         run.end()
@@ -142,11 +146,11 @@ final class LogCheck {
                   run.faults().during(ever.lastRun(), ever.lastRun()));
       var witness = List.of(run.history().get(end.heal()), window.get(0), job.last());
       findings.add(name, new Anomaly("stalled-job", because, witness));
-    } else if (!since.isRunning(Math.max(overdue, end.recovery() / 2))) {
+    } else if (!since.isRunning(overdue, Math.max(overdue, end.recovery() / 2))) {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           name,
-          ("the job %s was not seen to keep running after the final heal. Raise"
+          ("the job %s was not seen to keep its period after the final heal. Raise"
                   + " the recovery time well above two of its periods")
               .formatted(name));
     } else {

@@ -137,12 +137,15 @@ class LogDifferentialTest {
                       List.of(),
                       round -> IntStream.of(rounds).filter(at -> at <= round).boxed().toList());
           boolean isLate = IntStream.of(rounds).anyMatch(at -> at >= 5);
-          long again = IntStream.of(rounds).filter(at -> at > 0).count();
+          // Runs three rounds apart are seen to pause for two periods, which is the limit.
+          boolean keepsPeriod =
+              IntStream.range(1, rounds.length)
+                  .anyMatch(i -> rounds[i - 1] > 0 && rounds[i] - rounds[i - 1] <= 3);
           return new Case(
               script,
               rounds.length == 0
                   ? "unknown"
-                  : !isLate ? "stalled-job" : again < 2 ? "unknown" : "valid");
+                  : !isLate ? "stalled-job" : keepsPeriod ? "valid" : "unknown");
         },
         "valid",
         "unknown",

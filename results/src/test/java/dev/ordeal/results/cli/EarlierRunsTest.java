@@ -136,7 +136,7 @@ class EarlierRunsTest {
     "5, register, 1, stale-read",
     "6, valid, 0, partition",
     "6, bypassed, 2, Direct connections bypassed the link",
-    "7, orders, 0, late duplicates",
+    "7, orders, 0, quiet",
     "7, lossy-orders, 1, stalled-effect"
   })
   void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)

@@ -77,6 +77,11 @@ public final class JsonFields {
     return conditions.stream().allMatch(one -> one.holds(item));
   }
 
+  /** Returns whether the rows of these fields can never repeat. */
+  public boolean hidesDuplicatesOf(List<String> fields) {
+    return key.filter(field -> fields.equals(List.of(field))).isPresent();
+  }
+
   private boolean isFirst(@Nullable Object item, Set<Object> keys) {
     return key.map(field -> value(item, field)).map(keys::add).orElse(true);
   }

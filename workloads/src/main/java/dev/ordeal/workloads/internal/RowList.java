@@ -3,6 +3,7 @@ package dev.ordeal.workloads.internal;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowList extends AbstractList<@Nullable Object> {
   private final int columns;
   private final List<@Nullable Object> rows = new ArrayList<>();
+  private Optional<String> whyUnordered = Optional.empty();
 
   /** Creates an empty list. */
   public RowList(int columns) {
@@ -21,6 +23,17 @@ public final class RowList extends AbstractList<@Nullable Object> {
   /** Appends a row, given the value of each column. */
   public void addRow(List<@Nullable Object> cells) {
     rows.add(columns == 1 ? cells.get(0) : cells);
+  }
+
+  /** Returns this list with a reason why the order of its rows is not that of their arrival. */
+  public RowList unordered(Optional<String> reason) {
+    whyUnordered = reason;
+    return this;
+  }
+
+  /** Returns why the order of the rows is not that of their arrival, if that is so. */
+  public Optional<String> whyUnordered() {
+    return whyUnordered;
   }
 
   /** Returns the number of columns. */

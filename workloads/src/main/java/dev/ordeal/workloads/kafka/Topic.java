@@ -1,14 +1,18 @@
 package dev.ordeal.workloads.kafka;
 
+import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.internal.JsonFields;
+import dev.ordeal.workloads.internal.RowList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -94,7 +98,31 @@ public final class Topic {
       throw new IllegalArgumentException("fields must name at least one field, such as \"id\"");
     }
     return Observer.named(
-        name, node -> selection.rows(read(node).map(Topic::value).toList(), columns));
+        name,
+        node -> {
+          var messages = read(node).toList();
+          var selected = messages.stream().filter(this::isSelected).toList();
+          var rows = selection.rows(messages.stream().map(Topic::value).toList(), columns);
+          return rows.unordered(scattered(selected, rows));
+        });
+  }
+
+  /** Returns a reason if the rows of one key come from several partitions. */
+  private static Optional<String> scattered(
+      List<ConsumerRecord<byte[], byte[]>> messages, List<?> rows) {
+    var partitions = new HashMap<String, Integer>();
+    for (int i = 0; i < rows.size(); i++) {
+      var key = String.valueOf(ObservedRows.cell(rows.get(i), 0));
+      int partition = messages.get(i).partition();
+      int first = partitions.computeIfAbsent(key, any -> partition);
+      if (first != partition) {
+        return Optional.of(
+            ("the events of key %s are in the partitions %d and %d, between which Kafka keeps no"
+                    + " order. Send them with the same message key")
+                .formatted(key, first, partition));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns an observer of the messages' keys, as UTF-8 text. */
@@ -104,7 +132,19 @@ public final class Topic {
 
   /** Returns an observer of one item for each message, for formats such as Avro or Protobuf. */
   public Observer messages(Function<? super ConsumerRecord<byte[], byte[]>, ?> item) {
-    return Observer.named(name, node -> read(node).filter(this::isSelected).map(item).toList());
+    return Observer.named(
+        name,
+        node -> {
+          var selected = read(node).filter(this::isSelected).toList();
+          var items = selected.stream().map(item).toList();
+          int width = items.stream().mapToInt(ObservedRows::width).max().orElse(0);
+          if (width < 2) {
+            return items;
+          }
+          var rows = new RowList(width);
+          items.forEach(row -> rows.addRow(new ArrayList<>((List<?>) row)));
+          return rows.unordered(scattered(selected, rows));
+        });
   }
 
   private Stream<ConsumerRecord<byte[], byte[]>> read(Node node) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.workloads.internal.RowList;
 import dev.ordeal.workloads.kafka.Topic;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,23 @@ class KafkaProcessIT {
       assertThat(List.<Object>copyOf(second.keys().observe(broker))).containsExactly("2");
       assertThatThrownBy(() -> Topic.of("kafka", "event").keys().observe(broker))
           .hasMessageContainingAll("the topic event does not exist", "[events]");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void events_of_one_key_in_several_partitions_have_no_order() throws Exception {
+    var kafka = Service.kafka("kafka").arguments("--override", "num.partitions=4");
+    try (var cluster = Clusters.open(stack(kafka), folder)) {
+      var app = Clusters.node(cluster, "app");
+      for (int key = 1; key <= 8; key++) {
+        assertThat(Clusters.publish(app, key, 120)).isTrue();
+      }
+      var topic = Topic.of("kafka", Publisher.TOPIC);
+
+      var oneKey = (RowList) topic.messages(message -> List.of("a", 1)).observe(app);
+      assertThat(oneKey.whyUnordered().orElseThrow()).contains("key a are in the partitions");
+      assertThat(((RowList) topic.fields("id", "id").observe(app)).whyUnordered()).isEmpty();
     }
   }
 

@@ -11,11 +11,12 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The main phase: actions at their rates, their {@link FollowUps}, samples of the invariants that
- * must always hold, and samples of each effect and job, which show its {@link Cadence} and its
- * stalls.
+ * must always hold, and samples of each effect, view, log and job, which show its {@link Cadence}
+ * and its stalls.
  */
 record Load(Generator schedule, IdSequence ids) implements Generator {
   private static final Duration SAMPLING = Duration.ofMillis(250);
@@ -25,6 +26,8 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
 
   /** The pause for each id in such a sample, which bounds the growth of the history. */
   private static final Duration PER_ID = Duration.ofMillis(1);
+
+  private static final Set<Rule> SAMPLED = Set.of(Rule.AGREEMENT, Rule.ORDER, Rule.RECURRENCE);
 
   static Generator of(List<ActionKind> kinds, List<Declaration> observers, IdSequence ids) {
     var parts = new ArrayList<Generator>();
@@ -40,7 +43,7 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
       parts.add(new Sampling(samples, 0, 0));
     }
     observers.stream()
-        .filter(one -> one.rule().isRequired() || one.rule() == Rule.RECURRENCE)
+        .filter(one -> one.rule().isRequired() || SAMPLED.contains(one.rule()))
         .forEach(one -> parts.add(new Timing(one, Cadence.UNKNOWN, -1, Long.MAX_VALUE)));
     Flows flows = ActionKind.flows(kinds);
     if (!flows.kinds().isEmpty()) {
@@ -63,7 +66,8 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
   }
 
   /**
-   * Samples an effect, less often as time passes, and only while most clients are free.
+   * Samples an effect, less often as time passes. A sample waits until most clients are free, but
+   * not for long, because a slow system keeps them all busy.
    *
    * @param start when the first action was acknowledged; negative before that
    */
@@ -74,12 +78,16 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
       if (context.time() < notBefore) {
         return new Pending(notBefore, this);
       }
-      if (2 * context.free().size() <= context.processes().size()) {
-        return new Pending(Long.MAX_VALUE, this);
+      long overdue = notBefore + WATCHING.toNanos();
+      if (context.time() < overdue && 2 * context.free().size() <= context.processes().size()) {
+        return new Pending(overdue, this);
       }
-      return Generators.once(effect.invocation())
-          .next(context)
-          .withRest(any -> new Timing(effect, cadence, start, Long.MAX_VALUE));
+      // The earlier time puts it ahead of the actions that wait for a client.
+      return Generators.once(effect.invocation()).next(context) instanceof Emit emit
+          ? new Emit(
+              emit.op().withTime(Math.min(emit.op().time(), overdue)),
+              new Timing(effect, cadence, start, Long.MAX_VALUE))
+          : new Pending(Long.MAX_VALUE, this);
     }
 
     @Override

@@ -44,6 +44,7 @@ public final class ObserverResults {
     var problem =
         (result instanceof RowList list
                 ? ObservedRows.widthProblem(rule, list.columns())
+                    .or(() -> list.whyUnordered().filter(any -> rule == Rule.ORDER))
                 : Optional.<String>empty())
             .or(() -> ObservedRows.problem(declared, rows));
     if (problem.isPresent()) {

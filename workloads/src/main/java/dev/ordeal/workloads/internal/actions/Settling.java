@@ -53,8 +53,9 @@ public record Settling(
     /** Returns whether this observes a job that is not seen to keep its period. */
     boolean awaitsJob() {
       Declaration observer = source.observer;
+      long overdue = observer.rule() == Rule.RECURRENCE ? 2 * observer.period() : 0;
       return observer.rule() == Rule.RECURRENCE
-          && job.filter(one -> one.isRunning(2 * observer.period())).isEmpty();
+          && job.filter(one -> one.isRunning(overdue, overdue)).isEmpty();
     }
 
     Optional<Recurrence> jobAfter(Op invocation, Op completion) {
@@ -132,9 +133,10 @@ public record Settling(
     long half = window.recovery() / 2;
     long least = ledger.isConsistent() ? quiet + half : half;
     long stuck = ledger.acknowledged().mapToLong(one -> one.last().time()).max().orElse(0) + least;
+    boolean mayRecover = !ledger.isBeyondRepair();
     for (Poll poll : polls) {
       Declaration observer = poll.source.observer;
-      boolean isAwaited = observer.rule().isRequired() && ledger.isBehind(observer);
+      boolean isAwaited = mayRecover && observer.rule().isRequired() && ledger.isBehind(observer);
       long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
       stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
       if (poll.awaitsJob()) {
@@ -144,7 +146,7 @@ public record Settling(
     }
     boolean isWorkLeft =
         (!actions.isDone() || !ledger.isConsistent() || polls.stream().anyMatch(Poll::awaitsJob))
-            && !ledger.isBeyondRepair();
+            && mayRecover;
     return isWorkLeft
         ? Math.max(stuck, window.start() + window.settings().longestTimeout().toNanos())
         : stuck;
