@@ -251,6 +251,13 @@ class FlowsTest {
   }
 
   @Test
+  void a_query_that_sorts_the_events_itself_cannot_show_their_order() {
+    var sorted = sql.rows("select booking, n from event e order by booking, e.n");
+
+    assertEndsAtOnce(trial(book().inOrder(sorted)), "the query sorts by N");
+  }
+
+  @Test
   void a_wrong_query_ends_the_run_although_the_plan_has_logged_its_agenda() {
     class Agenda implements FaultPlan, Nemesis {
       @Override

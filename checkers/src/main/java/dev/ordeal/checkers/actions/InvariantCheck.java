@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>One offending item violates an invariant that must always hold. An eventual invariant is
  * violated only if it had offending items throughout the second half of the recovery time, and
  * their number had stopped falling. If actions ran in that time, each of them may have caused a
- * short mismatch, so one and the same item must have offended throughout.
+ * short mismatch, so one and the same item must have offended throughout. That always applies to
+ * views, in which any other writer causes such mismatches.
  */
 final class InvariantCheck {
   private final ActionHistory run;
@@ -128,7 +129,8 @@ final class InvariantCheck {
       return;
     }
     List<Op> window = observer.lasting(end, end.halfway());
-    if (!window.isEmpty() && isBusy(window.get(0).time())) {
+    boolean isOfViews = observer.declared().rule() == Rule.AGREEMENT;
+    if (!window.isEmpty() && (isOfViews || isBusy(window.get(0).time()))) {
       window.forEach(result -> left.retainAll(new HashSet<>(observer.offences(result))));
     }
     if (window.isEmpty()
@@ -145,7 +147,6 @@ final class InvariantCheck {
               .formatted(name, all));
       return;
     }
-    boolean isOfViews = observer.declared().rule() == Rule.AGREEMENT;
     String problem =
         isOfViews
             ? "the views %s must agree after the final heal, but differed"

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
@@ -86,6 +87,12 @@ final class ObserverTrust {
           declared,
           "the observer %s returned no id of any action, but %s. Make it return %s"
               .formatted(name, ObservedIds.excerpt(shown(observer, unknown)), wanted(declared)));
+    } else if (declared.rule() == Rule.IDENTITY && omitsRows(observer)) {
+      mismatch(
+          declared,
+          ("other observers have more new ids that %s lacks than unacknowledged requests can"
+                  + " explain. Make it return every row, also those of other writers")
+              .formatted(name));
     } else if (declared.rule() == Rule.STATE && isStateUnseen(observer)) {
       var states = cells(observer.last()).distinct().toList();
       mismatch(
@@ -116,6 +123,25 @@ final class ObserverTrust {
         && identified.stream()
             .map(Action::id)
             .noneMatch(observer.counts(observer.last())::containsKey);
+  }
+
+  /** An id without an identity row is a partial effect only if some request can have caused it. */
+  private boolean omitsRows(Observed identity) {
+    String flow = identity.declared().subject();
+    long unmatched =
+        all.stream()
+            .filter(one -> run.entities().flow(one).equals(flow))
+            .map(run::observer)
+            .filter(one -> !one.results().isEmpty())
+            .flatMap(one -> one.counts(one.last()).keySet().stream())
+            .filter(id -> run.entities().anonymous(id).isPresent())
+            .distinct()
+            .count();
+    return unmatched
+        > run.attempts().stream()
+            .filter(one -> one.kind().equals(flow) && one.outcome() != Op.Type.OK)
+            .filter(one -> one.last().cause() != FailureCause.NOT_SENT)
+            .count();
   }
 
   /** Only failed actions may be compensated, and no client learns their generated ids. */

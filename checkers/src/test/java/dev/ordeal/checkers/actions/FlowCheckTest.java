@@ -198,6 +198,34 @@ class FlowCheckTest {
   }
 
   @Test
+  void views_that_another_writer_keeps_apart_are_no_violation() {
+    var views = new Declaration("views", Rule.AGREEMENT, "");
+    IntFunction<List<?>> rows = count -> IntStream.range(0, count).boxed().toList();
+    var script =
+        new Script()
+            .observer(
+                views,
+                List.of(List.of(), List.of()),
+                round -> List.of(rows.apply(3 + round), rows.apply(1 + round)));
+
+    assertThat(script.result()).isEqualTo("unknown");
+  }
+
+  @Test
+  void ids_that_the_identity_lacks_need_requests_that_explain_them() {
+    var identity = new Declaration("identity", Rule.IDENTITY, "book");
+    var script =
+        booked(BOOK)
+            .observer(identity, List.of(), round -> List.of(List.of(1, 501)))
+            .observer(ROWS, List.of(), round -> List.of(1, 2));
+    assertThat(script.result()).isEqualTo("unknown");
+    assertThat(script.verdict().reason()).contains("more new ids that identity lacks");
+
+    script.attempt(300, Op.invoke("book", 502), Op.Type.INFO, null);
+    assertThat(script.result()).isEqualTo("partial-effect");
+  }
+
+  @Test
   void a_job_that_only_a_restart_revived_is_not_valid() {
     var job = new Declaration("job", Rule.RECURRENCE, "", List.of(50L));
     var script =

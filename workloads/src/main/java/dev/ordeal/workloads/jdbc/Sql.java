@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -141,7 +142,16 @@ public final class Sql {
               case OFFENCES -> Collections.singletonList(row(rows, columns));
             });
       }
-      return all;
+      return columns < 2 ? all : all.unordered(sortedBy(rows.getMetaData().getColumnLabel(2)));
+    }
+
+    /** Returns a reason if the query sorts by its second column, which hides any wrong order. */
+    private Optional<String> sortedBy(String column) {
+      var sorting = "(?is).*\\border\\s+by\\s+([^()]*,\\s*)?(\\w+\\.)?(2|%s)\\b[^()]*";
+      return Optional.of(
+              "the query sorts by %s, so it cannot show a wrong order. Sort by the order of arrival, such as an identity column"
+                  .formatted(column))
+          .filter(any -> text.matches(sorting.formatted(Pattern.quote(column))));
     }
 
     /** Drivers print booleans and times in their own formats, so these are converted here. */
