@@ -12,6 +12,8 @@ create table if not exists outbox (
   payload text not null
 );
 
+create table if not exists outbox_cursor (id bigint not null);
+
 create table if not exists booking_view (
   id bigint primary key,
   status text not null,

@@ -7,7 +7,7 @@ public enum Bug {
   EARLY_COMMIT,
   /** The relay deletes outbox rows without waiting for the broker's acknowledgement. */
   UNCHECKED_SEND,
-  /** The relay reads only ids above the last one that it sent, but ids do not commit in order. */
+  /** The relays read only ids above the last one that was sent, but ids do not commit in order. */
   OUTBOX_CURSOR,
   /** The relays skip each other's locked rows, so one can overtake the other. */
   PARALLEL_RELAYS,

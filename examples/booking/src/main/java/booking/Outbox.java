@@ -18,7 +18,6 @@ class Outbox {
   private final KafkaTemplate<String, String> kafka;
   private final JsonMapper json;
   private final Bug bug;
-  private long cursor;
 
   Outbox(
       JdbcClient jdbc,
@@ -42,6 +41,7 @@ class Outbox {
   @Transactional
   void relay() {
     var lock = bug == Bug.PARALLEL_RELAYS ? "for update skip locked" : "for update";
+    long cursor = bug == Bug.OUTBOX_CURSOR ? lastSent() : 0;
     var rows =
         jdbc.sql("select * from outbox where id > ? order by id limit 500 " + lock)
             .param(cursor)
@@ -60,7 +60,11 @@ class Outbox {
     var ids = rows.stream().map(Row::id).toList();
     jdbc.sql("delete from outbox where id in (:ids)").param("ids", ids).update();
     if (bug == Bug.OUTBOX_CURSOR) {
-      cursor = ids.get(ids.size() - 1);
+      jdbc.sql("insert into outbox_cursor values (?)").param(ids.get(ids.size() - 1)).update();
     }
+  }
+
+  private long lastSent() {
+    return jdbc.sql("select coalesce(max(id), 0) from outbox_cursor").query(Long.class).single();
   }
 }
