@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.links;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.results.internal.shared.Daemons;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,13 +33,7 @@ final class ControlApi implements AutoCloseable {
     this.address = address;
     this.bound = bound;
     this.callers =
-        Executors.newFixedThreadPool(
-            CALLERS,
-            task -> {
-              var thread = new Thread(task, "ordeal-toxiproxy-" + address.port());
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newFixedThreadPool(CALLERS, Daemons.named("ordeal-toxiproxy-" + address.port()));
   }
 
   /** Returns a new client. Clients are cheap but not thread-safe. */

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -177,8 +178,7 @@ public final class TcpProbes implements Probes {
           var address = links.apply(link).orElseThrow();
           var to = new Destination(link.to(), address, greets.getOrDefault(link.to(), false));
           Runnable probe = () -> replies.put(link, ask(socket, to, bytes, patience));
-          var thread = new Thread(probe, "ordeal-probe-" + link);
-          thread.setDaemon(true);
+          var thread = Daemons.thread("ordeal-probe-" + link, probe);
           thread.start();
           asking.add(thread);
         });

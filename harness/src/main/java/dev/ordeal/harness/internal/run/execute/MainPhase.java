@@ -13,6 +13,7 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
     History soFar = history.build();
     return CompletableFuture.supplyAsync(
         () -> VerdictPolicy.needsMoreLoad(coverage(soFar)) && CpuShare.isBusy(),
-        task -> new Thread(task, "ordeal-review").start());
+        task -> Daemons.start("ordeal-review", task));
   }
 
   private Evidence coverage(History soFar) {
