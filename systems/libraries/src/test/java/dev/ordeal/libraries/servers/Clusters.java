@@ -2,6 +2,7 @@ package dev.ordeal.libraries.servers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -11,18 +12,28 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.workloads.kafka.Topic;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Drives the clusters of these tests. */
 final class Clusters {
   private static final int AMPLE_SECONDS = 120;
 
   private Clusters() {}
+
+  /** Skips the test unless a program is on the {@code PATH}, or in /usr/sbin. */
+  static void assumeInstalled(String program) {
+    var debian = Stream.of(Path.of("/usr/sbin"));
+    var platform = Platform.current();
+    var path = Stream.concat(platform.path().stream(), debian).toList();
+    assumeTrue(platform.withPath(path).program(program).isPresent(), "needs " + program);
+  }
 
   static Cluster open(Stack stack, Path folder) throws IOException {
     return stack.open(new Site(1, folder, Files.createDirectories(folder.resolve("data"))));

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -34,6 +35,9 @@ class KnownServersIT {
 
   @Test
   void postgresql_accepts_queries_once_it_is_ready_and_keeps_its_data() throws Exception {
+    if (Files.notExists(Path.of("/usr/lib/postgresql"))) {
+      Clusters.assumeInstalled("initdb");
+    }
     var postgres = Service.postgres("db").arguments("-c", "cluster_name=orders");
     try (var cluster = Clusters.open(Stack.of(postgres), folder)) {
       try (var connection = connect(cluster)) {
@@ -62,6 +66,7 @@ class KnownServersIT {
 
   @Test
   void redis_is_not_ready_while_it_loads_its_data() throws IOException {
+    Clusters.assumeInstalled("redis-server");
     var slow = Service.redis("cache").arguments("--key-load-delay", "500");
     try (var cluster = Clusters.open(Stack.of(slow), folder)) {
       var at = cluster.nodes().get(0).hostPort();
@@ -79,6 +84,7 @@ class KnownServersIT {
 
   @Test
   void mariadb_understands_its_probe() throws IOException {
+    Clusters.assumeInstalled("mariadbd");
     var greetingAndOk = "(?s).*mysql_native_password\\x00.\\x00\\x00\\x02\\x00.*";
     assertThat(response(Service.process("db", "sh", "-c", MARIADB), Question.mariadb()))
         .matches(greetingAndOk);
@@ -87,6 +93,7 @@ class KnownServersIT {
   @Test
   @Tag("real")
   void mongodb_understands_its_probe() throws IOException {
+    Clusters.assumeInstalled("mongod");
     var mongod =
         Service.process("db", "mongod", "--dbpath", ".", "--nounixsocket", "--port", "${port}")
             .readyWhenLogged("Waiting for connections");

@@ -38,6 +38,7 @@ class RedisClusterIT {
 
   @Test
   void the_gossip_of_each_node_passes_through_its_own_links() throws IOException {
+    Clusters.assumeInstalled("redis-cli");
     var redis = REDIS.arguments("--cluster-node-timeout", "1000");
     var create = Service.process("create", "sh", "-c", CREATE).runsOnce().dependsOn(redis);
     try (var cluster = Clusters.open(Stack.of(redis, create), folder)) {
