@@ -123,7 +123,7 @@ public final class HttpJson {
 
   /**
    * Returns a copy that drops an item if an earlier one has the same value in a field, as a server
-   * does with an idempotency key. Items without that field are kept.
+   * does with an idempotency key. Items without that field are kept, but some item must have it.
    */
   public HttpJson distinctBy(String field) {
     return new HttpJson(endpoint, array, isReversed, selection.distinctBy(field));

@@ -96,6 +96,14 @@ class HttpJsonTest {
   }
 
   @Test
+  void a_misspelt_key_is_named_instead_of_showing_duplicates() {
+    orders("[{'id': 1, 'key': 'a'}, {'id': 1, 'key': 'a'}]");
+
+    assertThatThrownBy(() -> read(ORDERS.distinctBy("kye").fields("id")))
+        .hasMessageContaining("there is no field 'kye'");
+  }
+
+  @Test
   void the_journal_shows_each_accepted_charge_once_for_its_key() throws Exception {
     Observer charges =
         HttpJson.at("http://${pay.address}/__admin/requests")

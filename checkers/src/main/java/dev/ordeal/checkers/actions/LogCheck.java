@@ -138,7 +138,8 @@ final class LogCheck {
         && since.silence() > Math.max(overdue, end.recovery() / 4)) {
       String because =
           ("the job %s must run every %s, but finished no run from %s to the end of the recovery"
-                  + " time. Its last run was seen %s")
+               + " time, unless the observer returns only a page of its runs. Its last run was seen"
+               + " %s")
               .formatted(
                   name,
                   Notation.moment(job.declared().period()),

@@ -61,6 +61,9 @@ public final class JsonFields {
       requireInAny(matching, condition.field);
       matching = matching.stream().filter(condition::holds).toList();
     }
+    if (key.isPresent()) {
+      requireInAny(matching, key.get());
+    }
     var keys = new HashSet<Object>();
     var selected = matching.stream().filter(item -> isFirst(item, keys)).toList();
     fields.forEach(field -> requireInAny(selected, field));
