@@ -148,9 +148,10 @@ public final class Sql {
     /** Returns a reason if the query sorts by its second column, which hides any wrong order. */
     private Optional<String> sortedBy(String column) {
       var sorting = "(?is).*\\border\\s+by\\s+([^()]*,\\s*)?(\\w+\\.)?(2|%s)\\b[^()]*";
-      return Optional.of(
-              "the query sorts by %s, so it cannot show a wrong order. Sort by the order of arrival, such as an identity column"
-                  .formatted(column))
+      var problem =
+          "the query sorts by %s, so it cannot show a wrong order. Sort by the order of arrival,"
+              + " such as an identity column";
+      return Optional.of(problem.formatted(column))
           .filter(any -> text.matches(sorting.formatted(Pattern.quote(column))));
     }
 

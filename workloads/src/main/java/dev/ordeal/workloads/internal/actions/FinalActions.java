@@ -10,6 +10,7 @@ import dev.ordeal.history.internal.shared.ActiveNodes;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.workloads.internal.Probes;
 import dev.ordeal.workloads.internal.Schedule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,11 @@ import java.util.stream.LongStream;
  */
 record FinalActions(
     Probes probes, Stock stock, Map<String, Tracing> tracers, Map<Integer, String> inFlight) {
+  /**
+   * Each try of a step needs a new entity, so a step that keeps failing must not flood the system.
+   */
+  private static final long STEP_PAUSE = Duration.ofMillis(250).toNanos();
+
   /** An action for a free process, and the state after it has begun. */
   record Begun(Op op, int process, FinalActions rest) {}
 
@@ -43,7 +49,10 @@ record FinalActions(
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
       tracers.put(kind.name(), new Tracing(Tracers.all(acknowledged), first));
-      long pause = Math.round(1e9 * schedule.nodes() / kind.rate());
+      long pause =
+          Math.max(
+              Math.round(1e9 * schedule.nodes() / kind.rate()),
+              kind.role().isRoot() ? 0 : STEP_PAUSE);
       for (int node = 0; acknowledged > 0 && node < schedule.nodes(); node++) {
         var duty =
             active.isDeclaredStandby(node) ? Probes.Duty.SUCCEED_OR_REJECT : Probes.Duty.SUCCEED;
