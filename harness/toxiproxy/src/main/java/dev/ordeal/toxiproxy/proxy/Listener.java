@@ -75,8 +75,17 @@ final class Listener implements ReadyHandler {
 
   @Override
   public void ready(SelectionKey ready) {
+    accept(ACCEPTS_PER_TURN);
+  }
+
+  /** Accepts the connections that the kernel has established so far. */
+  void acceptWaiting() {
+    accept(BACKLOG);
+  }
+
+  private void accept(int most) {
     try {
-      for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
+      for (int i = 0; i < most; i++) {
         SocketChannel client = channel.accept();
         if (client == null) {
           return;

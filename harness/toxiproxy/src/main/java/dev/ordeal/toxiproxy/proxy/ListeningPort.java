@@ -61,6 +61,13 @@ final class ListeningPort {
     return address;
   }
 
+  /** Accepts the connections that the kernel has established so far, if the port is open. */
+  void acceptWaiting() {
+    if (listener != null) {
+      listener.acceptWaiting();
+    }
+  }
+
   /**
    * Changes how new connection attempts are treated.
    *

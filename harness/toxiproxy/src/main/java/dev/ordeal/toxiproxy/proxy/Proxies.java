@@ -350,6 +350,8 @@ public final class Proxies {
    * Connections from these ports do not count as use of a proxy.
    */
   public void probesComeFrom(Set<Integer> ports) {
+    // A probe that has timed out may still wait in a backlog, and must be recognised first.
+    proxies.values().forEach(Proxy::acceptWaiting);
     resources.traffic().probesComeFrom(ports);
   }
 

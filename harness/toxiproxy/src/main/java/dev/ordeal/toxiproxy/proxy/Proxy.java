@@ -124,6 +124,12 @@ final class Proxy {
     return listen.same(other);
   }
 
+  void acceptWaiting() {
+    if (port != null) {
+      port.acceptWaiting();
+    }
+  }
+
   /** Stops listening and drops every connection. */
   void stop() {
     closePort();
