@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.shared.PlainJson;
 import dev.ordeal.workloads.internal.DirectAddresses;
 import dev.ordeal.workloads.internal.JsonFields;
+import dev.ordeal.workloads.internal.Pagination;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,9 +13,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -147,16 +148,11 @@ public final class HttpJson {
             .template()
             .replaceFirst("/*([?#].*)?$", "")
             .replaceFirst("^\\w+://[^/]*(.*/)?", "");
-    return Observer.named(
-        name,
-        node -> {
-          var rows = selection.rows(read(node), columns);
-          // An effect that must show duplicates rejects a set.
-          return selection.hidesDuplicatesOf(columns) ? new LinkedHashSet<>(rows) : rows;
-        });
+    return Observer.named(name, node -> read(node, columns));
   }
 
-  private List<?> read(Node node) throws IOException, InterruptedException {
+  private Collection<?> read(Node node, List<String> columns)
+      throws IOException, InterruptedException {
     var uri = URI.create(endpoint.url.filled(node));
     var request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).header("Accept", "application/json");
     endpoint.headers.forEach(request::setHeader);
@@ -192,7 +188,12 @@ public final class HttpJson {
     if (isReversed) {
       Collections.reverse(ordered);
     }
-    return ordered;
+    var rows = selection.rows(ordered, columns);
+    rows.partial(
+        Pagination.sign(response.headers(), body)
+            .map(sign -> call + " returned only one page (" + sign + "). Raise the page size"));
+    // An effect that must show duplicates rejects a set.
+    return selection.hidesDuplicatesOf(columns) ? rows.distinct() : rows;
   }
 
   private static String excerpt(HttpResponse<String> response) {

@@ -251,6 +251,16 @@ class FlowsTest {
   }
 
   @Test
+  void a_query_that_reaches_its_limit_proves_no_loss() {
+    var firstFive = sql.rows("select id, customer from booking limit 5");
+
+    var limited = trial(book().generatesId("Location").matchedBy(firstFive)).run().verdict();
+
+    assertThat(limited.anomalies()).isEmpty();
+    assertThat(limited.reason()).contains("reached its limit of 5 rows");
+  }
+
+  @Test
   void a_query_that_sorts_the_events_itself_cannot_show_their_order() {
     var sorted = sql.rows("select booking, n from event e order by booking, e.n");
 

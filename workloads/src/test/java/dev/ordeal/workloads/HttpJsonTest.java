@@ -15,6 +15,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.workloads.internal.RowList;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,11 +28,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@link HttpJson}, and the manual's recipe for WireMock's journal, against WireMock. */
 class HttpJsonTest {
@@ -84,7 +88,37 @@ class HttpJsonTest {
     SERVER.stubFor(get("/orders?all=true").willReturn(okJson(json.replace('\'', '"'))));
   }
 
-  /** After its first request, this client uses HTTP/2, whose header names are in lower case. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "'last': false                    | true",
+        "'last': true, 'totalPages': 1    | false",
+        "'page': {'totalPages': 2}        | true",
+        "'has_more': true                 | true",
+        "'_links': {'next': {'href': ''}} | true",
+        "'next': null                     | false"
+      })
+  void a_body_that_announces_another_page_is_partial(String fields, boolean isPartial)
+      throws Exception {
+    orders("{'content': [{'id': 1}], " + fields + "}");
+
+    assertThat(whyPartial(ORDERS.items("content")).isPresent()).isEqualTo(isPartial);
+  }
+
+  @Test
+  void a_link_to_the_next_page_is_named() throws Exception {
+    var page = okJson("[]").withHeader("Link", "</orders?page=2>; rel=\"next\"");
+    SERVER.stubFor(get("/orders?all=true").willReturn(page));
+
+    assertThat(whyPartial(ORDERS).orElseThrow()).contains("only one page", "Link header");
+  }
+
+  private static Optional<String> whyPartial(HttpJson source) throws Exception {
+    return ((RowList) source.fields("id").observe(new At(SERVER.port()))).whyPartial();
+  }
+
   @Test
   void ids_that_are_made_distinct_are_a_set_which_cannot_show_duplicates() throws Exception {
     var journal = HttpJson.at("http://${pay.address}/__admin/requests").items("requests");
@@ -103,6 +137,7 @@ class HttpJsonTest {
         .hasMessageContaining("there is no field 'kye'");
   }
 
+  /** After its first request, this client uses HTTP/2, whose header names are in lower case. */
   @Test
   void the_journal_shows_each_accepted_charge_once_for_its_key() throws Exception {
     Observer charges =

@@ -161,6 +161,17 @@ final class ActionHistory {
     return entities.actions();
   }
 
+  /** Returns the acknowledged actions that must or may have an effect. */
+  List<Action> acknowledged(Observed effect) {
+    return acknowledged(effect.declared().subject());
+  }
+
+  List<Action> acknowledged(String kind) {
+    return actions().stream()
+        .filter(one -> one.outcome() == Op.Type.OK && one.kind().equals(kind))
+        .toList();
+  }
+
   /** Returns the action that began a flow with an id, or null if no action of this run did. */
   @Nullable Action action(Object id) {
     return entities.entity(id).flatMap(Entity::first).orElse(null);

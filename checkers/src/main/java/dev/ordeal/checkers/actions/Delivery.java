@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -22,8 +21,8 @@ import java.util.stream.LongStream;
  * actions from the beginning has not stalled.
  */
 final class Delivery {
-  /** Below this probability, the complete beginning of a run is not put down to chance. */
-  private static final double CHANCE = 0.01;
+  /** The significance level below which a run without early losses shows an onset. */
+  private static final double SIGNIFICANCE = 0.01;
 
   private final ActionHistory run;
   private final Observed observer;
@@ -40,12 +39,7 @@ final class Delivery {
     this.run = run;
     this.observer = observer;
     this.end = end;
-    acknowledged =
-        run.actions().stream()
-            .filter(
-                one ->
-                    one.outcome() == Op.Type.OK && one.kind().equals(observer.declared().subject()))
-            .toList();
+    acknowledged = run.acknowledged(observer);
     finals =
         acknowledged.stream()
             .filter(one -> !isOfLoad(one) && one.last().time() <= end.halfway())
@@ -118,37 +112,6 @@ final class Delivery {
         && backlog(observer.last()) < atHeal;
   }
 
-  /**
-   * If the observer of an optional effect seems to omit rows, returns which actions it shows, such
-   * as "none of the last 80".
-   */
-  Optional<String> truncation() {
-    int all = acknowledged.size();
-    int[] shown = IntStream.range(0, all).filter(i -> !isMissing(acknowledged.get(i))).toArray();
-    if (observer.declared().rule() != Rule.AT_MOST_ONCE || shown.length == all) {
-      return Optional.empty();
-    } else if (shown.length < 2) {
-      return Optional.of("only " + shown.length + " of the " + all);
-    }
-    int oldest = shown[0];
-    int newest = shown[shown.length - 1];
-    if (isOfLoad(acknowledged.get(newest)) && isCrowded(shown.length, newest + 1)) {
-      return Optional.of("none of the last " + (all - newest - 1));
-    }
-    // A subscriber that starts late may miss the first actions.
-    boolean isLate =
-        2 * oldest > all || run.faults().isActive(0, acknowledged.get(oldest).invocation().time());
-    return isLate && isCrowded(shown.length, all - oldest)
-        ? Optional.of("none of the first " + oldest)
-        : Optional.empty();
-  }
-
-  /** Returns whether a random sample would hardly lie within so few of the actions. */
-  private boolean isCrowded(int shown, int span) {
-    return (shown == span && 2 * span < acknowledged.size())
-        || Math.pow((double) span / acknowledged.size(), shown) < CHANCE * CHANCE;
-  }
-
   /** Returns the description of the stall, if the effect has stalled. */
   Optional<String> stall() {
     var waiting = acknowledged.stream().dropWhile(one -> !isMissing(one)).toList();
@@ -160,7 +123,7 @@ final class Delivery {
     boolean isTotal = isTotal();
     boolean hasOnset =
         Math.pow(1 - (double) missing / waiting.size(), acknowledged.size() - waiting.size())
-                < CHANCE
+                < SIGNIFICANCE
             || run.faults().isActive(first.invocation().time(), first.last().time());
     boolean lasts =
         finals.stream()

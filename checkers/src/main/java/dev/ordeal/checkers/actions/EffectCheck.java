@@ -69,7 +69,7 @@ final class EffectCheck {
     var trust = new ObserverTrust(run, end, doubts);
     observers.stream()
         .filter(one -> !one.after(end.heal()).isEmpty())
-        .forEach(one -> prepare(one, trust, end));
+        .forEach(one -> prepare(one, end));
     var usable = trust.usable();
     var observed =
         usable.stream().map(run::observer).flatMap(one -> one.counts(one.last()).keySet().stream());
@@ -99,21 +99,12 @@ final class EffectCheck {
         .anyMatch(one -> run.faults().isActive(one.invocation().time(), one.last().time()));
   }
 
-  private void prepare(Observed observer, ObserverTrust trust, FinalWindow end) {
+  private void prepare(Observed observer, FinalWindow end) {
     Declaration declared = observer.declared();
     closing.put(declared, observer.lasting(end, end.closing()));
     secondHalf.put(declared, observer.lasting(end, end.halfway()));
     var delivery = new Delivery(run, observer, end);
     delivery.stall().ifPresent(text -> stalls.put(declared, text));
-    String truncated =
-        "the observer %s shows %s acknowledged actions, so duplicates would be missed. Check that"
-            + " it returns all current rows, and that the consumer runs; if that is slow, raise the"
-            + " quietPeriod";
-    delivery
-        .truncation()
-        .filter(any -> trust.isTrusted(declared))
-        .map(shown -> truncated.formatted(declared.name(), shown))
-        .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, declared.name(), text));
     if (delivery.hasHardlyRunUnderFaults()) {
       String text =
           "At most one batch of actions reached %s before the final heal, so the faults hardly met"

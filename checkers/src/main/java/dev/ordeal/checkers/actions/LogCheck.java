@@ -51,6 +51,9 @@ final class LogCheck {
                 () -> exercisedOrder(log));
       } else if (log.declared().rule() == Rule.RECURRENCE && !log.results().isEmpty()) {
         report(log, "overlapping-runs");
+        new Coverage(run, log)
+            .omission()
+            .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, log.declared().name(), text));
         run.end()
             .filter(end -> !log.after(end.heal()).isEmpty())
             .ifPresent(end -> recurs(log, end));

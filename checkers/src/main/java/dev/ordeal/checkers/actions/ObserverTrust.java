@@ -12,6 +12,7 @@ import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,10 +36,6 @@ final class ObserverTrust {
             .filter(one -> !one.rule().isInvariant())
             .toList();
     all.forEach(one -> examine(run.observer(one), end));
-  }
-
-  boolean isTrusted(Declaration observer) {
-    return !untrusted.contains(observer);
   }
 
   List<String> notes() {
@@ -75,6 +72,8 @@ final class ObserverTrust {
       doubts.add(Gap.Cause.OBSERVER_FAILED, name, name + " was not observed after the final heal");
       return;
     }
+    var omission = new Coverage(run, observer).omission();
+    var removal = removingStep(observer);
     var last = observer.counts(observer.last()).keySet();
     var unknown =
         last.stream()
@@ -107,6 +106,24 @@ final class ObserverTrust {
                   + " reads. If it is right, the effect never occurred: check its consumer, or"
                   + " raise the recovery time")
               .formatted(name));
+    } else if (declared.rule() == Rule.STATE && isStateOfOthers(observer)) {
+      mismatch(
+          declared,
+          ("the state %s occurs, but after no acknowledged %s. List the states in the order of"
+                  + " their actions. If they are, check what sets that state")
+              .formatted(declared.parameters().get(0), declared.subject()));
+    } else if (removal.isPresent()) {
+      mismatch(
+          declared,
+          ("the observer %s lacks every entity after the step %s, which may remove the effect."
+                  + " Make it return such entities too, or check them with an invariant")
+              .formatted(name, removal.get()));
+    } else if (omission.isPresent()) {
+      doubts.add(Gap.Cause.OBSERVER_FAILED, name, omission.get());
+      // The rows of an optional effect still prove a duplicate.
+      if (declared.rule() != Rule.AT_MOST_ONCE) {
+        untrusted.add(declared);
+      }
     } else if (!foreign.isEmpty()) {
       notes.add(
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
@@ -116,7 +133,8 @@ final class ObserverTrust {
 
   /** Returns whether an identity has rows, but none with an id that a client received. */
   private boolean contradictsResponses(Observed observer) {
-    var identified = acknowledged(observer).filter(one -> !one.generatedIds().isEmpty()).toList();
+    var identified =
+        run.acknowledged(observer).stream().filter(one -> !one.generatedIds().isEmpty()).toList();
     return observer.declared().rule() == Rule.IDENTITY
         && !identified.isEmpty()
         && !ObservedIds.items(observer.last().value()).isEmpty()
@@ -180,10 +198,34 @@ final class ObserverTrust {
 
   private boolean isStateUnseen(Observed observer) {
     var last = observer.counts(observer.last());
-    return acknowledged(observer).anyMatch(action -> !last.containsKey(action.id()))
+    return run.acknowledged(observer).stream().anyMatch(action -> !last.containsKey(action.id()))
         && observer.results().stream()
             .flatMap(ObserverTrust::cells)
             .noneMatch(state -> observer.declared().rank(state) == 0);
+  }
+
+  private boolean isStateOfOthers(Observed observer) {
+    return !observer.counts(observer.last()).isEmpty()
+        && lacksAll(observer, run.acknowledged(observer));
+  }
+
+  /** Returns a later step after which the effect is always missing, although it occurs. */
+  private Optional<String> removingStep(Observed observer) {
+    Declaration declared = observer.declared();
+    boolean isKept =
+        declared.rule().isRequired()
+            && declared.rule() != Rule.STATE
+            && !lacksAll(observer, run.acknowledged(observer));
+    return run.flows().from(declared.subject()).stream()
+        .skip(1)
+        .filter(step -> isKept && lacksAll(observer, run.acknowledged(step)))
+        .findFirst();
+  }
+
+  /** One action without its effect is no pattern. */
+  private static boolean lacksAll(Observed observer, List<Action> actions) {
+    var last = observer.counts(observer.last());
+    return actions.size() > 1 && actions.stream().map(Action::id).noneMatch(last::containsKey);
   }
 
   private static Stream<String> cells(Op states) {
@@ -194,15 +236,9 @@ final class ObserverTrust {
   /** An observer that has never seen its effect proves neither a loss nor a lack of duplicates. */
   private boolean isBlind(Observed observer) {
     return observer.declared().rule() != Rule.COMPENSATION
-        && acknowledged(observer).findAny().isPresent()
+        && !run.acknowledged(observer).isEmpty()
         && observer.results().stream()
             .flatMap(result -> observer.counts(result).keySet().stream())
             .allMatch(id -> run.action(id) == null || run.entities().isPreexisting(id));
-  }
-
-  private Stream<Action> acknowledged(Observed observer) {
-    return run.actions().stream()
-        .filter(one -> one.outcome() == Op.Type.OK)
-        .filter(one -> one.kind().equals(observer.declared().subject()));
   }
 }

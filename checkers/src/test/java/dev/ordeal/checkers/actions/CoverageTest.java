@@ -8,9 +8,10 @@ import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests observers of logs, views and jobs that show too little for a valid verdict. */
+/** Tests observers that return too little for a verdict. */
 class CoverageTest {
   private static final Declaration ORDER = new Declaration("topic", Rule.ORDER, "");
   private static final Declaration VIEWS = new Declaration("views", Rule.AGREEMENT, "");
@@ -44,6 +45,41 @@ class CoverageTest {
     assertThat(run(VIEWS, views(0), views(8), views(48)).result()).isEqualTo("valid");
     assertThat(run(VIEWS, views(0), views(8), views(8)).verdict().reason())
         .contains("views did not change");
+  }
+
+  @Test
+  void views_of_only_the_newest_rows_are_not_valid() {
+    IntFunction<List<?>> from = first -> List.of(events(first, 96), events(first, 96));
+
+    assertThat(run(VIEWS, views(0), views(16), from.apply(0)).result()).isEqualTo("valid");
+    assertThat(run(VIEWS, views(0), views(16), from.apply(80)).verdict().reason())
+        .contains("views keeps returning 16 rows");
+  }
+
+  @Test
+  void an_effect_of_only_the_newest_rows_is_not_lost() {
+    var effect = new Declaration("rows", Rule.EXACTLY_ONCE, "order");
+    var early = LongStream.range(1_000, 1_008).boxed().toList();
+    IntFunction<List<?>> newest = size -> LongStream.range(5_040 - size, 5_040).boxed().toList();
+
+    assertThat(run(effect, List.of(), early, newest.apply(40)).result()).isEqualTo("lost-effect");
+    assertThat(run(effect, List.of(), early, newest.apply(8)).verdict().reason())
+        .contains("rows keeps returning 8 rows");
+  }
+
+  @Test
+  void the_newest_runs_of_a_job_must_connect_to_the_previous_result() {
+    var job = new Declaration("job", Rule.RECURRENCE, "", List.of(400L));
+    IntFunction<Script> newest =
+        size ->
+            new Script()
+                .observer(
+                    job,
+                    List.of(),
+                    round -> IntStream.range(3 * round, 3 * round + size).boxed().toList());
+
+    assertThat(newest.apply(4).result()).isEqualTo("valid");
+    assertThat(newest.apply(2).verdict().reason()).contains("job dropped all its runs");
   }
 
   @Test

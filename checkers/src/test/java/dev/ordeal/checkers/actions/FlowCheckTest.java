@@ -152,6 +152,36 @@ class FlowCheckTest {
     assertThat(part(wrong, "effects").reason()).contains("no id of any action, but [[1 NEW]]");
   }
 
+  /** Returns a run with the bookings 1 to 3, of which the last two are cancelled. */
+  private static Script twoCancelled() {
+    return booked(BOOK, new Flows.Kind("cancel", "book", false, false))
+        .attempt(300, Op.invoke("book", 502), OK, 2)
+        .attempt(400, Op.invoke("book", 503), OK, 3)
+        .attempt(500, Op.invoke("cancel", 2), OK, 2)
+        .attempt(600, Op.invoke("cancel", 3), OK, 3);
+  }
+
+  @Test
+  void an_effect_that_a_step_always_removes_is_not_lost() {
+    assertThat(twoCancelled().observer(ROWS, List.of(), round -> List.of(1, 2)).result())
+        .isEqualTo("lost-effect");
+
+    var deleted = twoCancelled().observer(ROWS, List.of(), round -> List.of(1));
+    assertThat(deleted.result()).isEqualTo("unknown");
+    assertThat(part(deleted, "effects").reason()).contains("every entity after the step cancel");
+  }
+
+  @Test
+  void states_in_the_wrong_order_are_no_violation() {
+    var swapped = new Declaration("states", Rule.STATE, "cancel", List.of("NEW"));
+    var rows = List.of(List.of(1, "NEW"), List.of(2, "CANCELLED"), List.of(3, "CANCELLED"));
+    var script = twoCancelled().observer(swapped, List.of(), round -> rows);
+
+    assertThat(script.result()).isEqualTo("unknown");
+    assertThat(part(script, "effects").reason())
+        .contains("the state NEW occurs, but after no acknowledged cancel");
+  }
+
   @Test
   void an_entity_must_have_the_id_that_its_client_received() {
     var owners = new Declaration("owners", Rule.IDENTITY, "book");

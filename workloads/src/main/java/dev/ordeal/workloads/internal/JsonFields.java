@@ -125,7 +125,8 @@ public final class JsonFields {
     return null;
   }
 
-  private static @Nullable Object parsed(@Nullable Object value) {
+  /** Returns the JSON object or array in a text, and any other value as it is. */
+  public static @Nullable Object parsed(@Nullable Object value) {
     return value instanceof String text
             && (text.stripLeading().startsWith("{") || text.stripLeading().startsWith("["))
         ? PlainJson.read(text).map(PlainJson.Read::value).orElse(text)

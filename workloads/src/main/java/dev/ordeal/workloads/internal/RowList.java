@@ -2,6 +2,8 @@ package dev.ordeal.workloads.internal;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ public final class RowList extends AbstractList<@Nullable Object> {
   private final int columns;
   private final List<@Nullable Object> rows = new ArrayList<>();
   private Optional<String> whyUnordered = Optional.empty();
+  private Optional<String> whyPartial = Optional.empty();
 
   /** Creates an empty list. */
   public RowList(int columns) {
@@ -34,6 +37,22 @@ public final class RowList extends AbstractList<@Nullable Object> {
   /** Returns why the order of the rows is not that of their arrival, if that is so. */
   public Optional<String> whyUnordered() {
     return whyUnordered;
+  }
+
+  /** Returns this list with a reason why its source has more rows. */
+  public RowList partial(Optional<String> reason) {
+    whyPartial = reason;
+    return this;
+  }
+
+  /** Returns why the source has more rows, if that is known. */
+  public Optional<String> whyPartial() {
+    return whyPartial;
+  }
+
+  /** Returns the rows as a set, which shows that they cannot repeat, unless some are missing. */
+  public Collection<?> distinct() {
+    return whyPartial.isPresent() ? this : new LinkedHashSet<>(rows);
   }
 
   /** Returns the number of columns. */

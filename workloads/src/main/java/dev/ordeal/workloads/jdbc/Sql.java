@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * after the first table of its query.
  */
 public final class Sql {
+  private static final Pattern LIMIT =
+      Pattern.compile(
+          "(?i)(?:\\blimit|\\bfetch\\s+(?:first|next)|^\\s*select\\s+top)\\s+(\\d{1,9})\\b(?![^(]*\\))");
+  private static final Pattern DESCENDING = Pattern.compile("(?i)\\bdesc\\b");
   private static final Pattern DISTINCT =
       Pattern.compile("(?i)\\s*select\\s+distinct\\b(?!\\s+on\\b)");
   private static final Pattern TABLE = Pattern.compile("(?i)\\bfrom\\s+[\"`]?([\\w.]+)");
@@ -122,13 +125,13 @@ public final class Sql {
         try (ResultSet rows = statement.executeQuery(text)) {
           // An effect that must show duplicates rejects a set.
           return shape != Shape.OFFENCES && DISTINCT.matcher(text).lookingAt()
-              ? new LinkedHashSet<>(read(rows))
+              ? read(rows).distinct()
               : read(rows);
         }
       }
     }
 
-    private List<@Nullable Object> read(ResultSet rows) throws SQLException {
+    private RowList read(ResultSet rows) throws SQLException {
       int columns = rows.getMetaData().getColumnCount();
       if (shape == Shape.IDS && columns != 1) {
         throw new SQLException("the query must return one column, the id, but returns " + columns);
@@ -142,7 +145,21 @@ public final class Sql {
               case OFFENCES -> Collections.singletonList(row(rows, columns));
             });
       }
+      all.partial(limitedTo(all.size()));
       return columns < 2 ? all : all.unordered(sortedBy(rows.getMetaData().getColumnLabel(2)));
+    }
+
+    /**
+     * Returns a reason if the query has reached its limit. The newest rows may include all of the
+     * run, so the checker decides about those.
+     */
+    private Optional<String> limitedTo(int size) {
+      Matcher limit = LIMIT.matcher(text);
+      return limit.find()
+              && Integer.parseInt(limit.group(1)) == size
+              && !DESCENDING.matcher(text).find()
+          ? Optional.of("the query has reached its limit of " + size + " rows. Remove the limit")
+          : Optional.empty();
     }
 
     /** Returns a reason if the query sorts by its second column, which hides any wrong order. */

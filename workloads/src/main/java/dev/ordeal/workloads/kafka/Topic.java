@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -101,8 +102,13 @@ public final class Topic {
         name,
         node -> {
           var messages = read(node).toList();
-          var selected = messages.stream().filter(this::isSelected).toList();
-          var rows = selection.rows(messages.stream().map(Topic::value).toList(), columns);
+          var items = messages.stream().map(Topic::value).map(JsonFields::parsed).toList();
+          var selected =
+              IntStream.range(0, items.size())
+                  .filter(i -> selection.matches(items.get(i)))
+                  .mapToObj(messages::get)
+                  .toList();
+          var rows = selection.rows(items, columns);
           return rows.unordered(scattered(selected, rows));
         });
   }

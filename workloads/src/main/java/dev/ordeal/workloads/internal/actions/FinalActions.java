@@ -28,7 +28,10 @@ import java.util.stream.LongStream;
  * @param inFlight for each busy process, the kind for which its action was begun
  */
 record FinalActions(
-    Probes probes, Stock stock, Map<String, Tracing> tracers, Map<Integer, String> inFlight) {
+    Probes probes,
+    FinalInputs inputs,
+    Map<String, Tracing> tracers,
+    Map<Integer, String> inFlight) {
   /**
    * Each try of a step needs a new entity, so a step that keeps failing must not flood the system.
    */
@@ -61,7 +64,7 @@ record FinalActions(
     }
     return new FinalActions(
         new Probes(owed, Set.of()),
-        Stock.after(history, ActionKind.flows(kinds)),
+        FinalInputs.after(history, ActionKind.flows(kinds)),
         tracers,
         Map.of());
   }
@@ -79,13 +82,13 @@ record FinalActions(
         .begin(context, schedule)
         .map(
             one ->
-                new FinalActions(one.rest(), stock, tracers, inFlight)
+                new FinalActions(one.rest(), inputs, tracers, inFlight)
                     .begin(one.f(), one.process()))
         .or(() -> tracer(context, schedule, ledger));
   }
 
   private Begun begin(String kind, int process) {
-    Stock.Taken taken = stock.take(kind);
+    FinalInputs.Taken taken = inputs.take(kind);
     var more = new HashMap<>(inFlight);
     more.put(process, kind);
     return new Begun(taken.op(), process, new FinalActions(probes, taken.rest(), tracers, more));
@@ -107,12 +110,13 @@ record FinalActions(
           && tracing.due <= now
           && probes.succeeded().contains(kind)
           && ledger.isSkipping(effect)) {
-        long pause = window.recovery() / 8 / Tracers.DECISIVE / (1 + stock.flows().depth(kind));
-        int sent = stock.take(kind).op().f().equals(kind) ? 1 : 0;
+        long pause = window.recovery() / 8 / Tracers.DECISIVE / (1 + inputs.flows().depth(kind));
+        int sent = inputs.take(kind).op().f().equals(kind) ? 1 : 0;
         var fewer = new HashMap<>(tracers);
         fewer.put(kind, new Tracing(tracing.left - sent, now + pause));
         return Optional.of(
-            new FinalActions(probes, stock, fewer, inFlight).begin(kind, context.free().pick(now)));
+            new FinalActions(probes, inputs, fewer, inFlight)
+                .begin(kind, context.free().pick(now)));
       }
     }
     return Optional.empty();
@@ -144,6 +148,6 @@ record FinalActions(
                     last.error(),
                     last.cause()),
                 schedule);
-    return new FinalActions(next, stock.after(attempt), tracers, fewer);
+    return new FinalActions(next, inputs.after(attempt), tracers, fewer);
   }
 }

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  *
  * @param ready the unused entities, by the kind that was last acknowledged for them
  */
-record Stock(Flows flows, IdSequence ids, Map<String, List<Object>> ready) {
-  /** An invocation, and the stock without its input. */
-  record Taken(Op op, Stock rest) {}
+record FinalInputs(Flows flows, IdSequence ids, Map<String, List<Object>> ready) {
+  /** An invocation, and the remaining inputs. */
+  record Taken(Op op, FinalInputs rest) {}
 
-  static Stock after(History history, Flows flows) {
+  static FinalInputs after(History history, Flows flows) {
     long last = 0;
     var existing = new HashSet<Object>();
     for (Op op : history) {
@@ -38,14 +38,14 @@ record Stock(Flows flows, IdSequence ids, Map<String, List<Object>> ready) {
         last = Math.max(last, id);
       }
     }
-    return new Stock(flows, IdSequence.after(last, existing), Map.of());
+    return new FinalInputs(flows, IdSequence.after(last, existing), Map.of());
   }
 
   /** Returns an action of a kind, or else the earlier action that it needs first. */
   Taken take(String name) {
     Flows.Kind kind = flows.kind(name);
     if (kind.isRoot()) {
-      return new Taken(Op.invoke(name, ids.next()), new Stock(flows, ids.rest(), ready));
+      return new Taken(Op.invoke(name, ids.next()), new FinalInputs(flows, ids.rest(), ready));
     }
     List<Object> entities = ready.getOrDefault(kind.after(), List.of());
     return entities.isEmpty()
@@ -56,7 +56,7 @@ record Stock(Flows flows, IdSequence ids, Map<String, List<Object>> ready) {
   }
 
   /** Returns a copy with the entity of an acknowledged action, if steps can follow that. */
-  Stock after(Attempt attempt) {
+  FinalInputs after(Attempt attempt) {
     String kind = attempt.kind();
     Optional<Object> entity =
         flows.kind(kind).generatesId()
@@ -70,9 +70,9 @@ record Stock(Flows flows, IdSequence ids, Map<String, List<Object>> ready) {
         Stream.concat(ready.getOrDefault(kind, List.of()).stream(), entity.stream()).toList());
   }
 
-  private Stock with(String kind, List<Object> entities) {
+  private FinalInputs with(String kind, List<Object> entities) {
     var changed = new HashMap<>(ready);
     changed.put(kind, entities);
-    return new Stock(flows, ids, changed);
+    return new FinalInputs(flows, ids, changed);
   }
 }

@@ -26,11 +26,10 @@ public final class ObserverResults {
    */
   static List<?> plain(@Nullable Collection<?> result, Declaration declared) {
     Rule rule = declared.rule();
-    Stream<@Nullable Object> items = items(result);
     if (rule == Rule.ALWAYS || rule == Rule.EVENTUALLY) {
-      return items.limit(ObservedIds.MOST_ITEMS).map(ObserverResults::plainItem).toList();
+      return items(result).limit(ObservedIds.MOST_ITEMS).map(ObserverResults::plainItem).toList();
     } else if (rule == Rule.AGREEMENT) {
-      return items.toList();
+      return items(result).toList();
     } else if (result instanceof Set && rule == Rule.ORDER) {
       throw new IllegalStateException(
           "the observer returned a Set, which cannot show an order. Return a List of the events"
@@ -40,7 +39,7 @@ public final class ObserverResults {
           "the observer returned a Set, which cannot show duplicates. Return a List with the id"
               + " once for each occurrence, and use no DISTINCT");
     }
-    var rows = items.map(ObserverResults::row).toList();
+    var rows = allRows(result);
     var problem =
         (result instanceof RowList list
                 ? ObservedRows.widthProblem(rule, list.columns())
@@ -59,8 +58,8 @@ public final class ObserverResults {
    * @throws IllegalStateException if their numbers of columns differ
    */
   public static List<?> views(@Nullable Collection<?> first, @Nullable Collection<?> second) {
-    var left = items(first).map(ObserverResults::row).toList();
-    var right = items(second).map(ObserverResults::row).toList();
+    var left = allRows(first);
+    var right = allRows(second);
     int leftWidth = width(first, left);
     int rightWidth = width(second, right);
     if (leftWidth > 0 && rightWidth > 0 && leftWidth != rightWidth) {
@@ -69,6 +68,13 @@ public final class ObserverResults {
               .formatted(leftWidth, rightWidth));
     }
     return List.of(left, right);
+  }
+
+  private static List<?> allRows(@Nullable Collection<?> result) {
+    if (result instanceof RowList list && list.whyPartial().isPresent()) {
+      throw new IllegalStateException(list.whyPartial().get());
+    }
+    return items(result).map(ObserverResults::row).toList();
   }
 
   /** Returns the number of columns, or 0 if nothing shows it. */

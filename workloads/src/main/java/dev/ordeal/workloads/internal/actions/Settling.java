@@ -53,9 +53,11 @@ public record Settling(
     /** Returns whether this observes a job that is not seen to keep its period. */
     boolean awaitsJob() {
       Declaration observer = source.observer;
-      long overdue = observer.rule() == Rule.RECURRENCE ? 2 * observer.period() : 0;
-      return observer.rule() == Rule.RECURRENCE
-          && job.filter(one -> one.isRunning(overdue, overdue)).isEmpty();
+      if (observer.rule() != Rule.RECURRENCE) {
+        return false;
+      }
+      long overdue = 2 * observer.period();
+      return job.filter(one -> one.isRunning(overdue, overdue)).isEmpty();
     }
 
     Optional<Recurrence> jobAfter(Op invocation, Op completion) {
@@ -133,10 +135,10 @@ public record Settling(
     long half = window.recovery() / 2;
     long least = ledger.isConsistent() ? quiet + half : half;
     long stuck = ledger.acknowledged().mapToLong(one -> one.last().time()).max().orElse(0) + least;
-    boolean mayRecover = !ledger.isBeyondRepair();
+    boolean isRepairable = !ledger.isBeyondRepair();
     for (Poll poll : polls) {
       Declaration observer = poll.source.observer;
-      boolean isAwaited = mayRecover && observer.rule().isRequired() && ledger.isBehind(observer);
+      boolean isAwaited = isRepairable && observer.rule().isRequired() && ledger.isBehind(observer);
       long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
       stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
       if (poll.awaitsJob()) {
@@ -146,7 +148,7 @@ public record Settling(
     }
     boolean isWorkLeft =
         (!actions.isDone() || !ledger.isConsistent() || polls.stream().anyMatch(Poll::awaitsJob))
-            && mayRecover;
+            && isRepairable;
     return isWorkLeft
         ? Math.max(stuck, window.start() + window.settings().longestTimeout().toNanos())
         : stuck;
