@@ -22,12 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class RunJson {
-  /**
-   * The format version of the run directory. Version 2 lets nemesis ops overlap, version 3 adds
-   * node crashes and the kinds of notes, version 4 adds services, version 5 adds assertions and the
-   * sequence diagram, version 6 adds the recorded facts, obligations and the subjects of findings,
-   * and version 7 changes the measures of direct traffic.
-   */
+  /** The format version of the run directory. {@code docs/results.md} lists the versions. */
   static final int VERSION = 8;
 
   private static final int INFO_BYTES = 4 << 20;
