@@ -273,10 +273,12 @@ final class DependencyStages {
     return new Stage(steps, from);
   }
 
-  /** With default settings, HTTP/2 clients give up on a request, but never on its connection. */
+  /**
+   * With default settings, HTTP/2 clients give up on a request, but never on its connection. Any
+   * link may carry HTTP/2, declared or not. Other protocols lose whole connections to this fault.
+   */
   private Fault silence(Member dependency) {
-    Shape link = link(dependency);
-    return dependency.isHttp() ? Fault.silenceRequests(link) : Fault.silence(link);
+    return Fault.silenceRequests(link(dependency));
   }
 
   /** An HTTP client replaces a connection at once, whereas other pools need time to refill. */

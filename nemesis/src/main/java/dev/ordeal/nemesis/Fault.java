@@ -154,9 +154,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault like {@link #silence} for HTTP links, after which a request timeout is enough
-   * to recover. An HTTP/2 or gRPC connection loses only its next request, whereas a client escapes
-   * a silent connection only with keep-alive pings.
+   * Returns a fault like {@link #silence}, after which a request timeout is enough to recover. An
+   * HTTP/2 or gRPC connection loses only its next request, whereas a client escapes a silent
+   * connection only with keep-alive pings. Streaming gRPC calls without a deadline are spared.
+   * Other protocols lose whole connections.
    */
   public static Fault silenceRequests(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word(), "requests");

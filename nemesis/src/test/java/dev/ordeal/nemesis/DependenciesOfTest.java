@@ -55,7 +55,7 @@ class DependenciesOfTest {
   }
 
   private static String silence(String dependency) {
-    return "silence app->" + dependency + (dependency.equals("pay") ? " requests" : "");
+    return "silence app->" + dependency + " requests";
   }
 
   private static List<Long> times(Run run, String f) {

@@ -13,6 +13,9 @@ import dev.ordeal.toxiproxy.RealApi.GrpcApi;
 import dev.ordeal.toxiproxy.RealApi.Protocol;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -23,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the faults of single requests with WireMock, the JDK's client and grpc-java. */
 class RealClientsTest {
@@ -162,6 +167,53 @@ class RealClientsTest {
 
     add(rig, "silence", "");
     assertThat(List.of(api.call("a", "", brief), api.call("b", "", brief))).containsOnly(TIMEOUT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"silence_requests", "lose_and_silence"})
+  void a_silence_spares_a_grpc_stream_but_not_a_unary_call_without_a_deadline(String type)
+      throws Exception {
+    connect(Protocol.GRPC);
+    String large = "x".repeat(100_000);
+    assertThat(echo(GrpcApi.UNARY, large).get(LONG.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
+    add(rig, type, "");
+
+    // The method is unknown at its first call. A later call with one message does not make it
+    // unary.
+    for (String[] sent : new String[][] {{large, "b"}, {"c"}, {"d"}}) {
+      assertThat(echo(GrpcApi.STREAM, sent).get(LONG.toSeconds(), TimeUnit.SECONDS))
+          .containsExactly(sent);
+    }
+    assertThat(rig.wire().get("/ordeal/obstacles").body()).contains("grpc_streams");
+
+    var silenced = echo(GrpcApi.UNARY, "e");
+    await().atMost(LONG).until(() -> unanswered() == 1);
+    assertThat(remove(rig)).isEqualTo("{\"p\":1}");
+    assertThat(silenced).isNotDone();
+  }
+
+  /** Begins a call without a deadline, and returns its responses. */
+  private Future<List<String>> echo(MethodDescriptor<String, String> method, String... messages) {
+    var result = new CompletableFuture<List<String>>();
+    var received = new ArrayList<String>();
+    var call = ((GrpcApi) api).channel.newCall(method, CallOptions.DEFAULT);
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(String message) {
+            received.add(message);
+          }
+
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            result.complete(received);
+          }
+        },
+        new Metadata());
+    call.request(messages.length);
+    List.of(messages).forEach(call::sendMessage);
+    call.halfClose();
+    return result;
   }
 
   private int unanswered() throws IOException {

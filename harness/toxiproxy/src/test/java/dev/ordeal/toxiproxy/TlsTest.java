@@ -111,7 +111,7 @@ class TlsTest {
       parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
       offersHttp2.setSSLParameters(parameters);
       assertThat(Rig.echo(offersHttp2, 7)).isEqualTo(7);
-      assertObstacle(rig, "tls");
+      assertObstacle(rig, "tls_http2");
 
       SSLSocket other = connect(rig, TRUSTING);
       other.setSoTimeout(100);

@@ -89,6 +89,21 @@ class HttpDependenciesTrial {
   }
 
   @Test
+  void undeclared_grpc_is_named_with_its_fix(Trial trial) throws IOException {
+    try (var stub = Payments.start("grpc")) {
+      Run run =
+          stub.trial(trial, stub.checkout(stub.running(), Mode.CORRECT))
+              .faults(Plan.dependenciesOf("app"))
+              .time(ofSeconds(20))
+              .recovery(ofSeconds(20))
+              .run();
+
+      assertThat(finding(run, "link-unplanned:app->pay")).contains("declare pay with .http()");
+      assertThat(run.verdict().evidence().causes()).hasSize(1);
+    }
+  }
+
+  @Test
   void undeclared_tls_is_named_with_its_fix(Trial trial) throws IOException {
     try (var stub = Payments.start("grpcs");
         var spare = Payments.start("grpcs")) {

@@ -120,6 +120,16 @@ public final class LinkMesh implements Network, AutoCloseable {
     return new ProxyTls(control, api, proxies);
   }
 
+  /** Returns {@code http} for each link whose main port has carried HTTP, or {@code https} for TLS. */
+  public Map<Link, String> schemes() {
+    var main = new LinkedHashMap<String, Link>();
+    proxies.links(any -> true).forEach(link -> main.put(proxies.one(link, LinkLayout.FIRST).name(), link));
+    var schemes = new LinkedHashMap<Link, String>();
+    ProxyObstacle.of(control, api, main)
+        .forEach(one -> one.scheme().ifPresent(scheme -> schemes.put(one.link(), scheme)));
+    return schemes;
+  }
+
   /** Returns the address of a link's proxy. {@code from} may be {@link #CLIENTS}. */
   public HostPort listening(String from, String to) {
     return listening(from, to, LinkLayout.FIRST);

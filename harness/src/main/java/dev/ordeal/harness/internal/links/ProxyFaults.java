@@ -43,7 +43,7 @@ final class ProxyFaults {
     var names = new JsonArray();
     byProxy.keySet().forEach(names::add);
     body.add("proxies", names);
-    var one = new Active("/ordeal/faults/ordeal_" + ++added, byProxy);
+    var one = new Active("/ordeal/faults/ordeal_" + ++added, fault, byProxy);
     active.add(one);
     control.one("injecting a connection fault", () -> api.post(one.path, body));
     return one;
@@ -75,11 +75,13 @@ final class ProxyFaults {
 
   private final class Active implements Imposed {
     private final String path;
+    private final Disturbance fault;
     private final Map<String, Link> byProxy;
     private Map<Link, Long> affected = Map.of();
 
-    Active(String path, Map<String, Link> byProxy) {
+    Active(String path, Disturbance fault, Map<String, Link> byProxy) {
       this.path = path;
+      this.fault = fault;
       this.byProxy = byProxy;
     }
 
@@ -105,6 +107,7 @@ final class ProxyFaults {
     @Override
     public Optional<String> obstacle() {
       return ProxyObstacle.of(control, api, byProxy).stream()
+          .filter(one -> one.hinders(fault))
           .min(Comparator.comparing(ProxyObstacle::isVague))
           .map(ProxyObstacle::text);
     }

@@ -6,8 +6,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,21 +41,6 @@ public final class ProxyTls {
           "cannot give the proxies " + names + " their certificate: " + failure.getMessage(),
           failure);
     }
-  }
-
-  /**
-   * Returns {@code http} for each link whose main port has carried HTTP, or {@code https} for TLS.
-   */
-  public Map<Link, String> schemes() {
-    var all = control.one("querying the protocols", () -> api.get("/ordeal/schemes"));
-    var schemes = new HashMap<Link, String>();
-    for (Link link : proxies.links(any -> true)) {
-      var scheme = all.getAsJsonObject().get(proxies.one(link, LinkLayout.FIRST).name());
-      if (scheme != null) {
-        schemes.put(link, scheme.getAsString());
-      }
-    }
-    return schemes;
   }
 
   /** Returns why one side of a link has never accepted the proxy's TLS, if that is so. */

@@ -87,7 +87,7 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
     var servers = parts.topology().isNamed() ? parts.wiring().servers() : List.<LinkServer>of();
     servers.stream()
         .flatMap(server -> server.meshes().stream())
-        .flatMap(mesh -> mesh.tls().schemes().entrySet().stream())
+        .flatMap(mesh -> mesh.schemes().entrySet().stream())
         .forEach(
             link -> {
               var service = parts.topology().of(link.getKey().to());

@@ -40,8 +40,7 @@ import java.util.function.Supplier;
  *   <li>{@code GET /ordeal/recent} also lists the last connections that ended, but no probes.
  *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
  *   <li>{@code POST /ordeal/tls} gives proxies a certificate with which they decrypt TLS.
- *   <li>{@code GET /ordeal/obstacles} returns why HTTP faults missed the connections of a proxy.
- *   <li>{@code GET /ordeal/schemes} returns which proxies have carried HTTP or opaque TLS.
+ *   <li>{@code GET /ordeal/obstacles} returns which proxies carried HTTP, and why faults missed it.
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
  *   <li>{@code POST /ordeal/probes} sets the source ports from which Ordeal's own probes connect.
@@ -76,7 +75,6 @@ final class BeyondApi {
         (request, names) -> counts(() -> proxies.removeFault(names.get(0))));
     api.on("POST", "/ordeal/tls", (request, names) -> terminateTls(request));
     api.on("GET", "/ordeal/obstacles", (request, names) -> obstacles());
-    api.on("GET", "/ordeal/schemes", (request, names) -> schemes());
     api.on("GET", "/ordeal/traffic", (request, names) -> traffic());
     api.on("POST", "/ordeal/probes", (request, names) -> probes(request));
     api.on("GET", "/ordeal/events", (request, names) -> events(request));
@@ -123,16 +121,11 @@ final class BeyondApi {
     return Response.json(200, object);
   }
 
-  private Response schemes() {
-    JsonObject object = new JsonObject();
-    calls.call(proxies::schemes).forEach(object::addProperty);
-    return Response.json(200, object);
-  }
-
   private static JsonObject encode(Obstacle obstacle) {
     JsonObject object = new JsonObject();
     object.addProperty("kind", obstacle.kind().name().toLowerCase(Locale.ROOT));
     object.addProperty("error", obstacle.error());
+    object.addProperty("http", obstacle.hasHttp());
     return object;
   }
 

@@ -6,23 +6,30 @@ import org.apiguardian.api.API;
  * A reason why HTTP faults could not affect some connections of a proxy.
  *
  * @param error the message of a failed handshake, or "" if there is none
+ * @param hasHttp whether the proxy has seen an HTTP request
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record Obstacle(Kind kind, String error) {
+public record Obstacle(Kind kind, String error, boolean hasHttp) {
   /**
-   * What the proxy has observed.
+   * What the proxy has observed. The first kind that applies is reported.
    *
    * @hidden
    */
   public enum Kind {
-    /** A client used TLS, and the proxy has no certificate. */
+    /** The server has never accepted the proxy's TLS, and has broken off the handshake. */
+    SERVER_HANDSHAKE,
+    /** No client has accepted the proxy's TLS, and some have broken off the handshake. */
+    CLIENT_HANDSHAKE,
+    /** A client used TLS that may carry HTTP/2, and the proxy has no certificate. */
+    TLS_HTTP2,
+    /** A client used other TLS, and the proxy has no certificate. */
     TLS,
     /** A client used neither HTTP/1.1 nor HTTP/2. */
     NOT_HTTP,
-    /** No client has accepted the proxy's TLS, and some have broken off the handshake. */
-    CLIENT_HANDSHAKE,
-    /** The server has never accepted the proxy's TLS, and has broken off the handshake. */
-    SERVER_HANDSHAKE
+    /** A gRPC call without a deadline may have been a streaming call, which no silence takes. */
+    GRPC_STREAMS,
+    /** The proxy has followed all HTTP requests. */
+    NONE
   }
 }

@@ -1,5 +1,9 @@
 package dev.ordeal.toxiproxy.proxy;
 
+import static dev.ordeal.toxiproxy.model.Obstacle.Kind.NOT_HTTP;
+import static dev.ordeal.toxiproxy.model.Obstacle.Kind.TLS;
+import static dev.ordeal.toxiproxy.model.Obstacle.Kind.TLS_HTTP2;
+
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
@@ -77,7 +81,7 @@ final class Exchanges {
       http2.fromClient(frames);
     }
     if (http2 == null ? http.isForeign() : http2.isForeign()) {
-      faults.obstacles().unknownProtocol(isEncrypted);
+      faults.obstacles().unknownProtocol(mayHideHttp2 ? TLS_HTTP2 : isEncrypted ? TLS : NOT_HTTP);
     }
   }
 

@@ -131,7 +131,7 @@ final class Http2Exchanges {
     faults.obstacles().sawHttp();
     var stream = Http2Stream.of(shared, head);
     Active fault = faults.awaitingRequest();
-    if (fault != null) {
+    if (fault != null && stream.needsTimeout()) {
       stream.silence(fault);
     } else if (downstream.hasRoom()
         && !head.field(":method").equals("CONNECT")

@@ -42,6 +42,9 @@ final class Http2Stream {
   /** The fault that responds when the request is complete. */
   private @Nullable Active rejecting;
 
+  /** The gRPC call, if it has no deadline. */
+  private GrpcMethods.@Nullable Call unbounded;
+
   private Http2Stream(Shared shared, int id, boolean isGrpc) {
     this.shared = shared;
     this.id = id;
@@ -53,7 +56,11 @@ final class Http2Stream {
   static Http2Stream of(Shared shared, Frame head) {
     String type = head.field("content-type");
     boolean isGrpc = type.equals("application/grpc") || type.startsWith("application/grpc+");
-    return new Http2Stream(shared, head.stream(), isGrpc);
+    var stream = new Http2Stream(shared, head.stream(), isGrpc);
+    if (isGrpc && head.field("grpc-timeout").isEmpty()) {
+      stream.unbounded = shared.faults.obstacles().grpcMethods().follow(head.field(":path"));
+    }
+    return stream;
   }
 
   /** Returns the stream of the HTTP/1.1 request that upgraded the connection. */
@@ -83,6 +90,11 @@ final class Http2Stream {
     }
   }
 
+  /** Returns whether a correct client would notice that this stream has gone silent. */
+  boolean needsTimeout() {
+    return unbounded == null || !unbounded.mayStream();
+  }
+
   /** Discards the request, and never responds. */
   void silence(Active fault) {
     intercept();
@@ -92,6 +104,9 @@ final class Http2Stream {
   }
 
   void fromClient(Frame frame) {
+    if (unbounded != null) {
+      unbounded.fromClient(frame);
+    }
     isRequestComplete |= frame.endsMessage() || frame.isReset();
     clientWaits &= !frame.isReset();
     if (!isIntercepted) {
@@ -109,6 +124,9 @@ final class Http2Stream {
   }
 
   void fromServer(Frame frame) {
+    if (unbounded != null) {
+      unbounded.fromServer(frame);
+    }
     if (!isIntercepted && awaitsResponse && frame.hasContent()) {
       awaitsResponse = false;
       // A streaming gRPC client may wait for a response before it completes its request.
@@ -138,7 +156,7 @@ final class Http2Stream {
       fault.count();
       clientWaits = false;
       shared.toClient.reset(id, FrameRelay.INTERNAL_ERROR);
-    } else if ((fault = shared.faults.draw(Kind.LOSE_AND_SILENCE)) != null) {
+    } else if (needsTimeout() && (fault = shared.faults.draw(Kind.LOSE_AND_SILENCE)) != null) {
       intercept();
       fault.count();
       silenced.isNow();

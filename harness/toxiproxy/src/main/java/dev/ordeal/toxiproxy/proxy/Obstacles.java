@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Records why HTTP faults could not affect the connections of one proxy. */
 final class Obstacles {
@@ -18,7 +17,8 @@ final class Obstacles {
   private final Map<Kind, String> errors = new EnumMap<>(Kind.class);
   private final Map<Kind, Long> closes = new EnumMap<>(Kind.class);
   private final Set<Kind> working = EnumSet.noneOf(Kind.class);
-  private @Nullable Obstacle protocol;
+  private final Set<Kind> protocols = EnumSet.noneOf(Kind.class);
+  private final GrpcMethods grpcMethods = new GrpcMethods();
   private boolean hasHttp;
 
   /** Records an HTTP request. */
@@ -26,17 +26,13 @@ final class Obstacles {
     hasHttp = true;
   }
 
-  /** Returns the URL scheme that the connections use or may use; empty for other protocols. */
-  Optional<String> scheme() {
-    boolean isEncrypted = protocol != null && protocol.kind() == Kind.TLS;
-    return hasHttp ? Optional.of("http") : Optional.of("https").filter(any -> isEncrypted);
+  GrpcMethods grpcMethods() {
+    return grpcMethods;
   }
 
   /** Records a connection that the proxy cannot follow as HTTP/1.1 or HTTP/2. */
-  void unknownProtocol(boolean isEncrypted) {
-    if (protocol == null || (isEncrypted && protocol.kind() != Kind.TLS)) {
-      protocol = new Obstacle(isEncrypted ? Kind.TLS : Kind.NOT_HTTP, "");
-    }
+  void unknownProtocol(Kind kind) {
+    protocols.add(kind);
   }
 
   /** Records that the handshake with one side has failed with an error. */
@@ -56,11 +52,21 @@ final class Obstacles {
     working.add(side);
   }
 
-  Optional<Obstacle> worst() {
-    return Stream.of(Kind.SERVER_HANDSHAKE, Kind.CLIENT_HANDSHAKE)
-        .filter(side -> !working.contains(side))
-        .flatMap(side -> Stream.ofNullable(errors.get(side)).map(text -> new Obstacle(side, text)))
+  /** Returns the most specific obstacle; empty if there is none and no HTTP request either. */
+  Optional<Obstacle> report() {
+    return Stream.of(Kind.values())
+        .filter(this::applies)
         .findFirst()
-        .or(() -> Optional.ofNullable(protocol));
+        .map(kind -> new Obstacle(kind, errors.getOrDefault(kind, ""), hasHttp));
+  }
+
+  private boolean applies(Kind kind) {
+    return switch (kind) {
+      case SERVER_HANDSHAKE, CLIENT_HANDSHAKE ->
+          errors.containsKey(kind) && !working.contains(kind);
+      case TLS_HTTP2, TLS, NOT_HTTP -> protocols.contains(kind);
+      case GRPC_STREAMS -> grpcMethods.mayHaveStreams();
+      case NONE -> hasHttp;
+    };
   }
 }

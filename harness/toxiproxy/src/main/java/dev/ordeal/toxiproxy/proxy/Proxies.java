@@ -269,22 +269,11 @@ public final class Proxies {
     on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().terminateTls(contexts));
   }
 
-  /**
-   * Returns {@code http} for each proxy that has carried HTTP, and {@code https} for opaque TLS.
-   */
-  public Map<String, String> schemes() {
-    Map<String, String> all = new TreeMap<>();
-    for (Proxy proxy : proxies.values()) {
-      proxy.clients().faults().obstacles().scheme().ifPresent(one -> all.put(proxy.name(), one));
-    }
-    return all;
-  }
-
-  /** Returns, for each proxy that has one, a reason why HTTP faults missed its connections. */
+  /** Returns whether each proxy has carried HTTP, and why HTTP faults missed its connections. */
   public Map<String, Obstacle> obstacles() {
     Map<String, Obstacle> all = new TreeMap<>();
     for (Proxy proxy : proxies.values()) {
-      proxy.clients().faults().obstacles().worst().ifPresent(one -> all.put(proxy.name(), one));
+      proxy.clients().faults().obstacles().report().ifPresent(one -> all.put(proxy.name(), one));
     }
     return all;
   }

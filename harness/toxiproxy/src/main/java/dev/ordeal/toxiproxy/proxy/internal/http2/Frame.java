@@ -64,6 +64,13 @@ public record Frame(
     return type == DATA ? bytes.remaining() - HEADER_BYTES : 0;
   }
 
+  /** Returns the payload of a DATA frame without its padding; empty for any other frame. */
+  public ByteBuffer data() {
+    ByteBuffer data = bytes.slice(bytes.position() + HEADER_BYTES, windowBytes());
+    int padding = (flags & PADDED) != 0 && data.hasRemaining() ? data.get() & 0xff : 0;
+    return data.limit(Math.max(data.position(), data.limit() - padding));
+  }
+
   /** Returns the first value of a header field, or "". */
   public String field(String name) {
     return fields.stream()
