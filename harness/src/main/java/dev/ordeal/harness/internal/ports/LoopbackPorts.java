@@ -29,12 +29,6 @@ public final class LoopbackPorts implements AutoCloseable {
   /** Creates an allocator that holds no ports. */
   public LoopbackPorts() {}
 
-  /** Returns whether a host name or address belongs to the loopback interface. */
-  public static boolean isLoopback(String host) {
-    var address = new InetSocketAddress(host, 0).getAddress();
-    return address != null && address.isLoopbackAddress();
-  }
-
   /** Reserves and returns a port that is currently free. */
   public HostPort take() {
     synchronized (TAKEN) {

@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
-import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.toxiproxy.tls.internal.shared.TlsIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,11 +144,10 @@ public final class ServiceSpec {
     return losesAdvertisedPort;
   }
 
-  /** Returns a copy for containers whose mapped ports are on the given host. */
-  public ServiceSpec mappedOn(String host) {
+  /** Returns a copy for Testcontainers objects on an engine that is, or is not, local. */
+  public ServiceSpec onEngine(boolean isLocal) {
     boolean advertises = server.filter(KnownServer::advertisesItself).isPresent();
-    return changed(
-        copy -> copy.losesAdvertisedPort = advertises && !LoopbackPorts.isLoopback(host));
+    return changed(copy -> copy.losesAdvertisedPort = advertises && !isLocal);
   }
 
   ServiceSpec with(KnownServer known) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import java.time.Duration;
 import java.util.List;
@@ -69,9 +70,9 @@ class KnownServerTest {
     var broker = KnownServer.KAFKA.appliedTo(service(9092));
     var database = KnownServer.POSTGRESQL.appliedTo(service(5432));
 
-    assertThat(objection(app, broker.mappedOn("192.0.2.1"))).isPresent();
-    assertThat(objection(app, broker.mappedOn("127.0.0.1"))).isEmpty();
-    assertThat(objection(app, database.mappedOn("192.0.2.1"))).isEmpty();
+    assertThat(objection(app, broker.onEngine(Engine.isLocal("192.0.2.1")))).isPresent();
+    assertThat(objection(app, broker.onEngine(Engine.isLocal("127.0.0.1")))).isEmpty();
+    assertThat(objection(app, database.onEngine(Engine.isLocal("192.0.2.1")))).isEmpty();
   }
 
   private static Optional<String> objection(ServiceSpec app, ServiceSpec db) {

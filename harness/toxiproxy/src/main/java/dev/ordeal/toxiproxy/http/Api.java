@@ -32,7 +32,7 @@ public final class Api {
   private final Calls calls;
   private final Proxies proxies;
   private final RequestIds ids = new RequestIds();
-  private final Router router = new Router();
+  private final RouteTable routes = new RouteTable();
 
   /**
    * Creates the API for the given proxies. It serves {@code /metrics} only if metrics are enabled.
@@ -56,25 +56,25 @@ public final class Api {
     on("POST", "/populate", (request, names) -> populate(request));
     on("POST", "/reset", (request, names) -> reset());
     if (metrics.any()) {
-      on(Router.ANY, "/metrics", (request, names) -> metrics.page());
+      on(RouteTable.ANY, "/metrics", (request, names) -> metrics.page());
     }
     new BeyondApi(calls, proxies).addTo(this);
   }
 
-  void on(String method, String pattern, Router.Handler handler) {
-    router.on(method, pattern, (request, names) -> guarded(request, names, handler));
+  void on(String method, String pattern, RouteTable.Handler handler) {
+    routes.on(method, pattern, (request, names) -> guarded(request, names, handler));
   }
 
   /** Handles one request. Every failure is converted to an error response. */
   Response answer(Request request) {
-    return router.answer(request);
+    return routes.answer(request);
   }
 
-  private Response guarded(Request request, List<String> names, Router.Handler handler) {
+  private Response guarded(Request request, List<String> names, RouteTable.Handler handler) {
     return respond(request, names, handler).with("X-Toxiproxy-Request-Id", ids.next());
   }
 
-  private static Response respond(Request request, List<String> names, Router.Handler handler) {
+  private static Response respond(Request request, List<String> names, RouteTable.Handler handler) {
     if (request.header("user-agent").orElse("").startsWith("Mozilla/")) {
       return Response.plain(403, "User agent not allowed");
     }

@@ -7,11 +7,11 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.links.KeptPorts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerSockets;
 import dev.ordeal.harness.internal.containers.nodes.RestartWait;
 import dev.ordeal.harness.internal.ports.Listening;
-import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ public record AdoptedContainers(
       var state = container.get();
       var ports = KeptPorts.of(state);
       ports.route(all.port, route);
-      if (!ports.isKept(all.port) && LoopbackPorts.isLoopback(state.getHost())) {
+      if (!ports.isKept(all.port) && Engine.isLocal(state.getHost())) {
         state
             .getDockerClient()
             .restartContainerCmd(state.getContainerId())
@@ -103,7 +103,7 @@ public record AdoptedContainers(
     }
     var first = container.getContainerInfo().getState().getStartedAt();
     if (container instanceof GenericContainer<?> object
-        && LoopbackPorts.isLoopback(container.getHost())
+        && Engine.isLocal(container.getHost())
         && !Objects.equals(first, object.getCurrentContainerInfo().getState().getStartedAt())) {
       RestartWait.await(object, startTimeout);
     }

@@ -8,9 +8,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.LogMessageWaitStrategy;
@@ -73,7 +73,7 @@ public final class ContainerInternals {
     return awaitedLines(call(container, "getWaitStrategy")).toList();
   }
 
-  private static Stream<String> awaitedLines(Object strategy) {
+  private static Stream<String> awaitedLines(@Nullable Object strategy) {
     if (strategy instanceof LogMessageWaitStrategy) {
       return Stream.of((String) read(LogMessageWaitStrategy.class, "regEx", strategy));
     }
@@ -88,15 +88,14 @@ public final class ContainerInternals {
     call(container, "waitUntilContainerStarted");
   }
 
-  /** Returns the method's result, or its name if it has none. */
-  private static Object call(
+  private static @Nullable Object call(
       GenericContainer<?> container, String name, CreateContainerCmd... arguments) {
     try {
       var types =
           Stream.of(arguments).map(any -> CreateContainerCmd.class).toArray(Class<?>[]::new);
       var method = GenericContainer.class.getDeclaredMethod(name, types);
       method.setAccessible(true);
-      return Objects.requireNonNullElse(method.invoke(container, (Object[]) arguments), name);
+      return method.invoke(container, (Object[]) arguments);
     } catch (InvocationTargetException failure) {
       throw new IllegalStateException(String.valueOf(failure.getCause()), failure.getCause());
     } catch (ReflectiveOperationException changed) {

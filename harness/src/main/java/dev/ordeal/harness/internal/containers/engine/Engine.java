@@ -10,10 +10,9 @@ import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.results.Settings;
 import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
@@ -197,12 +196,16 @@ public final class Engine {
 
   /** Returns the single address on which to publish ports, if one is known to be sufficient. */
   public Optional<String> publishesAt() {
-    try {
-      boolean isHere = InetAddress.getByName(host).isLoopbackAddress();
-      return isHere ? Optional.of("127.0.0.1") : Optional.of(host).filter(at -> isInSwarm);
-    } catch (UnknownHostException elsewhere) {
-      return Optional.empty();
-    }
+    return isLocal(host) ? Optional.of("127.0.0.1") : Optional.of(host).filter(at -> isInSwarm);
+  }
+
+  /**
+   * Returns whether an engine that publishes ports on the given host shares this JVM's loopback
+   * interface. Only then can this JVM listen in place of a mapped port.
+   */
+  public static boolean isLocal(String host) {
+    var address = new InetSocketAddress(host, 0).getAddress();
+    return address != null && address.isLoopbackAddress();
   }
 
   /**

@@ -47,7 +47,7 @@ public final class ContainerNetwork implements LinkServer {
   private final String id = UUID.randomUUID().toString();
   private final Map<Machine, LinksContainer> servers = new ConcurrentHashMap<>();
   private final List<LinkMesh> meshes = new CopyOnWriteArrayList<>();
-  private final Map<String, Router> routers = new ConcurrentHashMap<>();
+  private final Map<String, RouterContainer> routers = new ConcurrentHashMap<>();
   private final PortDiscovery discovery = new PortDiscovery(this::route);
   private volatile @Nullable SharedNetwork network;
   private boolean isClosed;
@@ -122,8 +122,8 @@ public final class ContainerNetwork implements LinkServer {
       starts.add(() -> start(machine, server));
     }
     for (ServiceSpec service : parts.topology().services()) {
-      if (Router.isNeeded(parts.topology(), service)) {
-        var router = new Router(fleet.first(), parts.topology(), service, this::entrance);
+      if (RouterContainer.isNeeded(parts.topology(), service)) {
+        var router = new RouterContainer(fleet.first(), parts.topology(), service, this::entrance);
         var name = "router" + (routers.size() + 1);
         add(router.container(), name, name + "." + LinksContainer.ALIAS);
         router.container().withNetworkAliases(router.hostNames());

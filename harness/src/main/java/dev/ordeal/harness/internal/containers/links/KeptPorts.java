@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ExposedPort;
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.toxiproxy.internal.shared.Router;
 import dev.ordeal.toxiproxy.internal.shared.Router.Hop;
@@ -90,7 +91,7 @@ public final class KeptPorts {
       if (old.isPresent()
           && !old.equals(mapped(now, port))
           && !isKept(port)
-          && LoopbackPorts.isLoopback(container.getHost())) {
+          && Engine.isLocal(container.getHost())) {
         routers.put(port, listen(old.get(), port));
       }
     }

@@ -102,9 +102,9 @@ public final class LinksContainer implements LinkLayout {
   }
 
   /**
-   * Returns the host name of a node's container. The name of a service belongs to a {@link Router}.
-   * Docker also writes the first label of a host name into the container's own hosts file, so that
-   * a node can still listen on the name of its service.
+   * Returns the host name of a node's container. The name of a service belongs to a {@link
+   * RouterContainer}. Docker also writes the first label of a host name into the container's own
+   * hosts file, so that a node can still listen on the name of its service.
    */
   static String hostName(Topology topology, String node) {
     return topology.isNamed() ? node + ".node" : node;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
-import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.services.AdvertisedAddresses;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class MappedPorts {
     Optional.ofNullable(undo.remove(node)).ifPresent(Runnable::run);
     if (!spec.isNamed()
         || container.getExposedPorts().isEmpty()
-        || !LoopbackPorts.isLoopback(container.getHost())) {
+        || !Engine.isLocal(container.getHost())) {
       return;
     }
     var shown = new Ports();

@@ -25,7 +25,7 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     var described = all.withPortNumbers(exposed);
     return KnownServer.ofClass(container.getClass())
         .or(() -> KnownServer.ofImage(container.getDockerImageName()))
-        .map(server -> server.appliedTo(described).mappedOn(container.getHost()))
+        .map(server -> server.appliedTo(described).onEngine(Engine.isLocal(container.getHost())))
         .orElse(described);
   }
 

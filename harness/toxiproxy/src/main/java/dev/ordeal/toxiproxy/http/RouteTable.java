@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the handler for a method and a path. In a pattern, {@code *} matches one path segment. */
-final class Router {
+final class RouteTable {
   /** Matches every HTTP method. */
   static final String ANY = "*";
 
@@ -43,7 +43,7 @@ final class Router {
 
   private final Map<String, Route> routes = new LinkedHashMap<>();
 
-  Router on(String method, String pattern, Handler handler) {
+  RouteTable on(String method, String pattern, Handler handler) {
     routes
         .computeIfAbsent(pattern, p -> new Route(split(p), new LinkedHashMap<>()))
         .handlers()

@@ -29,7 +29,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
  * containers as it does in a Compose network. It passes each connection to the proxy of the link
  * from the sender. Services cannot share a router, because they may open the same port later.
  */
-final class Router {
+final class RouterContainer {
   private final Engine engine;
   private final Topology topology;
   private final ServiceSpec service;
@@ -41,7 +41,7 @@ final class Router {
    *
    * @param entrances returns the proxy of a link and a port
    */
-  Router(
+  RouterContainer(
       Engine engine,
       Topology topology,
       ServiceSpec service,
