@@ -1,7 +1,6 @@
 package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
-import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
@@ -95,18 +94,6 @@ public final class LinkTls {
     boolean isOwn =
         link.from().equals(Network.CLIENTS) || service.nodeNames().contains(link.from());
     return !isOwn || service.certificate().isPresent();
-  }
-
-  /** Returns an address with the service's own name, if a container needs one to verify it. */
-  Optional<HostPort> namedAddress(String from, String to, String port) {
-    var service = topology.of(to);
-    boolean isNeeded =
-        service.isHttps()
-            && port.equals(LinkLayout.FIRST)
-            && service.name().equals(to)
-            && service.number(port) != ServiceSpec.UNNUMBERED
-            && topology.of(from).kind() == Runner.Kind.CONTAINERS;
-    return isNeeded ? Optional.of(new HostPort(to, service.number(port))) : Optional.empty();
   }
 
   /** Returns why one side of a link has never accepted the proxy's TLS, if that is so. */

@@ -126,10 +126,7 @@ public abstract class StartingHost extends ServiceHost {
     }
     return has(NodeSettings.Option.PACKETS)
         ? ownAddress(to, port)
-        : parts()
-            .tls()
-            .namedAddress(from, to, port)
-            .orElseGet(() -> parts().wiring().entrance(from, to, port));
+        : parts().wiring().entrance(from, to, port);
   }
 
   @Override

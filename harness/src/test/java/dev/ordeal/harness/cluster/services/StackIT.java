@@ -32,9 +32,12 @@ class StackIT {
           Callers.container("app", 8080)
               .replicas(2)
               .dependsOn(db, cache, pay)
-              .environment("NEEDS", "${cache.address}");
+              .environment("NEEDS", "${cache.address}")
+              .environment("OTHERS", "${db.address} ${pay.address}");
 
       try (var cluster = Callers.open(Stack.of(app), folder)) {
+        assertThat(Callers.ask(cluster, "app-1", "env OTHERS")).isEqualTo("db:5432 pay:8080");
+        assertThat(Callers.ask(cluster, "app-1", "env NEEDS")).startsWith("cache:");
         Callers.assertProxied(cluster, "cache", "$NEEDS", "db");
         Callers.assertProxied(cluster, "app-1", "$NEEDS", "cache");
         Callers.assertProxied(cluster, "app-1", "pay:8080", "pay");

@@ -123,12 +123,14 @@ public final class ContainerNetwork implements LinkServer {
     }
     for (ServiceSpec service : parts.topology().services()) {
       if (RouterContainer.isNeeded(parts.topology(), service)) {
-        var router = new RouterContainer(fleet.first(), parts.topology(), service, this::entrance);
+        var router = new RouterContainer(fleet.first(), parts.topology(), service, this::proxy);
         var name = "router" + (routers.size() + 1);
         add(router.container(), name, name + "." + LinksContainer.ALIAS);
         router.container().withNetworkAliases(router.hostNames());
         routers.put(service.name(), router);
         starts.add(router::start);
+      } else if (service.kind() != Runner.Kind.CONTAINERS && hasHostName(service)) {
+        servers.values().forEach(server -> server.container().withNetworkAliases(service.name()));
       }
     }
     InParallel.run("starting the proxy containers", starts, Runnable::run);
@@ -195,11 +197,32 @@ public final class ContainerNetwork implements LinkServer {
     return servers.values().stream().anyMatch(server -> server.isThere(link.from(), link.to()));
   }
 
+  /** Gives a container the name of the receiver's service where possible, which TLS verifies. */
   @Override
   public HostPort entrance(Link link, String port) {
-    return link.from().equals(Network.CLIENTS)
-        ? server(link).clients(link.to(), port)
-        : server(link).link(link.from(), link.to(), port);
+    if (link.from().equals(Network.CLIENTS)) {
+      return server(link).clients(link.to(), port);
+    }
+    var service = parts.topology().of(link.to());
+    var proxy = proxy(link, port);
+    if (!hasHostName(service)) {
+      return proxy;
+    } else if (!routers.containsKey(service.name())) {
+      return new HostPort(service.name(), proxy.port());
+    }
+    // A router takes the replicas in turn, whereas this address must lead to one node.
+    boolean isRouted =
+        service.name().equals(link.to()) && service.number(port) != ServiceSpec.UNNUMBERED;
+    return isRouted ? new HostPort(service.name(), service.number(port)) : proxy;
+  }
+
+  /** {@code java.net.URI} finds no host in a URL with any other name, such as {@code my_db}. */
+  private static boolean hasHostName(ServiceSpec service) {
+    return !service.ports().isEmpty() && service.name().matches("[A-Za-z0-9-]*[A-Za-z0-9]");
+  }
+
+  private HostPort proxy(Link link, String port) {
+    return server(link).link(link.from(), link.to(), port);
   }
 
   @Override
