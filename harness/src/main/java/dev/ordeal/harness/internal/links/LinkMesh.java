@@ -102,11 +102,19 @@ public final class LinkMesh implements Network, AutoCloseable {
     }
   }
 
-  /** Creates the proxies for the ports that the layout has gained. No fault may be active. */
+  /**
+   * Creates the proxies for the ports that the layout has gained, and applies the active faults of
+   * links to them. Active {@linkplain Disturbance.OfConnections connection faults} miss them.
+   */
   public synchronized void addPorts() {
     proxies.create(control, layout);
     if (isJoint) {
       control.one("configuring the link proxies", this::keepEnds);
+    }
+    var touched = new LinkedHashSet<Link>();
+    impositions.forEach(imposition -> touched.addAll(imposition.touches()));
+    if (!touched.isEmpty()) {
+      become("applying the active faults to new ports", states(touched));
     }
   }
 
@@ -120,10 +128,14 @@ public final class LinkMesh implements Network, AutoCloseable {
     return new ProxyTls(control, api, proxies);
   }
 
-  /** Returns {@code http} for each link whose main port has carried HTTP, or {@code https} for TLS. */
+  /**
+   * Returns {@code http} for each link whose main port has carried HTTP, or {@code https} for TLS.
+   */
   public Map<Link, String> schemes() {
     var main = new LinkedHashMap<String, Link>();
-    proxies.links(any -> true).forEach(link -> main.put(proxies.one(link, LinkLayout.FIRST).name(), link));
+    proxies
+        .links(any -> true)
+        .forEach(link -> main.put(proxies.one(link, LinkLayout.FIRST).name(), link));
     var schemes = new LinkedHashMap<Link, String>();
     ProxyObstacle.of(control, api, main)
         .forEach(one -> one.scheme().ifPresent(scheme -> schemes.put(one.link(), scheme)));
@@ -152,7 +164,7 @@ public final class LinkMesh implements Network, AutoCloseable {
 
   Optional<ProxyTraffic> known(Supplier<Set<Link>> direct) {
     return isJoint
-        ? Optional.of(new ProxyTraffic(control, api, proxies.byName(), direct))
+        ? Optional.of(new ProxyTraffic(control, api, proxies::linkOf, direct))
         : Optional.empty();
   }
 

@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Toxiproxy proxies of all network links in a cluster. A link has one proxy for each port of
@@ -20,6 +22,7 @@ final class LinkProxies {
   private static final int ADDRESSES_TRIED = 5;
 
   private final Map<Link, Map<String, LinkProxy>> byLink = new LinkedHashMap<>();
+  private final Map<String, Link> byProxy = new ConcurrentHashMap<>();
   private final Collection<String> nodes;
 
   LinkProxies(Collection<String> nodes) {
@@ -53,6 +56,7 @@ final class LinkProxies {
       var ports = new LinkedHashMap<>(byLink.getOrDefault(plan.link(), Map.of()));
       ports.put(plan.port(), created.get(i));
       byLink.put(plan.link(), ports);
+      byProxy.put(plan.name(), plan.link());
     }
   }
 
@@ -106,6 +110,11 @@ final class LinkProxies {
   /** Returns the links that match a predicate. */
   List<Link> links(Predicate<Link> which) {
     return byLink.keySet().stream().filter(which).toList();
+  }
+
+  /** Returns the link of the proxy with this name, or null. */
+  @Nullable Link linkOf(String proxy) {
+    return byProxy.get(proxy);
   }
 
   /** Returns a map from each proxy's name to its link. */

@@ -15,7 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The traffic over the links' proxies, as reported by Ordeal's Toxiproxy server. Data from one node
@@ -27,20 +29,23 @@ final class ProxyTraffic implements Traffic {
 
   private final ControlApi control;
   private final OrdealApi api;
-  private final Map<String, Link> links;
+  private final Function<String, @Nullable Link> links;
   private final Supplier<Set<Link>> direct;
 
   /**
    * Creates a view of the traffic over the given links.
    *
-   * @param links the links, by the names of their proxies
+   * @param links finds a link by the name of its proxy, which may be added later
    * @param direct finds the pairs of nodes whose connections bypass the proxies
    */
   ProxyTraffic(
-      ControlApi control, OrdealApi api, Map<String, Link> links, Supplier<Set<Link>> direct) {
+      ControlApi control,
+      OrdealApi api,
+      Function<String, @Nullable Link> links,
+      Supplier<Set<Link>> direct) {
     this.control = control;
     this.api = api;
-    this.links = Map.copyOf(links);
+    this.links = links;
     this.direct = direct;
   }
 
@@ -71,7 +76,7 @@ final class ProxyTraffic implements Traffic {
     var ages = new HashMap<Link, List<Duration>>();
     for (JsonElement one : answer.getAsJsonArray("proxies")) {
       var use = one.getAsJsonObject();
-      var link = links.get(use.get("proxy").getAsString());
+      var link = links.apply(use.get("proxy").getAsString());
       if (link != null && use.has("unanswered")) {
         for (JsonElement since : use.getAsJsonArray("unanswered")) {
           ages.computeIfAbsent(link, any -> new ArrayList<>())
@@ -87,7 +92,7 @@ final class ProxyTraffic implements Traffic {
     var counts = new LinkedHashMap<Link, Long>();
     for (JsonElement one : ask().getAsJsonArray("proxies")) {
       var use = one.getAsJsonObject();
-      var link = links.get(use.get("proxy").getAsString());
+      var link = links.apply(use.get("proxy").getAsString());
       if (link != null) {
         counts.merge(link, use.get("requests").getAsLong(), Long::sum);
       }
@@ -103,7 +108,7 @@ final class ProxyTraffic implements Traffic {
     var heard = new LinkedHashSet<Link>();
     for (JsonElement one : ask().getAsJsonArray("proxies")) {
       var use = one.getAsJsonObject();
-      var link = links.get(use.get("proxy").getAsString());
+      var link = links.apply(use.get("proxy").getAsString());
       if (link != null) {
         addIf(heard, link, time(use, "upstream").isAfter(from));
         addIf(heard, new Link(link.to(), link.from()), time(use, "downstream").isAfter(from));
@@ -128,7 +133,7 @@ final class ProxyTraffic implements Traffic {
     String stream = isOfOpener ? "upstream" : "downstream";
     var times = new HashMap<Link, Instant>();
     for (JsonElement one : ask().getAsJsonArray("proxies")) {
-      var link = links.get(one.getAsJsonObject().get("proxy").getAsString());
+      var link = links.apply(one.getAsJsonObject().get("proxy").getAsString());
       var time = time(one.getAsJsonObject(), stream);
       if (link != null && time.isAfter(times.getOrDefault(link, Instant.MIN))) {
         times.put(link, time);
@@ -141,7 +146,7 @@ final class ProxyTraffic implements Traffic {
     var sent = new HashMap<Link, Map<Integer, Long>>();
     for (JsonElement one : control.one(WHAT, () -> api.get("/ordeal/recent")).getAsJsonArray()) {
       var connection = one.getAsJsonObject();
-      var link = links.get(connection.get("proxy").getAsString());
+      var link = links.apply(connection.get("proxy").getAsString());
       long bytes = connection.getAsJsonObject("upstream").get("received").getAsLong();
       String client = connection.get("client").getAsString();
       if (link != null && bytes > 0 && !client.isEmpty()) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * A service for tests, with one request line per connection: {@code call ADDRESS} returns the name
  * of the service at that address, {@code env NAME} an environment variable, {@code read PATH} a
  * file, and anything else its own name. {@code hold ADDRESS} keeps a connection open, and {@code
- * reset ADDRESS} resets one after a request; {@code resets ADDRESS} repeats that for 5 s. In an
- * address, {@code $NAME} stands for a variable.
+ * reset ADDRESS} resets one after a request; {@code resets ADDRESS} repeats that for 5 s. {@code
+ * listen PORT} opens another port. In an address, {@code $NAME} stands for a variable.
  */
 public final class Caller implements AutoCloseable {
   static final String UNREACHABLE = "unreachable";
@@ -86,6 +86,7 @@ public final class Caller implements AutoCloseable {
             case "hold" -> hold(words[1].split(":", -1));
             case "reset" -> reset(words[1].split(":", -1));
             case "resets" -> resets(words[1].split(":", -1));
+            case "listen" -> new Caller(name, "0.0.0.0", Integer.parseInt(words[1])).name;
             case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> String.join(" ", Files.readAllLines(Path.of(words[1])));

@@ -2,11 +2,15 @@ package dev.ordeal.harness.cluster.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -52,8 +56,21 @@ class StackIT {
         Callers.restart(cluster, "app-1");
         assertThat(Callers.ask(cluster, "cache", "call $NEEDS")).isEqualTo("db");
         Callers.assertProxied(cluster, "app-1", "db:5432", "db");
-        Callers.refuse(cluster, "app-1", "db");
+        var cut = Callers.refuse(cluster, "app-1", "db");
         assertThat(Callers.ask(cluster, "app-2", "call db:5432")).isEqualTo("db");
+
+        // A port that opens during a fault gets proxies, which have that fault.
+        var traffic = cluster.capability(Traffic.class).orElseThrow();
+        Callers.ask(cluster, "db", "listen 6000");
+        await()
+            .atMost(Duration.ofMinutes(2))
+            .until(() -> Callers.ask(cluster, "app-2", "call db:6000").equals("db"));
+        assertThat(Callers.ask(cluster, "app-1", "call db:6000")).isEqualTo(Caller.UNREACHABLE);
+        cut.lift();
+        var link = new Grudge.Link("app-1", "db");
+        long before = traffic.requests().getOrDefault(link, 0L);
+        assertThat(Callers.ask(cluster, "app-1", "call db:6000")).isEqualTo("db");
+        assertThat(traffic.requests().get(link)).isGreaterThan(before);
       }
     }
   }

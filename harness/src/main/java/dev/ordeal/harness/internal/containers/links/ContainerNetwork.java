@@ -267,7 +267,8 @@ public final class ContainerNetwork implements LinkServer {
                 "the proxy container "
                     + how
                     + " during the run, although Ordeal did not stop it. Check whether the"
-                    + " container engine was stopped, and run the trial again");
+                    + " container engine was stopped, and run the trial again")
+        .or(discovery::failure);
   }
 
   /** Removes all containers of the cluster, and the network. */

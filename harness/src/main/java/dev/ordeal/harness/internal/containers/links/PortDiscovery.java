@@ -4,8 +4,11 @@ import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.results.internal.shared.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,16 +20,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ports on which containers listen although their services do not declare them, such as
- * Kafka's internal listener. It polls while the cluster starts, because nodes may need each other's
- * ports to become ready. It ends before the first fault, which would miss proxies added later.
+ * Kafka's internal listener. It polls often while the cluster starts, because nodes may need each
+ * other's ports to become ready, and then more slowly until the cluster is closed.
  */
 public final class PortDiscovery {
   private static final Duration PERIOD = Duration.ofMillis(400);
+  private static final Duration LATE_PERIOD = Duration.ofSeconds(1);
+
+  /** A server may open a random port at each restart, and more proxies make every fault slower. */
+  private static final int MOST_LATE_PORTS = 16;
 
   private final BiConsumer<ServiceSpec, SortedSet<Integer>> route;
   private final List<Watched> watched = new ArrayList<>();
   private final CountDownLatch ended = new CountDownLatch(1);
-  private @Nullable RuntimeException failure;
+  private final Map<String, Integer> latePorts = new HashMap<>();
+  private volatile boolean isLate;
+  private volatile @Nullable RuntimeException failure;
 
   private record Watched(
       ServiceSpec service, Supplier<Set<Integer>> listening, Set<Integer> known) {}
@@ -47,7 +56,7 @@ public final class PortDiscovery {
 
   private void poll() {
     try {
-      while (!ended.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (!ended.await((isLate ? LATE_PERIOD : PERIOD).toMillis(), TimeUnit.MILLISECONDS)) {
         look();
       }
     } catch (InterruptedException interrupt) {
@@ -55,15 +64,26 @@ public final class PortDiscovery {
     }
   }
 
-  /** Routes the ports that are open now. A failure is kept for {@link #finish}. */
-  public synchronized void look() {
+  /** Routes the ports of a node that has become ready, unless that would delay a restart. */
+  public void nodeIsReady() {
+    if (!isLate) {
+      look();
+    }
+  }
+
+  /** Routes the ports that are open now. A failure is kept, and ends the discovery. */
+  private synchronized void look() {
     try {
       for (Watched one : watched) {
         if (ended.getCount() == 0 || failure != null) {
           return;
         }
-        var added = new TreeSet<>(one.listening().get());
+        var added = new TreeSet<>(listening(one));
         added.removeAll(one.known());
+        if (isLate) {
+          added.removeIf(
+              any -> latePorts.merge(one.service().name(), 1, Integer::sum) > MOST_LATE_PORTS);
+        }
         if (one.known().addAll(added)) {
           route.accept(one.service(), added);
         }
@@ -73,13 +93,34 @@ public final class PortDiscovery {
     }
   }
 
-  /** Looks a last time, and throws if any port could not be routed. Idempotent. */
-  public synchronized void finish() {
-    look();
-    cancel();
-    if (failure != null) {
-      throw failure;
+  /** During a run, a fault can make a container unreadable. The next look tries again. */
+  private Set<Integer> listening(Watched one) {
+    try {
+      return one.listening().get();
+    } catch (RuntimeException unreadable) {
+      if (!isLate) {
+        throw unreadable;
+      }
+      return Set.of();
     }
+  }
+
+  /** Looks once more when the cluster is ready, and throws if any port could not be routed. */
+  public synchronized void clusterIsReady() {
+    if (!isLate) {
+      look();
+      isLate = true;
+    }
+    var unrouted = failure;
+    if (unrouted != null) {
+      throw unrouted;
+    }
+  }
+
+  /** Returns why a port could not be routed, if that has happened. */
+  Optional<String> failure() {
+    return Optional.ofNullable(failure)
+        .map(cause -> "cannot add proxies for an undeclared port: " + cause.getMessage());
   }
 
   /** Ends the polling, without waiting for it. */

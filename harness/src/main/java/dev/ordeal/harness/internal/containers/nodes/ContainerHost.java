@@ -164,7 +164,7 @@ final class ContainerHost extends StartingHost {
 
   @Override
   protected void opened() {
-    network().discovery().finish();
+    network().discovery().clusterIsReady();
     if (has(Option.PACKETS)) {
       var clients = parts().wiring().mesh();
       packets =
@@ -242,7 +242,7 @@ final class ContainerHost extends StartingHost {
 
   @Override
   public void ready(Node node) {
-    network().discovery().look();
+    network().discovery().nodeIsReady();
     parts().agents().starting(node.name(), false);
     clocks.ifPresent(clock -> clock.started(node));
     if (container(node).ready()) {
