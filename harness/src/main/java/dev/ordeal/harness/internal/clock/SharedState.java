@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -28,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * users, a node may be unable to read the run's folder, and would then silently keep the true time.
  */
 public final class SharedState {
+  private static final long HELPER_SECONDS = 60;
   private static final AtomicLong CLUSTERS = new AtomicLong();
 
   private final String id = ProcessHandle.current().pid() + "-" + CLUSTERS.incrementAndGet();
@@ -69,6 +72,9 @@ public final class SharedState {
     builder.environment().remove(Faketime.SHARED_VARIABLE);
     try {
       var helper = builder.start();
+      // libfaketime can deadlock a program at its start. The kill ends the read below.
+      CompletableFuture.delayedExecutor(HELPER_SECONDS, TimeUnit.SECONDS)
+          .execute(helper::destroyForcibly);
       try (var in = helper.getOutputStream();
           var out = helper.getInputStream()) {
         in.write('\n');
