@@ -8,6 +8,7 @@ import dev.ordeal.harness.internal.containers.nodes.SuppliedSource;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class ObjectSource implements ContainerRunner.Source {
     restore =
         () -> {
           container.setNetwork(network);
-          container.setNetworkAliases(aliases);
+          container.setNetworkAliases(new ArrayList<>(aliases));
           container.setLabels(new HashMap<>(labels));
           container.setCommandParts(command);
           container.getCreateContainerCmdModifiers().retainAll(modifiers);

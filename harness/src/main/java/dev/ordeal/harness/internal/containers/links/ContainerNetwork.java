@@ -165,7 +165,8 @@ public final class ContainerNetwork implements LinkServer {
   /** Makes a node's container join the network, under no name that would bypass the proxies. */
   public void addNode(GenericContainer<?> container, String node) {
     if (parts.topology().isNamed()) {
-      container.setNetworkAliases(List.of());
+      // Testcontainers 1.19 adds to this very list.
+      container.setNetworkAliases(new ArrayList<>());
     }
     add(container, node, LinksContainer.hostName(parts.topology(), node));
   }
