@@ -34,4 +34,13 @@ public record Schedule(FinalWindow window, int clients) {
     return now
         + Math.max(SHORTEST_PAUSE, Math.min(pause, window.deadline() - SHORTEST_PAUSE - now));
   }
+
+  /**
+   * Returns when to poll a state that is not changing. A phase that was extended may wait for
+   * minutes, and only its last recovery time needs frequent polls.
+   */
+  public long nextIdlePoll(long now) {
+    long relaxed = now + window.recovery() / PAUSE_SHARE;
+    return Math.max(nextPoll(now), Math.min(relaxed, window.deadline() - window.recovery()));
+  }
 }

@@ -178,10 +178,14 @@ public record Settling(
     long least = Math.min(poll.least, backlog);
     // The size of a truncated result shows nothing, so any change of it counts.
     boolean isProgress = least < poll.least || (isChanged && backlog >= ObservedIds.MOST_ITEMS);
+    Rule rule = poll.source.observer.rule();
+    // Only these two rules can be violated between polls without leaving a trace.
+    boolean isIdle =
+        !isChanged && consistentSince == NEVER && rule != Rule.ALWAYS && rule != Rule.RECURRENCE;
     var polled =
         new Poll(
             poll.source,
-            schedule.nextPoll(now),
+            isIdle ? schedule.nextIdlePoll(now) : schedule.nextPoll(now),
             isOk ? invocation.time() : 0,
             least,
             isProgress ? poll.progress.at(now) : poll.progress,
