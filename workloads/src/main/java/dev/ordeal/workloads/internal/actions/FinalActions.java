@@ -99,7 +99,8 @@ record FinalActions(
     FinalWindow window = schedule.window();
     // A later tracer would not have the time to show anything.
     if (now >= window.cap() - window.recovery() / 2
-        || 2 * context.free().size() <= context.processes().size()) {
+        || context.free().isEmpty()
+        || 2 * inFlight.size() >= context.processes().size()) {
       return Optional.empty();
     }
     for (Declaration effect : ledger.observers()) {

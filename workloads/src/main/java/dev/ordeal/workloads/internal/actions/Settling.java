@@ -100,8 +100,18 @@ public record Settling(
             .allMatch(poll -> poll.confirmed - consistentSince >= quiet && !poll.awaitsJob());
   }
 
+  /**
+   * On a busy machine some poll is always due, so actions go first, unless they would take the last
+   * free process.
+   */
   @Override
   public Optional<Step> due(Context context, Schedule schedule) {
+    return context.free().size() > 1
+        ? action(context, schedule).or(() -> poll(context))
+        : poll(context).or(() -> action(context, schedule));
+  }
+
+  private Optional<Step> poll(Context context) {
     Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
     if (first.due <= context.time() && !context.free().isEmpty()) {
       var running =
@@ -115,6 +125,10 @@ public record Settling(
               context.free().pick(context.time()),
               new Settling(quiet, ledger, running, actions, consistentSince)));
     }
+    return Optional.empty();
+  }
+
+  private Optional<Step> action(Context context, Schedule schedule) {
     return actions
         .begin(context, schedule, ledger)
         .map(

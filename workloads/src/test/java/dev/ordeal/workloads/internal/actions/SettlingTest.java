@@ -1,0 +1,52 @@
+package dev.ordeal.workloads.internal.actions;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Flows;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.checkers.actions.internal.shared.Tracers;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import dev.ordeal.workloads.internal.Goal;
+import dev.ordeal.workloads.internal.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SettlingTest {
+  private static final Declaration ROWS = new Declaration("rows", Rule.EXACTLY_ONCE, "order");
+  private static final ActionKind ORDER =
+      new ActionKind(Flows.Kind.plain("order"), node -> op -> op.ok(), 50);
+
+  @Test
+  void polls_that_are_always_due_do_not_hold_up_the_probes_and_tracers() {
+    var load = History.parse("p0 invoke order 1\np0 ok order 1\np0 invoke order 2\np0 ok order 2");
+    var schedule =
+        new Schedule(FinalWindow.from(new FinalHeal(List.of("n1"), ofSeconds(60)), 4, 0), 4);
+    Goal goal = Settling.of(List.of(ORDER), List.of(ROWS), Optional.empty()).create(load, schedule);
+    var clients = ProcessSet.of(4, false);
+    var sent = new ArrayList<Object>();
+
+    // Each step takes longer than the pause between polls. Both orders of the load are lost.
+    for (int i = 0; i < 12; i++) {
+      long now = ofSeconds(2L * i).toNanos();
+      var step = goal.due(new Context(now, clients, clients, 1), schedule).orElseThrow();
+      Op invocation = step.op().withProcess(step.process()).withTime(now).withIndex(4 + 2 * i);
+      boolean isPoll = invocation.f().equals(ROWS.f());
+      Op completion = isPoll ? invocation.ok(List.copyOf(sent)) : invocation.ok();
+      if (!isPoll) {
+        sent.add(invocation.value());
+      }
+      goal = step.rest().after(invocation, completion.withIndex(5 + 2 * i), schedule);
+    }
+
+    assertThat(sent).hasSize(1 + (int) Tracers.all(2));
+  }
+}
