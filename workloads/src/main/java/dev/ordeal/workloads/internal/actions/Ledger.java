@@ -45,6 +45,7 @@ final class Ledger {
   private final Map<Declaration, Map<Object, Integer>> states = new HashMap<>();
   private final Map<Declaration, Boolean> skipping = new HashMap<>();
   private @Nullable Entities entities;
+  private @Nullable Boolean isConsistent;
 
   private Ledger(
       Start start, List<Attempt> attempts, Set<Integer> preparations, Map<Declaration, Op> latest) {
@@ -107,6 +108,7 @@ final class Ledger {
     next.skipping.putAll(skipping);
     next.skipping.remove(observer);
     boolean isSame = next.hasSameResult(observer, this);
+    next.isConsistent = isSame ? isConsistent : null;
     if (isSame || observer.rule() != Rule.IDENTITY) {
       next.entities = entities;
       next.states.putAll(states);
@@ -145,6 +147,13 @@ final class Ledger {
 
   /** Returns whether all effects agree with the actions, and the eventual invariants hold. */
   boolean isConsistent() {
+    if (isConsistent == null) {
+      isConsistent = checkConsistency();
+    }
+    return isConsistent;
+  }
+
+  private boolean checkConsistency() {
     return latest.size() == observers().size()
         && observers().stream().noneMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
         && violations().findAny().isEmpty()
