@@ -8,6 +8,7 @@ import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** The checker for business actions, whose effects and invariants are read by observers. */
 public final class ActionCheckers {
@@ -29,6 +30,23 @@ public final class ActionCheckers {
     if (objection.isPresent()) {
       return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());
     }
+    Verdict verdict = verdict(run);
+    // The final phase does not wait for the system once an effect is beyond repair, so the effects
+    // that are only missing may still have been on their way.
+    return Optional.of(run)
+        .filter(any -> hasWrongEffect(verdict))
+        .flatMap(ActionHistory::cutShort)
+        .map(ActionCheckers::verdict)
+        .filter(ActionCheckers::hasWrongEffect)
+        .orElse(verdict);
+  }
+
+  private static boolean hasWrongEffect(Verdict verdict) {
+    Verdict effects = verdict.parts().get("effects");
+    return effects != null && effects.validity() == Verdict.Validity.INVALID;
+  }
+
+  private static Verdict verdict(ActionHistory run) {
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("observers", new ObserverCheck(run).verdict());
     // A run without a load is undecided anyway, and further findings would hide the cause.

@@ -40,8 +40,12 @@ final class ActionHistory {
   private final Entities entities;
 
   ActionHistory(History history) {
+    this(history, window(history));
+  }
+
+  private ActionHistory(History history, Optional<FinalWindow> end) {
     this.history = history;
-    this.end = window(history);
+    this.end = end;
     this.faults = new FaultContext(history);
     history
         .invocations()
@@ -142,6 +146,16 @@ final class ActionHistory {
 
   History history() {
     return history;
+  }
+
+  /**
+   * Returns a copy whose final phase counts as cut off, if that ended before it had outlasted the
+   * system's timeouts, although it could have been extended.
+   */
+  Optional<ActionHistory> cutShort() {
+    return end.filter(one -> one.deadline() < one.cap())
+        .filter(one -> one.length() < one.settings().longestTimeout().toNanos())
+        .map(one -> new ActionHistory(history, Optional.of(one.until(one.deadline(), true))));
   }
 
   Flows flows() {

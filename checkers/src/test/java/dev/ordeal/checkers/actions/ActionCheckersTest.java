@@ -47,6 +47,19 @@ class ActionCheckersTest {
 
   /** The oracle tries both explanations of an action: that it took effect, and that it did not. */
   @Test
+  void a_missing_effect_is_not_reported_if_a_duplicate_ended_the_wait_for_it() {
+    IntFunction<Script> withCap =
+        millis ->
+            new Script(10_000, millis)
+                .order(300, 1L, Op.Type.OK)
+                .order(400, 2L, Op.Type.OK)
+                .effect("rows", Rule.EXACTLY_ONCE, round -> List.of(2L, 2L));
+
+    assertThat(withCap.apply(10_000).result()).contains("lost-effect", "repeated-effect");
+    assertThat(withCap.apply(300_000).result()).isEqualTo("repeated-effect");
+  }
+
+  @Test
   void every_steady_state_is_valid_exactly_if_the_definition_allows_it() {
     var rules = List.of(EXACTLY_ONCE, AT_LEAST_ONCE, AT_MOST_ONCE);
     for (Op.Type outcome : List.of(OK, FAIL, INFO)) {

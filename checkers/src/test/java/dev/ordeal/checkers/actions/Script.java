@@ -37,7 +37,13 @@ final class Script {
 
   /** Declares another recovery time. The rounds of observations stay as they are. */
   Script(int recoveryMillis) {
-    var input = Map.of("clients", List.of("n1", "n2"), "recovery-ms", recoveryMillis);
+    this(recoveryMillis, recoveryMillis);
+  }
+
+  /** Declares a final phase that could have been extended, but was not. */
+  Script(int recoveryMillis, int capMillis) {
+    var input =
+        Map.of("clients", List.of("n1", "n2"), "recovery-ms", recoveryMillis, "cap-ms", capMillis);
     nemesis(50, "agenda", null, null);
     nemesis(2_000, "heal", input, null);
     for (int i = 0; i < 8; i++) {
