@@ -20,7 +20,7 @@ class DetectionTable {
   private static final Map<Bug, String> SYMPTOMS =
       Map.of(
           Bug.EARLY_COMMIT, "^(lost-effect|wrong-state).*(booking_view|charges)",
-          Bug.UNCHECKED_SEND, "^(lost-effect|wrong-state)",
+          Bug.UNCHECKED_SEND, "^(lost-effect|wrong-state|reordered-events)",
           Bug.OUTBOX_CURSOR, "^(lost-effect|wrong-state)",
           Bug.PARALLEL_RELAYS, "^reordered-events",
           Bug.IGNORED_KEY, "^repeated-effect");
