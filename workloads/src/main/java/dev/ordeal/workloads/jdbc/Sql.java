@@ -30,9 +30,11 @@ import org.jspecify.annotations.Nullable;
  * after the first table of its query.
  */
 public final class Sql {
+  private static final String OUTSIDE_SUBQUERY = "(?![^(]*\\))";
   private static final Pattern LIMIT =
       Pattern.compile(
-          "(?i)(?:\\blimit|\\bfetch\\s+(?:first|next)|^\\s*select\\s+top)\\s+(\\d{1,9})\\b(?![^(]*\\))");
+          "(?i)(?:\\blimit|\\bfetch\\s+(?:first|next)|^\\s*select\\s+top)\\s+(\\d{1,9})\\b"
+              + OUTSIDE_SUBQUERY);
   private static final Pattern DESCENDING = Pattern.compile("(?i)\\bdesc\\b");
   private static final Pattern DISTINCT =
       Pattern.compile("(?i)\\s*select\\s+distinct\\b(?!\\s+on\\b)");
