@@ -45,7 +45,6 @@ class ActionCheckersTest {
     return new Script().order(500, 7, outcome);
   }
 
-  /** The oracle tries both explanations of an action: that it took effect, and that it did not. */
   @Test
   void a_missing_effect_is_not_reported_if_a_duplicate_ended_the_wait_for_it() {
     IntFunction<Script> withCap =
@@ -59,6 +58,7 @@ class ActionCheckersTest {
     assertThat(withCap.apply(300_000).result()).isEqualTo("repeated-effect");
   }
 
+  /** The oracle tries both explanations of an action: that it took effect, and that it did not. */
   @Test
   void every_steady_state_is_valid_exactly_if_the_definition_allows_it() {
     var rules = List.of(EXACTLY_ONCE, AT_LEAST_ONCE, AT_MOST_ONCE);
