@@ -66,10 +66,13 @@ enum Counting {
     if (order.validity() == Validity.UNKNOWN && Deadline.current() != Deadline.NONE) {
       order = search.judge(reading);
     }
-    return order.validity() == Validity.INVALID ? order : withinBounds(tallies, finals, order);
+    return order.validity() == Validity.INVALID
+        ? order
+        : withinBounds(reading, tallies, finals, order);
   }
 
-  private Verdict withinBounds(Map<Object, Tally> tallies, FinalReads finals, Verdict order) {
+  private Verdict withinBounds(
+      Reading reading, Map<Object, Tally> tallies, FinalReads finals, Verdict order) {
     var updated = tallies.values().stream().filter(Tally::isAcknowledged).toList();
     if (updated.isEmpty()) {
       return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no increment was ever acknowledged");
@@ -92,15 +95,18 @@ enum Counting {
     if (order.validity() == Validity.UNKNOWN) {
       return order;
     }
-    for (var counter : tallies.entrySet()) {
-      Tally tally = counter.getValue();
-      var high = tally.surplus(finalState(tally, finals).selected().reads());
-      if (high.isPresent()) {
-        return Verdict.unknown(
-            Gap.Cause.CHECK_UNDECIDED,
-            outOfBounds("repeated-increment", counter.getKey(), tally, high.get()).because()
-                + ". Indeterminate increments may hide that surplus in the final reads: check every"
-                + " read with withinBounds()");
+    if (this == DURABLE) {
+      var errors = new HiddenErrors(reading.plain(), tallies.values());
+      for (var counter : tallies.entrySet()) {
+        Tally tally = counter.getValue();
+        var wrong = errors.of(tally, finalState(tally, finals).deciding());
+        if (wrong.isPresent()) {
+          return Verdict.unknown(
+              Gap.Cause.CHECK_UNDECIDED,
+              explanation(counter.getKey(), tally, wrong.get(), tally.gap(wrong.get()))
+                  + ". Indeterminate updates may hide that error in the final reads: check every"
+                  + " read with withinBounds(), or spread the updates with named()");
+        }
       }
     }
     String reason =
@@ -212,20 +218,22 @@ enum Counting {
 
   private static Anomaly outOfBounds(String name, Object key, Tally tally, ClientOperation read) {
     var gap = tally.gap(read);
-    ClientOperation before = gap.before();
-    String because =
-        "%s%s returns %d, but %s%s"
-            .formatted(
-                counter(key),
-                read.who(),
-                Tally.count(read),
-                bound(tally, read),
-                before == null
-                    ? ""
-                    : "; the count first goes wrong after %s of %d"
-                        .formatted(before.who(), Tally.count(before)));
     var witness = ClientOperation.witness(Stream.concat(gap.shown(), Stream.of(read)));
-    return new Anomaly(name, because, witness);
+    return new Anomaly(name, explanation(key, tally, read, gap), witness);
+  }
+
+  private static String explanation(Object key, Tally tally, ClientOperation read, Tally.Gap gap) {
+    ClientOperation before = gap.before();
+    return "%s%s returns %d, but %s%s"
+        .formatted(
+            counter(key),
+            read.who(),
+            Tally.count(read),
+            bound(tally, read),
+            before == null
+                ? ""
+                : "; the count first goes wrong after %s of %d"
+                    .formatted(before.who(), Tally.count(before)));
   }
 
   private static String bound(Tally tally, ClientOperation read) {

@@ -63,15 +63,14 @@ final class Tally {
         .sum();
   }
 
-  /**
-   * Returns the first read that is too high to be stale, unless a final read shows that its surplus
-   * has gone.
-   */
-  Optional<ClientOperation> surplus(List<ClientOperation> finalReads) {
-    boolean mayLast = finalReads.stream().anyMatch(read -> count(read) > least.of(read));
-    return isEverTaken || !mayLast
-        ? Optional.empty()
-        : reads.stream().filter(read -> most.isMissedBy(read, count(read))).findFirst();
+  /** Returns by how much a read is too high, or too low; zero or less if it is not. */
+  long excess(ClientOperation read, boolean isLow) {
+    return isLow ? least.of(read) - count(read) : count(read) - most.of(read);
+  }
+
+  /** Returns whether the updates between two reads cannot explain their difference. */
+  boolean isJump(ClientOperation from, ClientOperation to) {
+    return isGap(least, from, to) || isGap(most, from, to);
   }
 
   /** Returns the bound that a wrong read violates. */
@@ -122,7 +121,7 @@ final class Tally {
   }
 
   /** Returns the updates that may have taken effect between two reads. */
-  private List<ClientOperation> between(@Nullable ClientOperation before, ClientOperation after) {
+  List<ClientOperation> between(@Nullable ClientOperation before, ClientOperation after) {
     return updates.stream()
         .map(Update::operation)
         .filter(update -> !update.isFailed() && update.begin() <= after.end())

@@ -9,6 +9,8 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CountingTest {
   private final Checker exact = ServiceCheckers.exactCounter();
@@ -69,6 +71,46 @@ class CountingTest {
   void a_surplus_that_indeterminate_increments_may_hide_is_undecided() {
     assertThat(durableAfterSurplus(2).validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(durableAfterSurplus(1).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // A repeated increment, a repeated decrement and a lost increment, each during a fault.
+    "decrement, false, 1, increment, 1, UNKNOWN",
+    "decrement, false, -1, decrement, -1, UNKNOWN",
+    "increment, false, 1, increment, 2, UNKNOWN",
+    // The final read shows that the error has gone.
+    "decrement, false, 1, increment, 0, VALID",
+    "increment, false, 0, increment, 2, VALID",
+    // The system has stale reads without a fault.
+    "decrement, true, 1, increment, 1, VALID",
+    "increment, true, 1, increment, 2, VALID"
+  })
+  void a_wrong_read_after_a_fault_is_undecided_if_indeterminate_updates_may_hide_its_error(
+      String second, boolean lags, int wrong, String indeterminate, int last, Validity expected) {
+    var history =
+        """
+        1s p1 invoke increment
+        2s p1 ok increment
+        3s p1 invoke read
+        4s p1 ok read %d
+        5s nemesis invoke partition
+        5s nemesis info partition
+        6s p1 invoke %2$s
+        7s p1 ok %2$s
+        8s nemesis invoke heal
+        8s nemesis info heal
+        9s p1 invoke read
+        10s p1 ok read %3$d
+        11s p2 invoke %4$s
+        12s p2 info %4$s
+        13s p1 invoke read
+        14s p1 ok read %5$d
+        """
+            .formatted(lags ? 0 : 1, second, wrong, indeterminate, last);
+
+    assertThat(ServiceCheckers.durableCounter().check(History.parse(history)).validity())
+        .isEqualTo(expected);
   }
 
   private static Verdict durableAfterSurplus(int last) {
