@@ -13,9 +13,8 @@ import java.util.function.Function;
 
 /** Decides which plans crash the first start of a cluster. */
 final class FirstStarts {
-
-  /** The inverse of the share of the trial's time that a sweep adds for the first start. */
-  private static final int SWEEP_SHARE = 10;
+  /** The inverse of the share of the trial's time that the default plan adds for this. */
+  private static final int SHARE = 20;
 
   private FirstStarts() {}
 
@@ -29,25 +28,12 @@ final class FirstStarts {
   private static Optional<FirstStartCrashes> ofPart(Plan part, Backend backend, Duration time) {
     if (part instanceof CrashFirstStart named) {
       return Optional.of(
-          new FirstStartCrashes(
-              chosen(named.nodes()), List.of(), named.budget(), named.changes(), true, false));
-    } else if (part instanceof Sweep sweep
-        && sweep.actions().contains(Sweep.Action.FIRST_START)
-        && !backend.name().equals("simulated")) {
-      return Optional.of(
-          new FirstStartCrashes(
-              chosen(sweep.nodes()),
-              sweep.packages(),
-              time.dividedBy(SWEEP_SHARE),
-              List.of(),
-              false,
-              true));
+          new FirstStartCrashes(chosen(named.nodes()), named.budget(), named.changes(), true));
     } else if (part instanceof Everything everything
         && !everything.without().contains(Everything.FIRST_START)
         && backend.name().equals("services")) {
       Function<Cluster, List<Node>> nodes = cluster -> StackPlan.crashable(everything, cluster);
-      Duration budget = time.dividedBy(2 * SWEEP_SHARE);
-      return Optional.of(new FirstStartCrashes(nodes, List.of(), budget, List.of(), false, true));
+      return Optional.of(new FirstStartCrashes(nodes, time.dividedBy(SHARE), List.of(), false));
     }
     return Optional.empty();
   }

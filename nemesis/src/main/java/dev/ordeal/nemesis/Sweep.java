@@ -42,12 +42,7 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
     /** Makes a file call throw before its effect. Not a default. */
     DISK_ERROR,
     /** Delays each call by 3 s, while the other threads run. Not a default. */
-    DELAY,
-    /**
-     * Crashes the nodes during their first start, as {@link Plan#crashFirstStart()} does. This adds
-     * up to a tenth to the trial's time.
-     */
-    FIRST_START;
+    DELAY;
 
     String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -66,7 +61,7 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
 
     Fault fault() {
       return switch (this) {
-        case CRASH, FIRST_START -> Fault.kill(Targets.it());
+        case CRASH -> Fault.kill(Targets.it());
         case POWER_LOSS -> Fault.powerLoss(Targets.it());
         case NETWORK_ERROR, DISK_ERROR -> Fault.failCall();
         case DELAY -> Fault.delayCall();
@@ -74,8 +69,7 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
     }
   }
 
-  static final Set<Action> USUAL =
-      Set.of(Action.CRASH, Action.POWER_LOSS, Action.NETWORK_ERROR, Action.FIRST_START);
+  static final Set<Action> USUAL = Set.of(Action.CRASH, Action.POWER_LOSS, Action.NETWORK_ERROR);
 
   /**
    * Creates a sweep.
@@ -89,9 +83,6 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
           "a sweep needs all nodes or named nodes, but was given " + nodes.word());
     } else if (actions.isEmpty()) {
       throw new IllegalArgumentException("a sweep needs at least one action");
-    } else if (actions.equals(Set.of(Action.FIRST_START))) {
-      throw new IllegalArgumentException(
-          "a sweep needs an action besides first-start; use crash-first-start for that alone");
     }
     packages.forEach(name -> require(name + ".Class", name, "a package such as com.example.shop"));
     methods.forEach(
@@ -140,17 +131,13 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
       }
     }
     return actions.equals(USUAL) && cluster.capability(Disks.class).isEmpty()
-        ? with(Action.CRASH, Action.NETWORK_ERROR, Action.FIRST_START)
+        ? with(Action.CRASH, Action.NETWORK_ERROR)
         : this;
   }
 
   @Override
   public List<Fault> faults() {
-    return actions.stream()
-        .filter(action -> action != Action.FIRST_START)
-        .map(Action::fault)
-        .distinct()
-        .toList();
+    return actions.stream().map(Action::fault).distinct().toList();
   }
 
   @Override

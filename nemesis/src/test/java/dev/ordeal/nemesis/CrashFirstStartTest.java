@@ -12,6 +12,8 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
@@ -59,8 +61,21 @@ class CrashFirstStartTest {
   }
 
   @Test
-  void a_sweep_goes_on_after_a_failed_first_start_and_reports_it_too() {
-    Run run = trial(Migrating.Mode.LOCKING, "sweep all").recovery(ofSeconds(1)).run();
+  void a_sweep_does_not_crash_the_first_start() {
+    Run run = trial(Migrating.Mode.LOCKING, "sweep all").run();
+
+    assertThat(FirstStartReport.in(run.history())).isEmpty();
+  }
+
+  @Test
+  void the_default_plan_goes_on_after_a_failed_first_start_and_reports_it_too() {
+    var server = JavaCommand.of(Migrating.class).arguments("${port}", "LOCKING");
+    Run run =
+        trial(Migrating.Mode.LOCKING, "everything")
+            .on(Stack.of(Service.java("app", server).probe(Question.none())))
+            .time(ofSeconds(2))
+            .recovery(ofSeconds(1))
+            .run();
 
     var anomalies = run.assertAnomaly("failed-restart").verdict().anomalies();
     assertThat(anomalies.get(anomalies.size() - 1).because()).contains("in its first start");

@@ -95,8 +95,7 @@ public final class Agent extends Thread {
             new DataFolder(command[1]), new Peers(List.of(command).subList(2, command.length)));
         points.beginAudit();
       }
-      case Protocol.WATCH_CHANGES ->
-          points.watchChanges(List.of(Arrays.copyOfRange(command, 1, command.length)));
+      case Protocol.WATCH_CHANGES -> points.changes.watch(true);
       case Protocol.IGNORE_CHANGES -> points.changes.watch(false);
       case Protocol.AUDIT -> points.audit(command[1]);
       case Protocol.METHOD -> transformer.addMethod(command[1]);

@@ -112,11 +112,6 @@ final class Points
     refresh();
   }
 
-  void watchChanges(List<String> packages) {
-    application = Application.of(packages);
-    changes.watch(true);
-  }
-
   /** Takes the class that a launcher, such as Spring Boot's, runs as the real main class. */
   @Override
   public void accept(String mainClass) {

@@ -41,7 +41,7 @@ public final class Protocol {
 
   /**
    * To the agent: hold each thread that has made a durable change, and report it as a {@link
-   * #CHANGE}. The fields are the application's packages, if known.
+   * #CHANGE}.
    */
   public static final String WATCH_CHANGES = "watch-changes";
 

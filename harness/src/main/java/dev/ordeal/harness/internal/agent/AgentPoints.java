@@ -92,13 +92,12 @@ final class AgentPoints implements JvmPoints {
   }
 
   @Override
-  public Runnable watchChanges(List<Node> nodes, List<String> packages, Consumer<Change> listener) {
-    Object[] watch = Stream.concat(Stream.of(Protocol.WATCH_CHANGES), packages.stream()).toArray();
+  public Runnable watchChanges(List<Node> nodes, Consumer<Change> listener) {
     each(
         nodes,
         (node, agent) -> {
           changing.put(node.name(), (link, fields) -> listener.accept(change(node, link, fields)));
-          agent.replace(Protocol.WATCH_CHANGES, watch);
+          agent.replace(Protocol.WATCH_CHANGES, Protocol.WATCH_CHANGES);
         });
     return () ->
         each(

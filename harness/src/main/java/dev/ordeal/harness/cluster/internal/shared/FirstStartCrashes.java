@@ -12,20 +12,17 @@ import java.util.function.Function;
  * A plan's request to crash JVM nodes during the first start of the cluster.
  *
  * @param targets returns the nodes, of which some may not be JVMs; no node runs yet
- * @param packages the application's packages, or none to derive them from the main class
  * @param budget the time that the repeated starts may take; one crash is always made
  * @param changes the only durable changes after which to crash, counted from 1; empty to choose
- * @param isRequired whether a run without such a crash is inconclusive
- * @param continues whether the trial runs on a fresh cluster after a node has failed to start, so
- *     that this failure hides no other; otherwise the run ends at once
+ * @param isRequired whether the plan names this fault. A run without such a crash is then
+ *     inconclusive, and a failed start ends it at once. Otherwise the trial continues on a fresh
+ *     cluster, so that this failure hides no other.
  */
 public record FirstStartCrashes(
     Function<Cluster, List<Node>> targets,
-    List<String> packages,
     Duration budget,
     List<Integer> changes,
-    boolean isRequired,
-    boolean continues) {
+    boolean isRequired) {
 
   /** A nemesis whose plan may make this request. */
   public interface Source {

@@ -97,7 +97,7 @@ public interface JvmPoints {
    * Reports the changes that the nodes make before they are ready, until the returned action runs.
    * The listener must end each hit, now or later.
    */
-  Runnable watchChanges(List<Node> nodes, List<String> packages, Consumer<Change> listener);
+  Runnable watchChanges(List<Node> nodes, Consumer<Change> listener);
 
   /** Returns the hooks that do not work in a node, once its agent has tested them. */
   Optional<List<String>> brokenHooks(Node node);

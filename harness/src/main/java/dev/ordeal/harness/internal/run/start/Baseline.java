@@ -37,10 +37,7 @@ final class Baseline implements FirstStartHook {
     cluster
         .capability(JvmPoints.class)
         .ifPresent(
-            points ->
-                detach =
-                    points.watchChanges(
-                        request.targets().apply(cluster), request.packages(), this::add));
+            points -> detach = points.watchChanges(request.targets().apply(cluster), this::add));
   }
 
   private synchronized void add(Change change) {

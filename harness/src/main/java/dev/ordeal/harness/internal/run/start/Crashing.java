@@ -83,7 +83,7 @@ final class Crashing implements FirstStartHook {
         cluster
             .capability(JvmPoints.class)
             .orElseThrow()
-            .watchChanges(request.targets().apply(cluster), request.packages(), this::reached);
+            .watchChanges(request.targets().apply(cluster), this::reached);
   }
 
   /** A change that a restart repeats has had its turn. One that only recovery makes has not. */

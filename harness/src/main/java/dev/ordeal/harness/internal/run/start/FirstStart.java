@@ -85,7 +85,7 @@ public record FirstStart(Cluster cluster, Optional<FirstStartReport> report, boo
     var report =
         Optional.of(
             new FirstStartReport(steps.size(), crashes, failures, why, request.isRequired()));
-    if (failures.isEmpty() || !request.continues()) {
+    if (failures.isEmpty() || request.isRequired()) {
       return new FirstStart(second, report, failures.isEmpty());
     }
     if (failures.stream().anyMatch(one -> !one.expected())) {
