@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checkers.timeline.internal.shared.FirstStartReport;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Services;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  */
 public record Everything(List<Fault> without, List<String> exempt) implements NamedPlan {
   /** Stands for the crashes during the first start among the faults that are left out. */
-  static final Fault FIRST_START = new Fault("crash-first-start", "restart", Map.of());
+  static final Fault FIRST_START = new Fault(FirstStartReport.FAULT, "restart", Map.of());
 
   /** Makes defensive copies of the lists of omitted faults and exempt nodes. */
   public Everything {

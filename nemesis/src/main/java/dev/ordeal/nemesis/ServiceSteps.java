@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.nemesis.DependencyStages.Stage;
 import dev.ordeal.nemesis.DependencyStages.Step;
+import dev.ordeal.nemesis.internal.injection.Key;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.function.Predicate;
  * @param nodes those of its nodes that faults may target
  */
 record ServiceSteps(Member service, List<String> nodes, List<Member> dependencies) {
-  private static final Duration GRACE = ofSeconds(30);
-
   /** Returns the nodes in turn, one in each pass. */
   private Targets one(int pass) {
     return nodes.size() == 1 ? all() : Targets.named(nodes.get(pass % nodes.size()));
@@ -64,7 +63,7 @@ record ServiceSteps(Member service, List<String> nodes, List<Member> dependencie
     Fault deploy =
         versions.isEmpty()
             ? Fault.deploy(all())
-            : Fault.deploy(all(), GRACE, versions.get(Math.min(pass, versions.size() - 1)));
+            : Fault.deploy(all(), Key.GRACE, versions.get(Math.min(pass, versions.size() - 1)));
     return step("deployment", deploy, 0).afterIdle(service.lossWindow());
   }
 

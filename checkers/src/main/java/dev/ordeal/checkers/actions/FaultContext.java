@@ -52,14 +52,14 @@ final class FaultContext {
   long lastPassedCheck(long before) {
     long passed = 0;
     boolean isChecking = false;
-    for (int at = 0; at < history.size() && history.time(at) <= before; at++) {
-      if (history.process(at) == Op.NEMESIS) {
-        if (isChecking && history.f(at).equals(StepMarks.RECOVERED)) {
-          passed = history.time(at);
-          isChecking = false;
-        }
-        isChecking |= history.type(at).completes() && FinalHeal.isTentative(history, at);
+    for (int at = history.nextOfNemesis(0);
+        at < history.size() && history.time(at) <= before;
+        at = history.nextOfNemesis(at + 1)) {
+      if (isChecking && history.f(at).equals(StepMarks.RECOVERED)) {
+        passed = history.time(at);
+        isChecking = false;
       }
+      isChecking |= history.type(at).completes() && FinalHeal.isTentative(history, at);
     }
     return passed;
   }

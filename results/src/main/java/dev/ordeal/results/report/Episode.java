@@ -45,10 +45,10 @@ record Episode(List<AppliedFault> faults, Optional<Op> step) {
 
   private static List<Episode> steps(History history, List<AppliedFault> faults) {
     var steps = new ArrayList<Episode>();
-    for (int at = next(history, 0, StepMarks.STEP); at < history.size(); ) {
+    for (int at = StepMarks.next(history, 0, StepMarks.STEP); at < history.size(); ) {
       int from = at;
-      at = next(history, at + 1, StepMarks.STEP);
-      int to = Math.min(at, next(history, from, StepMarks.RECOVERED));
+      at = StepMarks.next(history, at + 1, StepMarks.STEP);
+      int to = Math.min(at, StepMarks.next(history, from, StepMarks.RECOVERED));
       var own =
           faults.stream()
               .filter(one -> one.began().position() > from && one.began().position() < to)
@@ -58,15 +58,6 @@ record Episode(List<AppliedFault> faults, Optional<Op> step) {
       }
     }
     return steps;
-  }
-
-  /** Returns the position of the next invocation of a mark, or else the size of the history. */
-  static int next(History history, int from, String mark) {
-    int at = history.nextOfNemesis(Math.min(from, history.size()));
-    while (at < history.size() && (history.type(at).completes() || !history.f(at).equals(mark))) {
-      at = history.nextOfNemesis(at + 1);
-    }
-    return Math.min(at, history.size());
   }
 
   /** A fault at a point stands out from those around it, such as the restart that leads there. */

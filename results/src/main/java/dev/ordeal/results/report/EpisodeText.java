@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 record EpisodeText(FaultTimeline timeline) {
   static final int WIDTH = 200;
 
-  /** More different faults at once are no explanation. */
-  private static final int MOST_FAULTS = 3;
+  /** More faults at once are no explanation. A step of the default plan has up to four. */
+  private static final int MOST_FAULTS = 4;
 
   private static final String UNDER_LOAD = "when 20 ok *: ";
 

@@ -127,15 +127,18 @@ public final class FailureText {
       ActiveFaults faults,
       boolean isBrief) {
     History history = summary.timeline().history();
+    Anomaly first = verdict.anomalies().get(0);
     var below = new Screen();
     if (!isBrief) {
-      explain(below, verdict.anomalies().get(0));
+      explain(below, first);
     }
     below.paragraph("isolation:   ", IsolationText.of(verdict), 1);
     suspect.ifPresent(one -> below.paragraph(one.label() + ":     ", one.text(), 2));
+    suspect.ifPresent(
+        one -> below.paragraph("hint:        ", one.hint(first, info.cluster().services()), 2));
     below.paragraph("also:        ", hiddenFirstStart(verdict), 2);
     below.paragraph("faults then: ", faults.text(), 2);
-    below.paragraph("clients:     ", clients(info, verdict.anomalies().get(0).witness()), 1);
+    below.paragraph("clients:     ", clients(info, first.witness()), 1);
     below.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), isBrief ? 1 : 2);
     below.paragraph("faults:      ", summary.text(verdict.evidence()), isBrief ? 1 : 3);
     below.paragraph("heal failed: ", summary.failedHeal(), 2);

@@ -78,7 +78,7 @@ final class FaultSummary {
    */
   String moreTime() {
     History history = timeline.history();
-    boolean hasSteps = Episode.next(history, 0, StepMarks.STEP) < history.size();
+    boolean hasSteps = StepMarks.next(history, 0, StepMarks.STEP) < history.size();
     if (!isEverything || hasSteps || history.size() == 0) {
       return Gap.Cause.FAULT_NOT_APPLIED.hint();
     }

@@ -50,8 +50,8 @@ record Onset(History history, Anomaly anomaly, List<Episode> episodes) {
     int last = episodes.size() - 1;
     int from = episodes.get(last).first().began().position();
     boolean hasFailed =
-        Episode.next(history, from, StepMarks.CHECK) < history.size()
-            && Episode.next(history, from, StepMarks.RECOVERED) == history.size();
+        StepMarks.next(history, from, StepMarks.CHECK) < history.size()
+            && StepMarks.next(history, from, StepMarks.RECOVERED) == history.size();
     // A check may pass while a rare operation fails, and finds a loss only when it reads.
     boolean isEarlier = outage().orElse(last) < last || anomaly.isDataLoss();
     return hasFailed && !isEarlier ? OptionalInt.of(last) : OptionalInt.empty();
@@ -189,13 +189,14 @@ record Onset(History history, Anomaly anomaly, List<Episode> episodes) {
     int recovered =
         episode.step().isEmpty()
             ? history.size()
-            : Episode.next(history, from, StepMarks.RECOVERED);
+            : StepMarks.next(history, from, StepMarks.RECOVERED);
     return recovered < history.size() ? history.time(recovered) : episode.ended();
   }
 
   /** Returns when the first operation began whose id the violating result lists. */
   private OptionalLong firstListed() {
-    if (!(anomaly.breaks().value() instanceof Collection<?> ids)) {
+    // After a loss, the result lists the ids that remain.
+    if (anomaly.isDataLoss() || !(anomaly.breaks().value() instanceof Collection<?> ids)) {
       return OptionalLong.empty();
     }
     var listed = ids.stream().map(String::valueOf).collect(Collectors.toSet());
@@ -225,7 +226,17 @@ record Onset(History history, Anomaly anomaly, List<Episode> episodes) {
         }
       }
     }
-    return Math.max(seen, youngestMissing(first, read));
+    long youngest = youngestMissing(first, read);
+    return Math.max(seen, mayDestroyDataAfter(youngest) ? youngest : first.time());
+  }
+
+  /** Otherwise the elements were lost one after another, as they are behind a dead consumer. */
+  private boolean mayDestroyDataAfter(long time) {
+    return episodes.stream()
+        .filter(one -> end(one) >= time)
+        .limit(1)
+        .flatMap(one -> one.faults().stream())
+        .anyMatch(one -> one.isCrash() || one.losesDiskData() || one.point().isPresent());
   }
 
   private long youngestMissing(Op first, Op read) {

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.FirstStartReport;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.shared.ShellSyntax;
+import dev.ordeal.results.run.RunInfo.ServiceInfo;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +34,9 @@ record Suspect(String text, boolean isCulprit, Optional<String> plan, List<Appli
     long until = anomaly.witness().stream().mapToLong(Op::time).max().orElse(Long.MAX_VALUE);
     var episodes = Episode.in(timeline).stream().filter(one -> one.began() <= until).toList();
     if (episodes.isEmpty()) {
-      return firstStart.flatMap(Suspect::of);
+      // The default plan always crashes the first start, also if the bug needs no fault.
+      return firstStart.flatMap(
+          report -> of(report).map(one -> report.isRequired() ? one : one.unlikely()));
     }
     var found = new Onset(timeline.history(), anomaly, episodes).find();
     Episode episode = episodes.get(found.index());
@@ -64,6 +67,37 @@ record Suspect(String text, boolean isCulprit, Optional<String> plan, List<Appli
                         "%s %s after change %d"
                             .formatted(FirstStartReport.FAULT, crash.node(), crash.change())),
                     List.of()));
+  }
+
+  private Suspect unlikely() {
+    return new Suspect("no fault; less likely: " + text, false, Optional.of("no faults"), faults);
+  }
+
+  /** Returns how to accept the loss, if a dependency's crash has lost an earlier write. */
+  String hint(Anomaly anomaly, List<ServiceInfo> services) {
+    long written =
+        anomaly.witness().stream()
+            .filter(op -> op.type() == Op.Type.OK)
+            .mapToLong(Op::time)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    var crashed =
+        faults.stream()
+            .filter(fault -> fault.isCrash() && anomaly.isDataLoss())
+            .filter(fault -> written < fault.began().time())
+            .flatMap(fault -> fault.targets().nodes().stream())
+            .toList();
+    return services.stream()
+        .filter(one -> one.nodes().stream().anyMatch(crashed::contains))
+        .map(ServiceInfo::name)
+        .filter(name -> services.stream().anyMatch(one -> one.dependencies().contains(name)))
+        .findFirst()
+        .map(
+            name ->
+                ("if %s may lose recent writes in production, declare mayLoseWrites(...); if it"
+                        + " keeps nothing on disk, exemptFromFaults()")
+                    .formatted(ValueText.escape(name, EpisodeText.WIDTH)))
+        .orElse("");
   }
 
   String label() {

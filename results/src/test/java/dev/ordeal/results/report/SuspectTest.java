@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.results.run.RunInfo.ServiceInfo;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -132,5 +135,69 @@ class SuspectTest {
     var lost = Anomaly.of("lost-element", "", history.get(1), history.get(history.size() - 1));
 
     assertThat(suspect(history, lost).orElseThrow().text()).startsWith("kill n2");
+  }
+
+  @Test
+  void losses_that_outlast_a_fault_are_not_blamed_on_a_later_one_that_destroys_no_data() {
+    var history =
+        History.parse(
+            WORKS.formatted(0)
+                + WORKS.formatted(1)
+                + kill(2, "n1")
+                + WORKS.formatted(4)
+                + kill(5, "n2").replace("kill", "pause").replace("restart", "resume")
+                + "8s p0 invoke read\n8s p0 ok read [0]\n");
+    var lost = Anomaly.of("lost-element", "", history.get(3), history.get(history.size() - 1));
+    var timeline = FaultTimeline.of(history, Map.of("kill", "restart", "pause", "resume"));
+
+    assertThat(Suspect.of(timeline, lost).orElseThrow().text()).startsWith("kill n1");
+  }
+
+  @Test
+  void a_loss_after_all_faults_is_not_blamed_on_the_first_for_the_elements_that_remain() {
+    var history =
+        History.parse(
+            WORKS.formatted(0)
+                + kill(1, "n1")
+                + kill(3, "n2")
+                + WORKS.formatted(5)
+                + "8s p0 invoke read\n8s p0 ok read [0]\n");
+    int last = history.size() - 1;
+    var lost = Anomaly.of("lost-element", "", history.get(last - 2), history.get(last));
+
+    assertThat(suspect(history, lost).orElseThrow().text()).startsWith("kill n2");
+  }
+
+  @Test
+  void a_crash_of_the_first_start_is_the_culprit_of_a_later_anomaly_only_if_the_plan_names_it() {
+    String history =
+        """
+        0s nemesis invoke first-start
+        0s nemesis info first-start {required %s, crashed [{node app, change 1, point commit}]}
+        """;
+
+    assertThat(suspect(history.formatted(true) + FAILS.formatted(3), 3_000L).isCulprit()).isTrue();
+    Suspect included = suspect(history.formatted(false) + FAILS.formatted(3), 3_000L);
+    assertThat(included.text()).startsWith("no fault; less likely: crash commit");
+    assertThat(included.confirmation().orElseThrow()).contains("no faults");
+  }
+
+  @Test
+  void only_a_write_that_a_dependency_lost_in_its_crash_gets_the_hint_to_declare_the_loss() {
+    var services =
+        List.of(
+            new ServiceInfo("db", "redis", List.of("db"), List.of(), false, false),
+            new ServiceInfo("app", "java", List.of("app"), List.of("db"), false, true));
+
+    assertThat(hint(WORKS.formatted(0) + kill(1, "db"), services)).startsWith("if db may lose");
+    assertThat(hint(WORKS.formatted(0) + kill(1, "app"), services)).isEmpty();
+    assertThat(hint(kill(1, "db") + WORKS.formatted(3), services)).isEmpty();
+  }
+
+  private static String hint(String before, List<ServiceInfo> services) {
+    var history = History.parse(before + "8s p0 invoke read\n8s p0 ok read []\n");
+    var witness = history.stream().filter(op -> op.type() == Op.Type.OK).toArray(Op[]::new);
+    var lost = Anomaly.of("lost-element", "", witness);
+    return suspect(history, lost).orElseThrow().hint(lost, services);
   }
 }

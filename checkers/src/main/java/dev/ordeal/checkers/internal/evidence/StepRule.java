@@ -54,7 +54,7 @@ public final class StepRule {
   /** Returns whether the system failed a check of its recovery, which ended the load. */
   static boolean hasEndedEarly(History history) {
     return FinalHeal.isTentative(history, FinalHeal.position(history).orElse(-1))
-        || history.stream().anyMatch(op -> op.isNemesis() && op.f().equals(StepMarks.UNRECOVERED));
+        || StepMarks.next(history, 0, StepMarks.UNRECOVERED) < history.size();
   }
 
   private static Gap unrecovered(long time) {

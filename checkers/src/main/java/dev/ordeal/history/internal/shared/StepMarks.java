@@ -1,5 +1,6 @@
 package dev.ordeal.history.internal.shared;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.ids.internal.shared.NemesisIds;
 
@@ -47,6 +48,15 @@ public final class StepMarks {
   public static final String MISSED = "missed";
 
   private StepMarks() {}
+
+  /** Returns the position of the next invocation of a mark, or else the size of the history. */
+  public static int next(History history, int from, String mark) {
+    int at = history.nextOfNemesis(Math.min(from, history.size()));
+    while (at < history.size() && (history.type(at).completes() || !history.f(at).equals(mark))) {
+      at = history.nextOfNemesis(at + 1);
+    }
+    return Math.min(at, history.size());
+  }
 
   /**
    * Returns whether an op injects the fault in an {@link #IDLE} field, with which its id begins.

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import dev.ordeal.nemesis.internal.text.TimeText;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -10,6 +12,8 @@ import java.util.Optional;
  * @param defaultValue the value that is filled in if a fault gives none
  */
 public record Key(String name, ValueType type, boolean isRequired, Optional<String> defaultValue) {
+  /** The default grace period of a deployment, as in Kubernetes. */
+  public static final Duration GRACE = Duration.ofSeconds(30);
 
   /** Returns the key that a word in a kind's form stands for. */
   static Key of(String word) {
@@ -34,7 +38,7 @@ public record Key(String name, ValueType type, boolean isRequired, Optional<Stri
       case "memory-left" -> required("left", ValueType.MEBIBYTES);
       case "files-left" -> required("left", ValueType.COUNT);
       case "for" -> required(word, ValueType.MILLISECONDS);
-      case "grace" -> new Key(word, ValueType.GRACE, false, Optional.of("30 s"));
+      case "grace" -> new Key(word, ValueType.GRACE, false, Optional.of(TimeText.of(GRACE)));
       case "version" -> new Key(word, ValueType.VERSION, false, Optional.empty());
       case "old" -> new Key(word, ValueType.OLD_PRIMARY, false, Optional.of("read-only"));
       case "offset" -> required(word, ValueType.OFFSET);

@@ -19,7 +19,8 @@ public record PlainFields(Map<?, ?> map) {
     return Objects.toString(map.get(key), "");
   }
 
-  long number(String key) {
+  /** Returns a whole number. */
+  public long number(String key) {
     return map.get(key) instanceof Number number ? number.longValue() : 0;
   }
 
@@ -33,7 +34,8 @@ public record PlainFields(Map<?, ?> map) {
     return list(key).stream().map(String::valueOf).toList();
   }
 
-  <T> List<T> each(String key, Function<PlainFields, T> reader) {
+  /** Reads a list of maps. */
+  public <T> List<T> each(String key, Function<PlainFields, T> reader) {
     return list(key).stream().map(PlainFields::of).map(reader).toList();
   }
 
