@@ -48,5 +48,15 @@
       <artifactId>curator-test</artifactId>
       <version>5.9.0</version>
     </dependency>
+    <dependency>
+      <groupId>net.greghaines</groupId>
+      <artifactId>jesque</artifactId>
+      <version>2.2.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.paho</groupId>
+      <artifactId>org.eclipse.paho.client.mqttv3</artifactId>
+      <version>1.2.5</version>
+    </dependency>
   </dependencies>
 </project>

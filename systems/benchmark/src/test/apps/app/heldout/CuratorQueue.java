@@ -33,7 +33,18 @@ public class CuratorQueue implements QueueConsumer<String>, QueueSerializer<Stri
             .buildQueue();
     queue.start();
     App.onShutdown(queue::close);
+    App.every(1000, "unlock", () -> removeOrphanedLocks(curator));
     App.serve(id -> queue.put("" + id));
+  }
+
+  /** Avoids another defect: a lock stays if the response to its creation is lost. */
+  private static void removeOrphanedLocks(CuratorFramework curator) throws Exception {
+    for (String name : curator.getChildren().forPath("/locks")) {
+      var lock = curator.checkExists().forPath("/locks/" + name);
+      if (lock != null && lock.getCtime() < System.currentTimeMillis() - 3000) {
+        curator.delete().quietly().forPath("/locks/" + name);
+      }
+    }
   }
 
   @Override

@@ -101,7 +101,7 @@ public final class HeldOutCases {
             .buggy("org.springframework.data:spring-data-redis:3.2.1", "redis.clients:jedis:5.0.2")
             .safeSetting()
             .current(
-                "org.springframework.data:spring-data-redis:4.2.1", "redis.clients:jedis:7.5.3")
+                "org.springframework.data:spring-data-redis:4.2.1", "redis.clients:jedis:8.0.2")
             .application("heldout.SpringStreams", LOGGING)
             .needs(Fixture::redis)
             .effect(fixture -> atLeastOnce(fixture.recorded("done")))
