@@ -49,6 +49,7 @@ class DetectionTable {
           Bug.NO_COMPENSATION, "at (Payments.java:33|Orders.java:(41|47|55)|Stock|Events.java:38)");
 
   private static final boolean SWEEPS = Boolean.getBoolean("shop.sweep");
+  private static final boolean HAS_DEFAULT_PLAN = Boolean.getBoolean("shop.everything");
 
   private record Result(Bug bug, long seed, boolean expected, String found, String where) {
     @Override
@@ -87,7 +88,10 @@ class DetectionTable {
   private static Result run(Bug bug, long seed) {
     try {
       Trial trial = Trial.named("shop-" + bug).seed(seed).quiet();
-      Run run = SWEEPS ? sweep(trial, bug) : ShopTest.run(trial, bug);
+      Run run =
+          SWEEPS
+              ? sweep(trial, bug)
+              : HAS_DEFAULT_PLAN ? everything(trial, bug) : ShopTest.run(trial, bug);
       boolean expected =
           bug == Bug.NONE
               ? run.outcome() == Outcome.VALID
@@ -98,6 +102,13 @@ class DetectionTable {
       return new Result(bug, seed, expected, found, "" + run.directory());
     } catch (Exception | AssertionError failure) {
       return new Result(bug, seed, false, failure.getClass().getSimpleName(), failure.getMessage());
+    }
+  }
+
+  private static Run everything(Trial trial, Bug bug) throws IOException {
+    try (var stub = new PaymentStub()) {
+      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
+      return ShopTrial.of(trial, stack, stub).faults(Plan.everything()).time(ofMinutes(5)).run();
     }
   }
 
