@@ -20,7 +20,8 @@ public final class StepRule {
       new Gap(Cause.INTERRUPTED, "The trial ended at a check between two faults.");
   private static final Gap OUT_OF_TIME =
       new Gap(
-          Cause.FAULT_NOT_APPLIED, "The time ended before every link and service had met a fault.");
+          Cause.FAULT_NOT_APPLIED,
+          "The time ended before the plan had tested each link and service to the end.");
 
   private StepRule() {}
 
