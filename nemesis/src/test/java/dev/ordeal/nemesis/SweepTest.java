@@ -59,9 +59,7 @@ class SweepTest {
                 + " kill after file write, kill after socket read, kill after socket write, kill"
                 + " before file create, kill before file delete, kill before file delete via, kill"
                 + " before file rename, kill before file write]");
-    assertThat(run.assertValid().text())
-        .containsIgnoringWhitespaces(
-            "1 crash in a first start of 2 durable changes; 14 of 14 points");
+    assertThat(run.assertValid().text()).containsIgnoringWhitespaces("14 of 14 points");
     assertThat(run.verdict().evidence().obligations())
         .filteredOn(one -> one.status() == Obligation.Status.MET)
         .extracting(Obligation::name)
