@@ -19,8 +19,7 @@ public record PlainFields(Map<?, ?> map) {
     return Objects.toString(map.get(key), "");
   }
 
-  /** Returns a whole number. */
-  public long number(String key) {
+  long number(String key) {
     return map.get(key) instanceof Number number ? number.longValue() : 0;
   }
 
@@ -34,8 +33,7 @@ public record PlainFields(Map<?, ?> map) {
     return list(key).stream().map(String::valueOf).toList();
   }
 
-  /** Reads a list of maps. */
-  public <T> List<T> each(String key, Function<PlainFields, T> reader) {
+  <T> List<T> each(String key, Function<PlainFields, T> reader) {
     return list(key).stream().map(PlainFields::of).map(reader).toList();
   }
 

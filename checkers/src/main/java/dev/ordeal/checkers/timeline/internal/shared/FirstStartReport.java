@@ -1,13 +1,14 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
-import dev.ordeal.checkers.facts.internal.shared.PlainFields;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The crashes during the first start of a cluster. They precede the history, whose first op records
@@ -41,11 +42,6 @@ public record FirstStartReport(
    * @param stack the frames of the thread that made the change, innermost first
    */
   public record Crash(String node, int change, String point, List<String> stack) {
-    private static Crash of(PlainFields data) {
-      return new Crash(
-          data.text("node"), (int) data.number("change"), data.text("point"), data.texts("stack"));
-    }
-
     private Map<String, Object> data() {
       var data = new LinkedHashMap<String, Object>();
       data.put("node", node);
@@ -79,14 +75,32 @@ public record FirstStartReport(
     if (!op.isNemesis() || !op.f().equals(MARK) || !(op.value() instanceof Map<?, ?> value)) {
       return Optional.empty();
     }
-    var fields = new PlainFields(value);
+    var crashes = new ArrayList<Crash>();
+    for (Object one : list(value.get("crashed"))) {
+      if (one instanceof Map<?, ?> crash) {
+        crashes.add(
+            new Crash(
+                String.valueOf(crash.get("node")),
+                number(crash.get("change")),
+                String.valueOf(crash.get("point")),
+                list(crash.get("stack")).stream().map(String::valueOf).toList()));
+      }
+    }
     return Optional.of(
         new FirstStartReport(
-            (int) fields.number("changes"),
-            fields.each("crashed", Crash::of),
-            FailedStart.in(fields.each(FailedStart.KEY, PlainFields::map)),
-            fields.text("omitted"),
-            fields.flag("required")));
+            number(value.get("changes")),
+            crashes,
+            FailedStart.in(list(value.get(FailedStart.KEY))),
+            value.get("omitted") instanceof String why ? why : "",
+            Boolean.TRUE.equals(value.get("required"))));
+  }
+
+  private static List<?> list(@Nullable Object value) {
+    return value instanceof List<?> list ? list : List.of();
+  }
+
+  private static int number(@Nullable Object value) {
+    return value instanceof Number number ? number.intValue() : 0;
   }
 
   /** Returns the last crash, if there was one. */
