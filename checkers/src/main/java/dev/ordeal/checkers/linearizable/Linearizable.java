@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,9 @@ public final class Linearizable<S> implements Checker {
 
   /** The budget of each key in the first pass. */
   private static final long FIRST_BUDGET_STEPS = 50_000;
+
+  /** The budget per operation of a search that ignores ties. They may be what bounds the search. */
+  private static final long UNTIED_STEPS = 2_000;
 
   /** The maximum number of non-linearizable keys that are explained. */
   private static final int SHOWN_KEYS = 3;
@@ -153,7 +157,7 @@ public final class Linearizable<S> implements Checker {
 
   private Verdict judge(History history) {
     var whole = Problem.of(history, model);
-    List<ObjectDecision> parts = apart(whole);
+    List<ObjectDecision> parts = withoutTies(whole).orElseGet(() -> apart(whole));
     Optional<String> objection = objection(history, parts);
     if (objection.isPresent() && whole.isTied() && parts.size() > 1) {
       parts = together(whole);
@@ -189,6 +193,42 @@ public final class Linearizable<S> implements Checker {
     return model.structure() instanceof Structure.Counter
         ? CounterResults.qualify(history, verdict)
         : verdict;
+  }
+
+  /**
+   * Decides a history with coarse times as if a process's touching operations were concurrent,
+   * which is much easier. A violation is then certain, and linearizations can mostly be repaired.
+   */
+  private Optional<List<ObjectDecision>> withoutTies(Problem whole) {
+    // A model that knows its callers may rely on the order of their calls.
+    if (!whole.isTied() || !model.isAnonymous()) {
+      return Optional.empty();
+    }
+    long steps = Math.min(budgetSteps, UNTIED_STEPS * whole.size());
+    var limited = new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
+    var parts = limited.apart(whole.untied());
+    if (parts.stream().anyMatch(part -> part.decision() instanceof Refuted)) {
+      // A witness is minimal under the true order.
+      var keys = Keys.of(whole, model);
+      return Optional.of(
+          IntStream.range(0, parts.size())
+              .mapToObj(i -> parts.get(i).in(() -> keys.map(all -> all.part(i)).orElse(whole)))
+              .toList());
+    }
+    if (!isOrdered(parts)) {
+      return Optional.empty();
+    }
+    return ObjectDecision.repaired(parts, whole, model, deadline)
+        .or(() -> limited.repaired(Interleaving.of(whole.history())))
+        .or(() -> Optional.of(limited.apart(whole.byLines())).filter(Linearizable::isOrdered));
+  }
+
+  private Optional<List<ObjectDecision>> repaired(Interleaving likelier) {
+    var whole = Problem.of(likelier.history(), model);
+    return Optional.of(apart(whole.untied()))
+        .filter(Linearizable::isOrdered)
+        .flatMap(parts -> ObjectDecision.repaired(parts, whole, model, deadline))
+        .map(parts -> parts.stream().map(likelier::original).toList());
   }
 
   private List<ObjectDecision> apart(Problem whole) {

@@ -306,6 +306,16 @@ public final class Problem {
     return new Problem(history, invocation, linesAsTimes(), new int[0], accesses);
   }
 
+  /** Returns a copy of this problem in which touching operations of one process are concurrent. */
+  public Problem untied() {
+    return new Problem(history, invocation, intervals, new int[0], accesses);
+  }
+
+  /** Returns the operation that is invoked at a position of the history. */
+  public int operationAt(int position) {
+    return Arrays.binarySearch(invocation, position);
+  }
+
   /** Sorts longs by their upper halves and returns their lower halves. */
   private static int[] sorted(long[] keyed, int length) {
     Arrays.sort(keyed, 0, length);

@@ -12,8 +12,12 @@ final class Beam {
   /** The number of configurations that may be tried for each one that is kept. */
   private static final int TRIED = 16;
 
+  /** With this many open optional operations, trying them at every event takes most of the time. */
+  static final int MANY_OPTIONAL = 16;
+
   private final int widest;
   private final boolean isEager;
+  private final boolean isFrugal;
   private boolean isTruncated;
 
   /** The length of the longest prefix of events that is known to be linearizable. */
@@ -25,9 +29,12 @@ final class Beam {
    * @param isEager whether to prefer configurations with fewer unplaced operations; this helps with
    *     compare-and-set operations, which are rarely legal, and hurts if an operation should be
    *     saved for a later read
+   * @param isFrugal whether to place optional operations only where nothing else works, once many
+   *     are open
    * @param met the number of events that an earlier beam processed
    */
-  Beam(int widest, boolean isEager, int met) {
+  Beam(int widest, boolean isEager, boolean isFrugal, int met) {
+    this.isFrugal = isFrugal;
     this.widest = widest;
     this.isEager = isEager;
     this.met = met;
@@ -42,6 +49,16 @@ final class Beam {
   /** Returns whether any configuration was ever discarded. */
   boolean isTruncated() {
     return isTruncated;
+  }
+
+  /** Returns whether to try the current completion without optional operations first. */
+  boolean savesOptional(OpenOperations open) {
+    int optional = 0;
+    for (int word = 0; isFrugal && word < open.width(); word++) {
+      optional += Long.bitCount(open.open(word) & open.optional()[word]);
+    }
+    isTruncated |= optional >= MANY_OPTIONAL;
+    return optional >= MANY_OPTIONAL;
   }
 
   /** Returns whether another configuration may be tried for the current completion. */

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
+import java.util.stream.IntStream;
 
 /**
  * The general linearizability search, which can decide any history of any model given enough time.
@@ -21,10 +22,10 @@ public record GeneralSearch(long budgetSteps, Deadline deadline, long bytes) {
   public static final String NAME = LoweJustInTime.NAME;
 
   /** The beam widths to try in turn. A narrow beam usually finds a linearization quickly. */
-  private static final int[] WIDTHS = {16, 256, 256, Integer.MAX_VALUE};
+  private static final int[] WIDTHS = {16, 16, 256, 256, Integer.MAX_VALUE};
 
   /** The number of initial beams that are eager. */
-  private static final int EAGER = 2;
+  private static final int EAGER = 3;
 
   /** The memory limit for searches that run many times, where large ones are not worthwhile. */
   private static final long FEWER_BYTES = 32L << 20;
@@ -63,8 +64,9 @@ public record GeneralSearch(long budgetSteps, Deadline deadline, long bytes) {
     var automaton = new Automaton<>(problem, model, budget);
     Decision decision = new Undecided("nothing was searched", 0);
     int met = 0;
-    for (int i = 0; i < WIDTHS.length; i++) {
-      var beam = new Beam(WIDTHS[i], i < EAGER, met);
+    long optional = IntStream.range(0, problem.size()).filter(problem::isOptional).count();
+    for (int i = optional > Beam.MANY_OPTIONAL ? 0 : 1; i < WIDTHS.length; i++) {
+      var beam = new Beam(WIDTHS[i], i < EAGER, /* isFrugal= */ i == 0, met);
       long spent = decision.steps();
       decision =
           new LoweJustInTime<>(problem, model, automaton, beam, budget, budgetSteps - spent, most)

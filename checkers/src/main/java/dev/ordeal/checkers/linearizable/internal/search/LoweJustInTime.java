@@ -169,7 +169,7 @@ final class LoweJustInTime<S> {
   private boolean end(int operation) {
     int slot = open.slot(operation);
     if (!isPlacedInAll(1 + (slot >> 6), 1L << slot)) {
-      if (!placeInAll(slot)) {
+      if (!(beam.savesOptional(open) && placeInAll(slot, false)) && !placeInAll(slot, true)) {
         return false;
       }
       swap();
@@ -197,7 +197,7 @@ final class LoweJustInTime<S> {
     return true;
   }
 
-  private boolean placeInAll(int slot) {
+  private boolean placeInAll(int slot, boolean usesOptional) {
     next.clear();
     budget.clear();
     for (int i = 0; i < now.size(); i++) {
@@ -216,7 +216,7 @@ final class LoweJustInTime<S> {
       }
     }
     for (int i = 0; i < budget.size(); i++) {
-      expand(i, slot);
+      expand(i, slot, usesOptional);
       if (isSpent() || (i & 0xff) == 0xff && isTooLarge()) {
         return false;
       }
@@ -237,10 +237,11 @@ final class LoweJustInTime<S> {
    * Tries each open operation as the next one. A successor that places the ending operation is
    * complete.
    */
-  private void expand(int index, int ending) {
+  private void expand(int index, int ending, boolean usesOptional) {
     from.take(budget, index);
     for (int word = 0; word < open.width(); word++) {
-      long candidates = from.unplaced(word) & ~open.pure(word);
+      long candidates =
+          from.unplaced(word) & ~open.pure(word) & (usesOptional ? -1 : ~open.optional()[word]);
       for (; candidates != 0; candidates &= candidates - 1) {
         int slot = (word << 6) + Long.numberOfTrailingZeros(candidates);
         int operation = open.operation(slot);
