@@ -32,7 +32,10 @@ public final class WitnessNames {
           STALE,
           "realtime-read-skew",
           "realtime-dirty-write",
-          "realtime-circular-information-flow");
+          "realtime-circular-information-flow",
+          "session-read-skew",
+          "session-dirty-write",
+          "session-circular-information-flow");
   private static final long WORK_FOR_SYMPTOMS = 50_000_000;
 
   private final History history;

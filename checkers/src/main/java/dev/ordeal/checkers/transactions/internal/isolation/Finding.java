@@ -58,7 +58,9 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
   private static String name(
       Transactions txns, Rule rule, Order order, List<DependencyCycle> cycles) {
     if (order != Order.NONE) {
-      return timed(rule, cycles);
+      String timed = timed(rule, cycles);
+      // The session order of a client needs no clock.
+      return order == Order.TIME ? timed : timed.replace("realtime-", "session-");
     }
     return switch (rule) {
       case WRITES -> "dirty-write";
