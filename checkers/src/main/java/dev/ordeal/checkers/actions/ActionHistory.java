@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.actions.internal.shared.Action;
 import dev.ordeal.checkers.actions.internal.shared.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
@@ -61,6 +62,7 @@ final class ActionHistory {
     this.flows = flowsIn(history);
     this.entities = readEntities();
     for (Attempt stray : entities.strays()) {
+      Budget.spend(1);
       String wanted = flows.kind(stray.kind()).isRoot() ? "a unique id" : "the id of an entity";
       objections.add(
           "the input of an action must be %s, but is not in %s"

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.actions.internal.shared.Action;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.ObservedRows;
@@ -58,6 +59,7 @@ final class Coverage {
     run.baseline(observer).forEach(result -> old.addAll(keys(result)));
     var seen = new HashSet<Object>();
     for (Op result : observer.results()) {
+      Budget.spend(1);
       if (items(result).size() < size) {
         seen.clear();
       } else if (keys(result).containsAll(seen)) {
@@ -132,6 +134,7 @@ final class Coverage {
     Op lastChange = observer.results().get(0);
     Set<Object> previous = rows(lastChange);
     for (Op result : observer.results()) {
+      Budget.spend(1);
       Set<Object> rows = rows(result);
       lastChange = rows.equals(previous) ? lastChange : result;
       previous = rows;

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -157,6 +158,7 @@ final class FlowCheck {
   private static boolean overlap(Stream<Attempt> attempts) {
     int end = -1;
     for (Attempt attempt : attempts.toList()) {
+      Budget.spend(1);
       if (attempt.invocation().index() < end) {
         return true;
       }

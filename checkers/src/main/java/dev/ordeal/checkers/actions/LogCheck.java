@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -75,6 +76,7 @@ final class LogCheck {
               .formatted(name, ObservedIds.excerpt(List.copyOf(known))));
     }
     for (Op result : log.results()) {
+      Budget.spend(1);
       for (Object offence : log.offences(result)) {
         if (known.add(offence)) {
           String because =
@@ -117,6 +119,7 @@ final class LogCheck {
   private static Recurrence recurrence(Observed job, List<Op> results) {
     var seen = Recurrence.since(results.get(0));
     for (Op result : results) {
+      Budget.spend(1);
       seen = seen.after(job.invocation(result), result);
     }
     return seen;

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.shared.Entities;
@@ -118,6 +119,7 @@ final class Observed {
     int least = Integer.MAX_VALUE;
     int most = 0;
     for (Op result : some) {
+      Budget.spend(1);
       int count = counts(result).getOrDefault(id, 0);
       least = Math.min(least, count);
       most = Math.max(most, count);

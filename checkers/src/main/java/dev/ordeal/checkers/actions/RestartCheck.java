@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.shared.Action;
@@ -65,6 +66,7 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
     var pauses = new ArrayList<Pause>();
     var seen = Recurrence.since(job.results().get(0));
     for (Op result : job.results()) {
+      Budget.spend(1);
       var next = seen.after(job.invocation(result), result);
       if (seen.runs() > 0
           && next.runs() > seen.runs()
@@ -87,6 +89,7 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
     Long waitingSince = null;
     long previous = 0;
     for (Op sample : effect.results()) {
+      Budget.spend(1);
       int now = effect.declared().size(sample);
       if (now > size) {
         if (waitingSince != null && waitingSince < previous) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.detectors;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.history.History;
@@ -31,6 +32,7 @@ record Observations(
   static Observations of(History history, List<Answer> answers) {
     var byNode = new TreeMap<String, List<Answer>>();
     for (Answer answer : answers) {
+      Budget.spend(1);
       byNode.computeIfAbsent(answer.node(), any -> new ArrayList<>()).add(answer);
       answer.suspects().forEach(other -> byNode.computeIfAbsent(other, any -> new ArrayList<>()));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.detectors;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.NodeFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ final class Quality {
     }
     OptionalLong since = OptionalLong.empty();
     for (Answer answer : seen.answers().getOrDefault(observer, List.of())) {
+      Budget.spend(1);
       if (answer.begin() > death.done() && answer.end() < death.healing()) {
         since =
             !answer.suspects(death.node())
@@ -81,6 +83,7 @@ final class Quality {
     Answer mistake = null;
     Answer lastMistake = null;
     for (Answer answer : answers) {
+      Budget.spend(1);
       boolean isNew = before != null && !before.suspects(other) && answer.suspects(other);
       if (before != null && isNew && seen.isAlive(other, before.begin(), answer.end())) {
         mistakes++;

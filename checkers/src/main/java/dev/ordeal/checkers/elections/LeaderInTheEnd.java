@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -58,6 +59,7 @@ record LeaderInTheEnd(long within) {
     var latest = new TreeMap<String, Answer>();
     var late = new TreeSet<String>();
     for (Answer answer : answers) {
+      Budget.spend(1);
       if (answer.asked().index() > heal.index()) {
         // A slow response may arrive after the response to a later request.
         latest.merge(answer.node(), answer, (one, next) -> next.begin() < one.begin() ? one : next);

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.elections;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
@@ -24,6 +25,7 @@ final class LeadersMet {
 
   private LeadersMet(List<Answer> answers) {
     for (Answer answer : answers) {
+      Budget.spend(1);
       said.computeIfAbsent(answer.node(), any -> new TreeMap<>()).put(answer.end(), answer);
     }
   }

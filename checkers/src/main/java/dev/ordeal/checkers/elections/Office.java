@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.elections;
 
+import dev.ordeal.checkers.Budget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ record Office(Answer first, Answer last) {
     var open = new HashMap<String, Office>();
     var denials = new Denials(answers);
     for (Answer answer : answers) {
+      Budget.spend(1);
       if (answer.isClaim()) {
         Office office = open.get(answer.node());
         if (office != null && office.isContinuedBy(answer, denials)) {

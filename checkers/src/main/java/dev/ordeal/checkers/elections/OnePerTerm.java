@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ final class OnePerTerm {
   static Verdict judge(List<Answer> answers) {
     var leaders = new HashMap<Long, Answer>();
     for (Answer answer : answers) {
+      Budget.spend(1);
       if (answer.isClaim()) {
         if (answer.term() == null) {
           return Verdict.unknown(

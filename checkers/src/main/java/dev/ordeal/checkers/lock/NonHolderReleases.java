@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.lock;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
@@ -47,6 +48,7 @@ final class NonHolderReleases {
     var released = new HashSet<List<Long>>();
     long newest = Long.MIN_VALUE;
     for (Op op : history) {
+      Budget.spend(1);
       Long token = token(op);
       if (token != null && op.type() == Type.OK && op.f().equals("acquire")) {
         newest = Math.max(newest, token);

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.lock;
 import static dev.ordeal.checkers.lock.NonHolderReleases.token;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -43,6 +44,7 @@ final class TokenLaws {
   static Optional<Anomaly> broken(History history) {
     var order = new TokenLaws(history);
     for (Op op : history) {
+      Budget.spend(1);
       if (op.isNemesis()) {
         continue;
       }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
@@ -78,6 +79,7 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
   private static long accepts(History history, String node, AppliedFault fault) {
     boolean hasRefused = false;
     for (int at = fault.injection().index(); at < history.size(); at++) {
+      Budget.spend(1);
       if (history.process(at) == Op.NEMESIS
           || !history.type(at).completes()
           || history.time(history.partner(at)) <= fault.healed().time()) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.checkers.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class Tries {
   TreeMap<Long, List<Attempt>> silences(Rest rest) {
     var silences = new TreeMap<Long, List<Attempt>>();
     for (Attempt attempt : failed) {
+      Budget.spend(1);
       long since = Math.max(rest.begin(), reachedBefore(attempt.end()));
       if (attempt.begin() >= since && attempt.end() <= rest.end()) {
         silences.computeIfAbsent(since, any -> new ArrayList<>()).add(attempt);

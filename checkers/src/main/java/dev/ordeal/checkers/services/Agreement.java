@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
@@ -58,6 +59,7 @@ final class Agreement {
 
   private static void judge(Sources sources, List<ClientOperation> learned, Findings findings) {
     for (ClientOperation one : learned) {
+      Budget.spend(1);
       Object decision = Objects.requireNonNull(one.output());
       sources.missing(decision, one).ifPresent(anomaly -> findings.add(one.key(), anomaly));
       ClientOperation first = learned.get(0);

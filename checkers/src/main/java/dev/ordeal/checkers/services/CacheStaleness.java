@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
@@ -28,6 +29,7 @@ record CacheStaleness(long most) {
   Verdict judge(Reading reading) {
     var keys = new LinkedHashMap<Object, Versions>();
     for (ClientOperation operation : ClientOperation.in(reading, "write", "read")) {
+      Budget.spend(1);
       keys.computeIfAbsent(operation.key(), any -> new Versions()).add(operation);
     }
     var findings = new Findings();
@@ -35,6 +37,7 @@ record CacheStaleness(long most) {
     for (var one : keys.entrySet()) {
       Versions versions = one.getValue();
       for (ClientOperation read : versions.reads()) {
+        Budget.spend(1);
         check(one.getKey(), versions, read).ifPresent(bad -> findings.add(read, bad));
         tried += versions.isWrittenBefore(read.begin() - most) ? 1 : 0;
       }

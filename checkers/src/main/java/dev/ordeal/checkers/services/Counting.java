@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model.Call;
@@ -119,6 +120,7 @@ enum Counting {
   private static Map<Object, Tally> tallies(List<ClientOperation> operations) {
     var tallies = new LinkedHashMap<Object, Tally>();
     for (ClientOperation operation : operations) {
+      Budget.spend(1);
       var tally = tallies.computeIfAbsent(operation.key(), any -> new Tally());
       if (!operation.f().equals("read")) {
         tally.update(operation, amount(operation));

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
@@ -63,6 +64,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
   private static Map<Object, List<ClientOperation>> takes(List<ClientOperation> dequeues) {
     var takes = new LinkedHashMap<Object, List<ClientOperation>>();
     for (ClientOperation operation : dequeues) {
+      Budget.spend(1);
       Object job = operation.output();
       if (job != null) {
         takes.computeIfAbsent(job, any -> new ArrayList<>()).add(operation);
@@ -75,6 +77,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
   private void unexpected(
       Object job, List<ClientOperation> takes, Sources sources, Sources acks, Findings findings) {
     for (ClientOperation take : takes) {
+      Budget.spend(1);
       sources.missing(job, take).ifPresent(anomaly -> findings.add(job, anomaly));
     }
     long puts = sources.of(job).stream().filter(operation -> !operation.isFailed()).count();
@@ -83,6 +86,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
     }
     if (again.isPresent() && puts == 1) {
       for (ClientOperation ack : acks.of(job)) {
+        Budget.spend(1);
         takes.stream()
             .filter(ack::isBefore)
             .findFirst()

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
@@ -43,6 +44,7 @@ record KeptElements(
     var finals = FinalState.phase(reading.plain(), adds);
     var byKey = new LinkedHashMap<Object, List<ClientOperation>>();
     for (ClientOperation one : operations) {
+      Budget.spend(1);
       byKey.computeIfAbsent(one.key(), any -> new ArrayList<>()).add(one);
     }
     var collections = byKey.values().stream().map(all -> collection(all, finals)).toList();
@@ -138,12 +140,14 @@ record KeptElements(
   private static void disordered(List<ClientOperation> reads, Sources sources, Findings findings) {
     ClientOperation longest = null;
     for (ClientOperation read : reads) {
+      Budget.spend(1);
       longest = longest == null || read.items().size() > longest.items().size() ? read : longest;
     }
     if (longest == null) {
       return;
     }
     for (ClientOperation read : reads) {
+      Budget.spend(1);
       int shared = read.items().size();
       if (!longest.items().subList(0, shared).equals(read.items())) {
         String because =

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
@@ -46,6 +47,7 @@ final class LostElements {
   void check(Findings findings) {
     boolean isComplete = true;
     for (ClientOperation add : acknowledged) {
+      Budget.spend(1);
       Predicate<ClientOperation> has =
           read -> found.getOrDefault(read, Set.of()).contains(add.input());
       var shortfall = Shortfall.in(state.deciding(), has.negate().and(add::isBefore), has);

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -62,6 +63,7 @@ final class LostJobs {
     this.redelivers = redelivers;
     var delivered = new HashSet<Object>();
     for (ClientOperation dequeue : dequeues) {
+      Budget.spend(1);
       if (dequeue.output() != null && delivered.add(dequeue.output())) {
         lastNewJob = dequeue.begin();
       }

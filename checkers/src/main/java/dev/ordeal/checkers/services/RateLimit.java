@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -127,6 +128,7 @@ record RateLimit(long limit, long window) {
     int most = 0;
     long start = 0;
     for (ClientOperation first : requests) {
+      Budget.spend(1);
       for (; ended < byEnd.size() && completed(byEnd.get(ended)) < first.begin() + span; ended++) {
         begins.add(byEnd.get(ended).begin());
       }

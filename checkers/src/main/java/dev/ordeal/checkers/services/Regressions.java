@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.services;
 
+import dev.ordeal.checkers.Budget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class Regressions {
     ClientOperation furthestAhead = null;
     int ended = 0;
     for (ClientOperation read : byBegin) {
+      Budget.spend(1);
       while (ended < byEnd.size() && byEnd.get(ended).isBefore(read)) {
         ClientOperation earlier = byEnd.get(ended++);
         if (highest == null || bound.gross(earlier) >= bound.gross(highest)) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.history.Notation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ final class Sources {
 
   Sources(List<ClientOperation> operations) {
     for (ClientOperation operation : operations) {
+      Budget.spend(1);
       Object value = operation.input();
       if (value != null) {
         byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(operation);
@@ -37,6 +39,7 @@ final class Sources {
   Optional<Anomaly> missing(Object value, ClientOperation finder) {
     var all = of(value);
     for (ClientOperation operation : all) {
+      Budget.spend(1);
       if (!operation.isFailed() && operation.begin() <= finder.end()) {
         return Optional.empty();
       }

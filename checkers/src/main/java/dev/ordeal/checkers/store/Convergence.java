@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.store;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
@@ -140,6 +141,7 @@ public final class Convergence implements Checker {
   private static Optional<Anomaly> ofCopies(Collection<Holding> holdings) {
     var firsts = new LinkedHashMap<Object, Holding>();
     for (Holding one : holdings) {
+      Budget.spend(one.entries.size());
       for (Map.Entry<?, ?> entry : one.entries.entrySet()) {
         Holding first = firsts.putIfAbsent(entry.getKey(), one);
         Object other = first == null ? entry.getValue() : first.entries.get(entry.getKey());

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.store;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
@@ -71,6 +72,7 @@ final class LostWrites implements Checker {
     var unread = new LinkedHashMap<Object, Deciding<Read>>();
     keys.forEach(
         (key, updates) -> {
+          Budget.spend(updates.acknowledged().size());
           var deciding = deciding(updates, finals, isHealed);
           if (deciding.reads().isEmpty()) {
             unread.put(key, deciding);
