@@ -7,7 +7,7 @@
 has() { PATH="$PATH:/usr/sbin" command -v "$1" >/dev/null; }
 
 packages=()
-for program in git perl iptables; do
+for program in git perl iptables jq; do
   has "$program" || packages+=("$program")
 done
 has ip || packages+=(iproute2)

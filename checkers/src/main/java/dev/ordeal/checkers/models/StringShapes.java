@@ -6,6 +6,7 @@ import dev.ordeal.checkers.vocabulary.Utterance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,11 @@ final class StringShapes {
       return Form.UNREADABLE;
     }
     Object string = map.get(VALUE_FIELD);
-    if (string instanceof String || string == null && mayBeNil) {
+    if (string instanceof Long || (string == null && !mayBeNil)) {
+      // A table does not tell numbers from their digits, and a deletion puts nothing.
+      return meaning(map.get(KEY_FIELD), Objects.toString(string, ""));
+    }
+    if (string instanceof String || string == null) {
       return isPair ? Form.meaning(entry) : Form.PLAIN;
     }
     return Form.unreadable("use the model register-store for values that are not strings");
@@ -54,9 +59,9 @@ final class StringShapes {
 
   /** Reads the result of a get, which may omit the key because the input already has it. */
   private static Form found(@Nullable Object value, Utterance said) {
-    if (value == null || value instanceof String) {
+    if (value == null || value instanceof String || value instanceof Long) {
       Object key = said.input() instanceof Map<?, ?> map ? map.get(KEY_FIELD) : null;
-      return meaning(key, value);
+      return meaning(key, value == null ? null : value.toString());
     }
     return entry(value, true);
   }

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.vocabulary.Word;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +92,24 @@ public final class TransactionShapes {
     Form form = steps(value);
     boolean isSameLength =
         value instanceof List<?> list && steps != null && list.size() == steps.size();
+    if (isSameLength && !(form instanceof Form.Unreadable) && isComputed(steps, (List<?>) value)) {
+      return Form.unreadable("put the value that a transaction computed into its invocation too");
+    }
     return isSameLength ? form : Form.UNREADABLE;
+  }
+
+  /** Returns whether a write has its value only in the result, so that a timeout would hide it. */
+  private boolean isComputed(@Nullable List<?> asked, @Nullable List<?> answered) {
+    return asked != null
+        && answered != null
+        && IntStream.range(0, asked.size())
+            .anyMatch(
+                i ->
+                    asked.get(i) instanceof List<?> one
+                        && !one.get(0).equals("r")
+                        && one.get(2) == null
+                        && answered.get(i) instanceof List<?> other
+                        && other.size() == STEP_LENGTH
+                        && other.get(2) != null);
   }
 }

@@ -18,7 +18,15 @@ final class KeyedShapes {
   private KeyedShapes() {}
 
   static Shape input(Shape inner) {
-    return shape(inner, (value, said) -> input(inner, value, said));
+    return shape(inner, new Input(inner));
+  }
+
+  /** The rule for an input under a key. */
+  record Input(Shape inner) implements Shape.Rule {
+    @Override
+    public Form read(@Nullable Object value, Utterance said) {
+      return input(inner, value, said);
+    }
   }
 
   static Shape answer(Shape inner) {
@@ -51,7 +59,18 @@ final class KeyedShapes {
       // A bare name as the input of a read is its key.
       return Form.meaning(Arrays.asList(value, null));
     }
-    List<?> pair = pair(value);
+    List<?> pair =
+        inner == Shapes.NAME && value instanceof List<?> only && only.size() == 1
+            ? Arrays.asList(only.get(0), null)
+            : pair(value);
+    if (pair != null
+        && inner == Shapes.NAME
+        && pair.get(1) != null
+        && value != null
+        && value.equals(said.output())) {
+      // The record of a whole operation has one value, which for a read is its result.
+      pair = Arrays.asList(pair.get(0), null);
+    }
     if (pair == null || pair.get(0) == null) {
       return Form.unreadable("give each operation a key, or use a model without keys");
     }
@@ -98,8 +117,13 @@ final class KeyedShapes {
     if (value instanceof List<?> list) {
       return list.size() == 2 ? list : null;
     }
-    return value instanceof Map<?, ?> map && map.containsKey("key") && map.size() <= 2
+    return value instanceof Map<?, ?> map && isEntry(map)
         ? Arrays.asList(map.get("key"), map.get("value"))
         : null;
+  }
+
+  /** Returns whether a value is a map of a key and its value. */
+  static boolean isEntry(@Nullable Object value) {
+    return value instanceof Map<?, ?> map && map.containsKey("key") && map.size() <= 2;
   }
 }

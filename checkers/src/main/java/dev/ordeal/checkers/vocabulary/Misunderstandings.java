@@ -64,11 +64,15 @@ final class Misunderstandings {
     String ignored = other == null ? fs.iterator().next() : other;
     String ignore = "--ignore " + ignored + ", or .ignoring(\"" + ignored + "\")";
     return options.length() == 0
-        ? "use a checker that supports the function; or, to skip the function, use "
+        ? "use a checker that supports the function; or, if the function changes nothing, skip it"
+            + " with "
             + ignore
             + " on the workload"
-        : "use %s, or %s on the workload; to skip a function, use %s"
-            .formatted(options, calls, ignore);
+        : "use %s, or %s on the workload%s"
+            .formatted(
+                options,
+                calls,
+                other == null ? "" : "; to skip a function that changes nothing, use " + ignore);
   }
 
   /** Describes operations whose input or result has an unexpected shape. */

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.vocabulary;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.vocabulary.Sense.Kind;
 import dev.ordeal.checkers.vocabulary.Word.Meant;
 import dev.ordeal.history.History;
@@ -17,6 +18,8 @@ import java.util.Set;
  * comparing a fingerprint of that structure ({@link History#outline}), without any allocation.
  */
 final class Reader {
+  private static final int AT_ONCE = 1 << 10;
+
   private final History history;
   private final Vocabulary vocabulary;
   private final OperationReader reader;
@@ -71,6 +74,9 @@ final class Reader {
   Reading read() {
     Function last = null;
     for (int at = 0; at < history.size(); at++) {
+      if (at % AT_ONCE == 0) {
+        Budget.spend(AT_ONCE);
+      }
       if (history.type(at) == Type.INVOKE && history.process(at) != Op.NEMESIS) {
         String f = history.f(at);
         // A history interns its function names, so they can be compared by identity.

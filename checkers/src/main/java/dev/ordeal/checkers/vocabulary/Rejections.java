@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that a client recorded as {@code ok} although their result looks like a rejection,
@@ -65,8 +66,8 @@ public final class Rejections {
       if (history.type(at) == Type.OK
           && history.process(at) != Op.NEMESIS
           && history.f(at).equals(word.f())) {
-        Object result = word.inner(history.value(at));
-        if (result != null && result.equals(word.inner(history.value(history.partner(at))))) {
+        Object result = data(word, at);
+        if (result != null && result.equals(data(word, history.partner(at)))) {
           echoes.set(at, Status.of(result) == Status.ZERO);
         } else {
           results.computeIfAbsent(Status.of(result), any -> new BitSet()).set(at);
@@ -83,6 +84,13 @@ public final class Rejections {
       // Other results do not repeat the input, so a 0 that does is a status too.
       suspects.or(echoes);
     }
+  }
+
+  private @Nullable Object data(Word word, int at) {
+    Object value = word.inner(history.value(at));
+    return value instanceof Map<?, ?> entry && KeyedShapes.isEntry(entry)
+        ? entry.get("value")
+        : value;
   }
 
   /** Returns whether the only results are one 0 and then one 1, as at the start of a log. */

@@ -37,7 +37,11 @@ public final class Shapes {
       new Shape(
           "nothing",
           (value, said) ->
-              value == null ? Form.PLAIN : value instanceof List ? Form.unreadable("") : Form.THIS);
+              value == null
+                  ? Form.PLAIN
+                  : value instanceof List || KeyedShapes.isEntry(value)
+                      ? Form.unreadable("")
+                      : Form.THIS);
 
   /**
    * The format of a result that only acknowledges success. It accepts every value except one that

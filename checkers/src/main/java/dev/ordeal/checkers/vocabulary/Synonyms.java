@@ -1,48 +1,78 @@
 package dev.ordeal.checkers.vocabulary;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Common synonyms for the function names of the built-in models. They are used only for hints in
  * error messages, and never affect a verdict.
  */
 final class Synonyms {
-  private static final List<Set<String>> SAME =
+  /** In each group, the models' names for a function come before the colon. */
+  private static final List<String> GROUPS =
       List.of(
-          Set.of("read", "get", "r", "fetch", "load", "query", "select", "find", "lookup", "value"),
-          Set.of("write", "set", "put", "w", "store", "save", "update", "upsert", "assign"),
-          Set.of("cas", "compareandset", "compareandswap", "compareexchange", "testandset", "swap"),
-          Set.of("acquire", "lock", "trylock", "take", "enter", "obtain"),
-          Set.of("release", "unlock", "free", "exit", "leave"),
-          Set.of("enqueue", "offer", "add", "push", "put", "send", "publish", "produce", "insert"),
-          Set.of("dequeue", "poll", "pop", "take", "receive", "consume", "remove"),
-          Set.of("push", "add", "put", "insert", "enqueue"),
-          Set.of("pop", "poll", "take", "remove", "dequeue"),
-          Set.of("insert", "add", "offer", "push", "put", "enqueue"),
-          Set.of("poll", "pop", "take", "remove", "dequeue", "extractmin", "deletemin"),
-          Set.of("add", "insert", "put", "append", "broadcast", "write"),
-          Set.of("append", "add", "push", "write", "send", "log"),
-          Set.of("increment", "inc", "incr", "add", "up", "plus", "hit"),
-          Set.of("decrement", "dec", "decr", "subtract", "sub", "down", "minus"),
-          Set.of("generate", "next", "nextid", "id", "new", "create", "allocate"),
-          Set.of("txn", "transaction", "tx", "transact", "multi"),
-          Set.of("transfer", "move", "pay", "send"),
-          Set.of("contains", "has", "exists", "member", "ismember"));
+          "read get: read get r fetch load query select find lookup value smembers members",
+          "write put: write set put w store save update upsert assign",
+          "cas: compareandset compareandswap compareexchange testandset cmpxchg",
+          "acquire: lock trylock take enter obtain",
+          "release: unlock free exit leave",
+          "enqueue push insert: enqueue enq offer add push put send publish produce insert",
+          "dequeue pop poll: dequeue deq poll pop take receive consume remove extractmin deletemin",
+          "add: insert put append broadcast write sadd",
+          "append: add push send log",
+          "increment: inc incr incrby add up plus hit",
+          "decrement: dec decr decrby subtract sub down minus",
+          "generate: next nextid id new create allocate",
+          "txn: transaction tx transact multi",
+          "transfer: move pay send",
+          "contains: has exists member ismember",
+          // A deletion writes nil.
+          "write put: delete del remove");
+
+  /** A name with such a word does more than its other words say. */
+  private static final List<String> CONDITIONS =
+      List.of("if", "and", "or", "unless", "cond", "conditional", "nx", "cas");
 
   private Synonyms() {}
 
   /** Returns the known function that {@code f} probably means. */
   static Optional<String> of(String f, Collection<String> known) {
-    String plain = plain(f);
+    var words =
+        List.of(
+            f.replaceAll("([a-z])([A-Z])", "$1 $2")
+                .toLowerCase(Locale.ROOT)
+                .split("[^\\p{L}\\p{N}]+"));
+    var ofWords = words.stream().flatMap(word -> exact(word, known).stream()).distinct().toList();
+    return exact(plain(f), known)
+        .or(
+            () ->
+                ofWords.stream()
+                    .filter(
+                        any ->
+                            ofWords.size() == 1
+                                && words.size() == 2
+                                && Collections.disjoint(words, CONDITIONS))
+                    .findFirst());
+  }
+
+  private static Optional<String> exact(String f, Collection<String> known) {
     return known.stream()
-        .filter(word -> plain(word).equals(plain))
+        .filter(word -> plain(word).equals(f))
         .findFirst()
-        .or(() -> known.stream().filter(word -> isSynonym(plain, plain(word))).findFirst())
-        .or(() -> known.stream().filter(word -> isWithin(plain, plain(word))).findFirst());
+        .or(
+            () ->
+                GROUPS.stream()
+                    .map(group -> group.split(":", -1))
+                    .filter(group -> has(group[1], f))
+                    .flatMap(group -> known.stream().filter(word -> has(group[0], word)))
+                    .findFirst());
+  }
+
+  private static boolean has(String words, String word) {
+    return List.of(words.strip().split(" ")).contains(word);
   }
 
   /**
@@ -50,14 +80,5 @@ final class Synonyms {
    */
   private static String plain(String f) {
     return f.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
-  }
-
-  /** The first name in each set is the one that a model uses. */
-  private static boolean isSynonym(String f, String word) {
-    return SAME.stream().anyMatch(all -> all.contains(f) && all.contains(word));
-  }
-
-  private static boolean isWithin(String f, String word) {
-    return word.length() > 2 && f.contains(word);
   }
 }

@@ -2,12 +2,15 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Sense.Kind;
 import dev.ordeal.history.History;
+import dev.ordeal.history.formats.Signatures;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,6 +230,29 @@ public final class Vocabulary {
   public LiveReader listen() {
     var all = Stream.iterate(this, one -> one != null, one -> one.otherwise);
     return new LiveReader(all.toList());
+  }
+
+  /** Returns the signatures of the functions, for the import of a history. */
+  public Signatures signatures() {
+    var known = new ConcurrentHashMap<String, Optional<Signatures.Signature>>();
+    return f -> known.computeIfAbsent(f, this::signature);
+  }
+
+  private Optional<Signatures.Signature> signature(String f) {
+    Sense sense = sense(new Utterance(0, f, null, false, null));
+    Optional<String> name =
+        switch (sense.kind()) {
+          case KNOWN -> Optional.of(sense.f());
+          case UNKNOWN -> Synonyms.of(f, functions());
+          default -> Optional.empty();
+        };
+    return name.filter(one -> !words.getOrDefault(one, List.of()).isEmpty())
+        .map(
+            one ->
+                new Signatures.Signature(
+                    one,
+                    words.getOrDefault(one, List.of()).stream().allMatch(Word::isRead),
+                    sense.kind() == Kind.UNKNOWN));
   }
 
   /** Returns the schemas of a function of a history; empty if it may have any values. */

@@ -47,7 +47,7 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
   record Unclear(Word word, boolean isAnswer, String cure) implements Heard {}
 
   Heard hear(Utterance said) {
-    Form asked = input.rule().read(said.input(), said);
+    Form asked = isListedTwice(said) ? Form.meaning(null) : input.rule().read(said.input(), said);
     if (asked instanceof Unreadable unclear) {
       return new Unclear(this, false, unclear.cure());
     }
@@ -65,9 +65,24 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
     return new Plain(asked == Form.PLAIN && answered == Form.PLAIN);
   }
 
-  /** Many histories repeat the input as the result. Such a result is converted like the input. */
-  private static Utterance meaning(Utterance said, @Nullable Object input) {
-    boolean isEcho = said.input() != null && said.input().equals(said.output());
+  /** Returns whether the input of a read only repeats the list that it returned, without a key. */
+  private boolean isListedTwice(Utterance said) {
+    return input == Shapes.NAME
+        && answer.holds() == Holds.ITEMS
+        && said.input() instanceof List<?> list
+        && list.equals(said.output())
+        && !(list.size() == 2 && (list.get(1) == null || list.get(1) instanceof List));
+  }
+
+  /** Returns whether the function takes no argument besides a key, and returns data. */
+  boolean isRead() {
+    Shape plain = input.rule() instanceof KeyedShapes.Input keyed ? keyed.inner() : input;
+    return (plain == Shapes.NAME || f.equals("get")) && !isAcknowledged();
+  }
+
+  /** Many histories repeat an argument as the result. Such a result is converted like the input. */
+  private Utterance meaning(Utterance said, @Nullable Object input) {
+    boolean isEcho = !isRead() && said.input() != null && said.input().equals(said.output());
     return with(said, input, isEcho ? input : said.output());
   }
 

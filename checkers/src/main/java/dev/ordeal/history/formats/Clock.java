@@ -1,5 +1,7 @@
 package dev.ordeal.history.formats;
 
+import dev.ordeal.history.MalformedHistoryException;
+
 /**
  * Converts the timestamps of an imported history to nanoseconds. Whole numbers are read as
  * nanoseconds, as in Jepsen. If any timestamp has a fraction, all are read as seconds. Absolute
@@ -10,6 +12,7 @@ final class Clock {
   private static final long NONE = RecordedOp.NONE;
 
   private static final double SECOND = 1e9;
+  private static final long DAY = 86_400_000_000_000L;
 
   /** Larger fractional times would be after the year 2200 as seconds, and get a finer unit. */
   private static final double MOST_SECONDS = 7.3e9;
@@ -46,6 +49,12 @@ final class Clock {
     }
     if (latest < earliest) {
       return false;
+    }
+    if (earliest >= Timestamps.ANY_DAY
+        && latest < Timestamps.ANY_DAY + DAY
+        && latest - earliest > DAY / 2) {
+      throw new MalformedHistoryException(
+          "the times of day seem to cross midnight: add their dates");
     }
     long unit =
         hasFractions || areNanoseconds ? 1 : unit(earliest, (latest - earliest) / ops.size());

@@ -4,14 +4,15 @@ import static dev.ordeal.history.formats.Tape.ABSENT;
 
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.FieldMapping.Field;
+import dev.ordeal.history.formats.Words.Outcome;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class CurrentRecord {
   static final int NO_INVOCATION = -1;
 
-  /** What programs write into the field of an error if there is none. */
-  private static final Set<String> NO_ERRORS =
-      Set.of("null", "", "-", "0", "false", "f", "none", "no", "ok", "n/a", "[]", "{}");
+  private static final Pattern FAILURE =
+      Pattern.compile(
+          "(?i)\\W?(err|error|fail|failed|failure|info|timeout|timed"
+              + " out|unknown|success|not.?found)(?![a-z0-9])");
 
-  /** Results that are more likely to be the type of a record that has none. */
-  private static final Set<String> OUTCOMES =
-      Set.of("fail", "failed", "failure", "info", "timeout", "error", "unknown", "success");
-
+  private static final List<Meaning> DATA =
+      List.of(
+          Meaning.KEY, Meaning.VALUE, Meaning.INPUT, Meaning.OUTPUT, Meaning.START, Meaning.END);
   private static final Set<Meaning> TELLING =
       Set.of(Meaning.PROCESS, Meaning.TYPE, Meaning.F, Meaning.START);
 
@@ -38,12 +39,22 @@ final class CurrentRecord {
   private final FieldMapping fields;
   private final OpTypes types;
   private final RecordedOps ops;
+  private final Signatures signatures;
+  private final Map<String, Boolean> deletions = new HashMap<>();
   private int errors;
   private String firstError = "";
 
-  CurrentRecord(Tape tape, FieldMapping fields, OpTypes types, RecordedOps ops) {
+  /** A bit each for an error that was nil, and one that was an empty collection. */
+  private int emptyErrors;
+
+  /** Whether the result of the current record is only a status, and no value. */
+  private boolean isResultStatus;
+
+  CurrentRecord(
+      Tape tape, FieldMapping fields, ImportOptions options, OpTypes types, RecordedOps ops) {
     this.tape = tape;
     this.fields = fields;
+    this.signatures = options.signatures();
     this.types = types;
     this.ops = ops;
   }
@@ -52,15 +63,25 @@ final class CurrentRecord {
    * Returns whether a value is a map that is meant as an op, among other data. In doubt it is,
    * because it is then rejected rather than skipped.
    */
-  boolean looksLikeOp(int at) {
-    if (tape.kind(at) != Tape.MAP) {
+  boolean looksLikeOp(int value) {
+    if (tape.kind(value) != Tape.MAP) {
       return false;
     }
+    int size = tape.size();
+    boolean isOp = hasTellingFields(fields.flattened(value));
+    tape.truncate(size);
+    return isOp;
+  }
+
+  private boolean hasTellingFields(int at) {
     int telling = 0;
     for (int key = at + 1; key < tape.next(at); key = tape.next(key + 1)) {
       List<Meaning> meanings = fields.meaningsOf(tape.text(key));
-      Type type = types.find(tape, key + 1);
       boolean isType = meanings.contains(Meaning.TYPE);
+      Type type =
+          isType
+              ? types.find(tape, key + 1, "")
+              : tape.kind(key + 1) == Tape.STRING ? OpTypes.standard(tape.text(key + 1)) : null;
       // Loggers have the level info.
       if (type != null && (isType || (type != Type.INFO && tape.count(at) > 3))) {
         return true;
@@ -70,59 +91,136 @@ final class CurrentRecord {
     return telling > 1;
   }
 
-  /** Returns the type, or infers it for a whole operation without one. */
-  Type type(int map) {
-    int type = fields.at(Meaning.TYPE);
-    if (type != ABSENT) {
-      Type known = types.find(tape, type);
-      Field other = known == null ? unusedType() : null;
-      if (other != null) {
-        throw FieldMapping.ambiguous(Meaning.TYPE, fields.nameOf(Meaning.TYPE), other.name);
-      }
-      return known != null ? known : types.of(tape, type);
+  /** Returns whether the record has nothing of an operation, as a logger's other messages have. */
+  boolean isMessage() {
+    if (!tape.isNil(fields.at(Meaning.F))
+        || !DATA.stream().allMatch(meaning -> tape.isNil(fields.at(meaning)))) {
+      return false;
     }
-    boolean isDeclared = fields.isDeclared(Meaning.TYPE);
-    if (fields.has(Meaning.TYPE) || (!isDeclared && unusedType() != null)) {
-      throw missing(Meaning.TYPE, "an op has no type; its fields are " + names(map), unusedType());
-    } else if (!isDeclared && fields.at(Meaning.START) == ABSENT) {
-      throw new MalformedHistoryException(
+    int type = fields.at(Meaning.TYPE);
+    boolean hasType = types.find(tape, type, "") != null || Outcome.of(tape.object(type)) != null;
+    boolean isOfNoClient = fields.has(Meaning.PROCESS) && tape.isNil(fields.at(Meaning.PROCESS));
+    boolean hasText = !fields.unused().isEmpty() || !tape.isNil(type) || ops.size() == 0;
+    return hasText && (!hasType || isOfNoClient);
+  }
+
+  /** Returns the type, which a completion's error or result may change. */
+  Type type(int map, String f) {
+    int word = fields.at(Meaning.TYPE);
+    isResultStatus = false;
+    Type given =
+        word == ABSENT && !fields.has(Meaning.TYPE) ? untyped(map) : types.find(tape, word, f);
+    if (given == null) {
+      given = word == ABSENT ? untyped(map) : types.of(tape, word, f);
+    }
+    boolean isStandard =
+        tape.kind(word) == Tape.STRING && OpTypes.standard(tape.text(word)) == given;
+    int error = fields.at(tape.isNil(fields.at(Meaning.ERROR)) ? Meaning.CAUSE : Meaning.ERROR);
+    if (given == Type.INVOKE) {
+      return given;
+    } else if (!isStandard && given == Type.OK && signatures.isRead(f)) {
+      isResultStatus = Outcome.of(tape.object(word)) == Outcome.MISSING;
+    }
+    Type type = tape.isNil(error) ? given : byError(given, isStandard, error, f);
+    emptyErrors |= isStandard ? 0 : tape.isNil(error) ? 1 : 0;
+    if (emptyErrors == 3) {
+      throw new Unmapped(
+          "some errors are nil and others an empty collection: translate that, as in --type"
+              + " '{}=info'");
+    }
+    return type == Type.OK ? byResult(isStandard, f) : type;
+  }
+
+  private Type untyped(int map) {
+    if (fields.has(Meaning.TYPE)
+        || (!fields.isDeclared(Meaning.TYPE)
+            && fields.at(Meaning.START) == ABSENT
+            && fields.at(Meaning.DURATION) == ABSENT)) {
+      throw new Unmapped(
           "an op has no type; its fields are "
               + names(map)
               + ". Use --field type=NAME or, if each record is a completion, --field type=");
-    } else if (!isDeclared) {
-      rejectOutcome();
-    }
-    // Without a type, an error does not show whether the operation took effect.
-    int error = fields.at(tape.isNil(fields.at(Meaning.ERROR)) ? Meaning.CAUSE : Meaning.ERROR);
-    String text = tape.isNil(error) ? "" : String.valueOf(tape.object(error));
-    if (!NO_ERRORS.contains(text.strip().toLowerCase(Locale.ROOT))) {
-      firstError = errors++ == 0 ? RecordedOp.shown(text) : firstError;
-      return Type.INFO;
     }
     int end = fields.at(Meaning.END);
-    return (end == ABSENT ? fields.has(Meaning.END) : tape.isNil(end)) ? Type.INFO : Type.OK;
+    boolean isOpen =
+        end == ABSENT
+            ? fields.has(Meaning.END)
+                || (fields.has(Meaning.DURATION) && tape.isNil(fields.at(Meaning.DURATION)))
+            : tape.isNil(end);
+    return isOpen ? Type.INFO : Type.OK;
   }
 
-  private void rejectOutcome() {
-    int output = fields.at(Meaning.OUTPUT);
-    if (tape.kind(output) == Tape.STRING
-        && !fields.isDeclared(Meaning.OUTPUT)
-        && OUTCOMES.contains(tape.text(output).toLowerCase(Locale.ROOT))) {
-      String name = fields.nameOf(Meaning.OUTPUT);
-      throw new MalformedHistoryException(
-          "%s could be the type or the output: use %s or %s, or split it if it is both"
-              .formatted(
-                  RecordedOp.shown(name),
-                  FieldMapping.option(Meaning.TYPE, name),
-                  FieldMapping.option(Meaning.OUTPUT, name)));
+  /** An error does not show whether the operation took effect, unless an option says so. */
+  private Type byError(Type given, boolean isStandard, int error, String f) {
+    Object text = tape.object(error);
+    boolean isOwnWord = fields.isDeclared(Meaning.ERROR) || tape.kind(error) >= Tape.STRING;
+    Type declared = types.declared(tape, error, f, isOwnWord && !"".equals(text));
+    boolean isMissing =
+        (declared != null || given == Type.OK || !isStandard)
+            && signatures.isRead(f)
+            && Outcome.of(text) == Outcome.MISSING
+            && Words.isError(text);
+    if (declared != null && declared != Type.INVOKE) {
+      isResultStatus |= isMissing;
+      return declared == Type.OK && !isMissing ? given : declared;
+    } else if (!Words.isError(text)) {
+      emptyErrors |= !isStandard && tape.kind(error) >= Tape.LIST ? 2 : 0;
+      return given;
+    } else if (given != Type.OK && (isStandard || !isMissing)) {
+      return given;
+    } else if (isMissing && given == Type.OK && (isStandard || isResultStatus)) {
+      return given;
+    } else if (isStandard
+        && !fields.isDeclared(Meaning.ERROR)
+        && (fields.has(Meaning.INDEX) || !Outcome.isNegative(text))) {
+      // In the histories of Jepsen and Ordeal, which have indexes, the type alone decides.
+      return given;
+    } else if (isMissing || (isStandard && !fields.isDeclared(Meaning.ERROR))) {
+      throw untranslated(
+          "the error",
+          text,
+          isMissing ? "could mean that the read found nothing" : "contradicts the type ok");
     }
+    firstError = errors++ == 0 ? RecordedOp.shown("" + text) : firstError;
+    return Type.INFO;
   }
 
-  private @Nullable Field unusedType() {
-    return fields.unused().stream()
-        .filter(field -> types.find(tape, field.at) != null)
-        .findFirst()
-        .orElse(null);
+  private Type byResult(boolean isStandard, String f) {
+    int result = fields.at(Meaning.OUTPUT);
+    boolean isInValue = tape.isNil(result);
+    if (isInValue && isStandard && !types.hasDeclared()) {
+      return Type.OK;
+    }
+    result = isInValue && signatures.isRead(f) ? fields.at(Meaning.VALUE) : result;
+    boolean isText = tape.kind(result) == Tape.STRING;
+    Type declared =
+        tape.isNil(result)
+            ? null
+            : types.declared(tape, result, f, isText && !tape.text(result).isEmpty());
+    if (declared != null && declared != Type.INVOKE) {
+      isResultStatus = true;
+      return declared;
+    } else if (!isStandard
+        && isText
+        && !isInValue
+        && !fields.isDeclared(Meaning.OUTPUT)
+        && FAILURE.matcher(tape.text(result)).lookingAt()) {
+      throw untranslated(
+          "the result",
+          tape.text(result),
+          "could be a status. If results are only data, use "
+              + FieldMapping.option(Meaning.OUTPUT, fields.nameOf(Meaning.OUTPUT)));
+    }
+    boolean isRefused =
+        !isStandard && tape.kind(result) == Tape.BOOLEAN && tape.number(result) == 0;
+    return isRefused && signatures.name(f).matches("acquire|release") ? Type.FAIL : Type.OK;
+  }
+
+  private static Unmapped untranslated(String what, @Nullable Object word, String doubt) {
+    String text = RecordedOp.shown("" + word);
+    return new Unmapped(
+        "%s \"%s\" %s. Translate it to ok, fail or info with --type %s"
+            .formatted(what, text, doubt, FieldMapping.quoted(text + "=TYPE")));
   }
 
   private String names(int map) {
@@ -131,17 +229,13 @@ final class CurrentRecord {
             .map(tape::text));
   }
 
-  private MalformedHistoryException missing(Meaning meaning, String what, @Nullable Field likely) {
-    return new MalformedHistoryException(
-        what
-            + ". Specify its field with "
-            + FieldMapping.option(meaning, likely == null ? "NAME" : likely.name));
-  }
-
-  String function(int map) {
+  /** Returns the function, which a completion may leave to its pending invocation. */
+  String function(int map, int invocation) {
     int f = fields.at(Meaning.F);
     if (!tape.isNil(f)) {
       return function(tape, f);
+    } else if (invocation != NO_INVOCATION) {
+      return ops.f(invocation);
     }
     int value = fields.at(Meaning.VALUE);
     // Elle's transactions may lack a function.
@@ -149,13 +243,8 @@ final class CurrentRecord {
         tape.kind(value) == Tape.LIST
             && (tape.count(value) == 0 || tape.kind(value + 1) == Tape.LIST);
     if (!isTransaction && (f == ABSENT || !tape.isNil(value))) {
-      Field likely =
-          fields.unused().stream()
-              .filter(field -> tape.kind(field.at) == Tape.STRING)
-              .filter(field -> tape.text(field.at).matches("[A-Za-z_-]+"))
-              .findFirst()
-              .orElse(null);
-      throw missing(Meaning.F, "an op has no function; its fields are " + names(map), likely);
+      throw new Unmapped(
+          "an op has no function; its fields are " + names(map) + ". Use --field f=NAME");
     }
     return "txn";
   }
@@ -182,10 +271,22 @@ final class CurrentRecord {
    *
    * @param isAlone whether the record has no separate invocation
    */
-  int input(boolean isAlone) {
+  int input(String f, boolean isAlone) {
+    int input = input(isAlone);
+    // The record of a deletion may have the value that it removed.
+    return tape.kind(input) < Tape.LIST
+            && !tape.isNil(input)
+            && deletions.computeIfAbsent(
+                f, one -> Words.isDelete(one) && signatures.name(one).matches("write|put"))
+        ? ABSENT
+        : input;
+  }
+
+  private int input(boolean isAlone) {
     int input = fields.at(Meaning.INPUT);
     int value = fields.at(Meaning.VALUE);
-    if (input != ABSENT && (isAlone || fields.isDeclared(Meaning.INPUT))) {
+    if (fields.isComposed(Meaning.INPUT)
+        || (input != ABSENT && (isAlone || fields.isDeclared(Meaning.INPUT)))) {
       return input;
     } else if (!tape.isNil(input) && !tape.isNil(value) && tape.hash(input) != tape.hash(value)) {
       throw ambiguous(Meaning.INPUT);
@@ -199,14 +300,17 @@ final class CurrentRecord {
     int value = fields.at(Meaning.VALUE);
     if (op.type != Type.OK) {
       return tape.isNil(value) && invocation != NO_INVOCATION ? output : value;
-    } else if (fields.isDeclared(Meaning.OUTPUT) && fields.has(Meaning.OUTPUT)) {
+    } else if (isResultStatus) {
+      return ABSENT;
+    } else if (fields.isComposed(Meaning.OUTPUT)
+        || (fields.isDeclared(Meaning.OUTPUT) && fields.has(Meaning.OUTPUT))) {
       return output;
     } else if (tape.isNil(output) || tape.isNil(value) || tape.hash(output) == tape.hash(value)) {
       return tape.isNil(output) ? value : output;
     }
     boolean isInput =
         invocation == NO_INVOCATION
-            ? tape.kind(value) >= Tape.LIST || !UnusedFields.WITHOUT_INPUT.contains(op.f)
+            ? tape.kind(value) >= Tape.LIST || !signatures.isRead(op.f)
             : repeats(op.f, ops.op(invocation, 0).value(), tape.object(value));
     if (!isInput) {
       throw ambiguous(Meaning.OUTPUT);
@@ -223,7 +327,7 @@ final class CurrentRecord {
         : input instanceof List<?> pair && pair.size() == 2 && Objects.equals(pair.get(1), value);
   }
 
-  private MalformedHistoryException ambiguous(Meaning meaning) {
+  private Unmapped ambiguous(Meaning meaning) {
     return FieldMapping.ambiguous(meaning, fields.nameOf(Meaning.VALUE), fields.nameOf(meaning));
   }
 
@@ -232,7 +336,7 @@ final class CurrentRecord {
     Number time = Timestamps.of(form);
     if (form != null && time == null) {
       String name = RecordedOp.shown(fields.nameOf(meaning));
-      throw new MalformedHistoryException(
+      throw new Unmapped(
           "%s %s must be a number or a date such as 2026-03-01T10:00:00.123+01:00%s"
               .formatted(
                   name,
@@ -256,12 +360,21 @@ final class CurrentRecord {
   /** Returns the end of a whole operation, which only an indeterminate one may lack. */
   @Nullable Number end(Type type, int map) {
     Number end = time(Meaning.END);
-    boolean isLacking = end == null ? type != Type.INFO : fields.isEndDuration();
-    if (isLacking) {
-      String what = "an op has a start but no end, which cannot be a duration; its fields are ";
-      throw missing(Meaning.END, what + names(map), null);
+    if (end == null
+        ? type == Type.OK || !fields.has(Meaning.END) && type != Type.INFO
+        : fields.isEndDuration()) {
+      throw new Unmapped(
+          "an op has a start but no end; its fields are "
+              + names(map)
+              + ". Use --field end=NAME or --field duration=NAME");
     }
-    return end;
+    // An operation that never ended may have the end 0 or -1.
+    return end != null
+            && type != Type.OK
+            && end.doubleValue() <= 0
+            && end.doubleValue() < Objects.requireNonNull(time(Meaning.START)).doubleValue()
+        ? null
+        : end;
   }
 
   /** Returns how many operations were made indeterminate by an error, if any were. */

@@ -5,10 +5,17 @@ import static java.util.stream.Collectors.joining;
 import dev.ordeal.history.MalformedHistoryException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +66,13 @@ final class FieldMapping {
   /** The declared names that may lead into nested maps, such as {@code request.key}. */
   private final List<String> paths = new ArrayList<>();
 
+  private final Set<String> named = new LinkedHashSet<>();
+
+  /** The options that apply to one function, or that name several fields or a unit. */
+  private final Map<String, String> composites = new HashMap<>();
+
+  private final Set<Meaning> composed = EnumSet.noneOf(Meaning.class);
+
   private final int[] positions = new int[MEANINGS.length];
   private final @Nullable Field[] sources = new Field[MEANINGS.length];
   private final List<Field> unused = new ArrayList<>();
@@ -68,17 +82,41 @@ final class FieldMapping {
     this.tape = tape;
     isEndDuration =
         isDeclared(Meaning.END)
-            && FieldProfile.namesDuration(options.fields().getOrDefault("end", ""));
-    for (String name : options.fields().values()) {
-      if (name.indexOf('.') > 0) {
-        paths.add(name);
-      }
-    }
+            && Words.has(options.fields().getOrDefault("end", ""), Words.DURATION);
+    options
+        .fields()
+        .forEach(
+            (meaning, names) -> {
+              named.addAll(parts(names));
+              if (meaning.contains(".") || !parts(names).equals(List.of(names))) {
+                composites.put(meaning, names);
+              }
+            });
+    composites.entrySet().removeIf(one -> one.getValue().isEmpty() && !one.getKey().contains("."));
+    named.addAll(options.ignoredFields());
+    named.stream().filter(name -> name.indexOf('.') > 0).forEach(paths::add);
+  }
+
+  /** Returns the names of the fields in a list such as {@code old,new} or {@code to:dst,by:n}. */
+  static List<String> parts(String names) {
+    return Stream.of(names.split(","))
+        .map(
+            part ->
+                names.contains(",")
+                    ? part.substring(part.indexOf(':') + 1)
+                    : part.replaceFirst(":[num]?s$", ""))
+        .filter(part -> !part.isEmpty())
+        .toList();
+  }
+
+  /** Returns whether an option names a field. */
+  boolean isNamed(String name) {
+    return named.contains(name);
   }
 
   /** Returns whether an option says which field has this meaning, or that none has. */
   boolean isDeclared(Meaning meaning) {
-    return options.fields().containsKey(meaning.word());
+    return composed.contains(meaning) || options.fields().containsKey(meaning.word());
   }
 
   /** Returns whether an option declares a field as the end whose name is that of a duration. */
@@ -94,7 +132,11 @@ final class FieldMapping {
         meanings.add(meaning);
       }
     }
-    Meaning implied = options.ignoredFields().contains(name) ? null : Meaning.ofField(name);
+    boolean isPart =
+        composites.entrySet().stream()
+            .anyMatch(one -> !one.getKey().contains(".") && parts(one.getValue()).contains(name));
+    Meaning implied =
+        isPart || options.ignoredFields().contains(name) ? null : Meaning.ofField(name);
     // The field "value" stays the input if it is declared as the output, and the reverse.
     boolean isFree =
         meanings.isEmpty()
@@ -118,7 +160,7 @@ final class FieldMapping {
     boolean isPreferred =
         options.fields().containsValue(name)
             || (implied != null && implied.word().equals(Meaning.letters(name)));
-    boolean isDismissed = implied != null || options.ignoredFields().contains(name);
+    boolean isDismissed = implied != null || named.contains(name);
     var field = new Field(name, meaningsOf(name), isPreferred, isDismissed);
     fields.put(name, field);
     return field;
@@ -140,6 +182,9 @@ final class FieldMapping {
     String prefix = path.isEmpty() ? "" : path + ".";
     if (value instanceof Map<?, ?> map && paths.stream().anyMatch(one -> one.startsWith(prefix))) {
       map.forEach((name, item) -> flatten(prefix + name, item, flat));
+    } else if (value instanceof List<?> items
+        && paths.stream().anyMatch(one -> one.startsWith(prefix))) {
+      IntStream.range(0, items.size()).forEach(i -> flatten(prefix + i, items.get(i), flat));
     } else {
       flat.put(path, value);
     }
@@ -150,6 +195,57 @@ final class FieldMapping {
     if (!isUnambiguous || tape.count(map) != previous.length || !readAsPrevious(map)) {
       readAnew(map);
     }
+    composed.clear();
+    compose(map, "");
+  }
+
+  /**
+   * Applies the composite options of a function, such as {@code "cas."}, or else the general ones.
+   */
+  void compose(int map, String prefix) {
+    for (int i = 0; i < MEANINGS.length && !composites.isEmpty(); i++) {
+      String names = composites.get(prefix + MEANINGS[i].word());
+      if (names == null || (prefix.isEmpty() && tape.find(map, names) != Tape.ABSENT)) {
+        continue;
+      }
+      var items = new ArrayList<@Nullable Object>();
+      var labelled = new LinkedHashMap<String, @Nullable Object>();
+      for (String part : parts(names)) {
+        int at = tape.find(map, part);
+        labelled.put(names.split(",", -1)[items.size()].split(":", -1)[0], tape.object(at));
+        items.add(tape.object(at));
+        positions[Meaning.VALUE.ordinal()] =
+            at == at(Meaning.VALUE) ? Tape.ABSENT : at(Meaning.VALUE);
+        if (at != Tape.ABSENT) {
+          field(part).isUsed = true;
+        }
+      }
+      boolean isEmpty = items.stream().allMatch(Objects::isNull);
+      positions[i] = isEmpty ? Tape.ABSENT : tape.size();
+      tape.add(
+          isEmpty
+              ? null
+              : items.size() == 1
+                  ? items.get(0)
+                  : MEANINGS[i] == Meaning.PROCESS
+                      ? items.toString()
+                      : names.contains(":") ? labelled : items);
+      sources[i] =
+          sources[i] == null && prefix.isEmpty()
+              ? new Field(names, List.of(), true, true)
+              : sources[i];
+      composed.add(MEANINGS[i]);
+      isUnambiguous = false;
+    }
+  }
+
+  /** Returns whether the current record has a meaning from a composite option. */
+  boolean isComposed(Meaning meaning) {
+    return composed.contains(meaning);
+  }
+
+  boolean hasComposites() {
+    return !composites.isEmpty();
   }
 
   private boolean readAsPrevious(int map) {
@@ -212,8 +308,8 @@ final class FieldMapping {
     throw ambiguous(meaning, rival.name, field.name);
   }
 
-  static MalformedHistoryException ambiguous(Meaning meaning, String one, String other) {
-    return new MalformedHistoryException(
+  static Unmapped ambiguous(Meaning meaning, String one, String other) {
+    return new Unmapped(
         "both %s and %s could be the %s: use %s or %s"
             .formatted(
                 RecordedOp.shown(one),
@@ -258,10 +354,13 @@ final class FieldMapping {
 
   /** Rejects an option that names a field which the file does not have. */
   void requireNamedFields() {
-    var named = new ArrayList<>(options.fields().values());
-    named.addAll(options.ignoredFields());
     for (String name : named) {
-      if (!name.isEmpty() && !fields.containsKey(name)) {
+      boolean isPart =
+          options.fields().values().stream()
+              .anyMatch(
+                  whole ->
+                      whole.contains(name) && fields.containsKey(whole) && whole.contains(","));
+      if (!isPart && !fields.containsKey(name)) {
         throw new MalformedHistoryException(
             "an option names the field %s, but %s"
                 .formatted(
@@ -284,6 +383,8 @@ final class FieldMapping {
         }
       }
     }
+    new TreeMap<>(composites)
+        .forEach((meaning, names) -> used.add(meaning + "=" + RecordedOp.shown(names)));
     var others = new ArrayList<String>();
     for (Field field : fields.values()) {
       if (!field.isUsed) {

@@ -1,26 +1,13 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.Op.Type;
-import java.util.Collections;
+import dev.ordeal.history.formats.Words.Outcome;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the values of one unused field look like in the ops of clients. This class is mutable. */
 final class FieldProfile {
-  /** The words of a name which show that a field only describes how an operation ran. */
-  private static final Set<String> DESCRIPTIVE =
-      Set.of(
-          ("node host hostname server replica peer endpoint region zone level logger latency"
-                  + " duration elapsed attempt attempts retries trace span debug")
-              .split(" "));
-
-  private static final Set<String> IDENTIFYING =
-      Set.of("id", "uuid", "seq", "row", "line", "column", "unnamed");
-  private static final Set<String> DURATIONS = Set.of("latency", "duration", "elapsed");
-
   /** Whether values repeat is decided by this many operations. */
   private static final int SAMPLE = 10_000;
 
@@ -30,6 +17,17 @@ final class FieldProfile {
   final String name;
   final boolean isDescriptive;
   private final boolean isIdentifying;
+
+  /** Whether each client may count its own operations in it. */
+  private final boolean isCounter;
+
+  private final boolean isError;
+  private final boolean isStatus;
+
+  /** Whether it says that an operation failed which counts as successful. */
+  boolean tellsFailure;
+
+  private final Set<Long> words = new HashSet<>();
 
   /** The functions whose invocations have this field. */
   final Set<String> inputs = new HashSet<>();
@@ -51,22 +49,20 @@ final class FieldProfile {
   boolean varies;
   boolean changesInOperation;
   boolean isScalar = true;
+
+  /** Whether only failed and indeterminate operations have it, which it cannot make successes. */
+  boolean isOfFailures = true;
+
   boolean isTime = true;
   boolean isDate = true;
 
   FieldProfile(String name) {
     this.name = name;
-    isDescriptive = !Collections.disjoint(words(name), DESCRIPTIVE);
-    isIdentifying = !Collections.disjoint(words(name), IDENTIFYING);
-  }
-
-  private static List<String> words(String name) {
-    return List.of(
-        name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT).split("[^a-z]+"));
-  }
-
-  static boolean namesDuration(String name) {
-    return !Collections.disjoint(words(name), DURATIONS);
+    isError = Words.has(name, Words.ERROR);
+    isStatus = Words.has(name, Words.STATUS);
+    isDescriptive = !isError && Words.has(name, Words.DESCRIPTIVE);
+    isCounter = Words.has(name, "seq|sequence");
+    isIdentifying = isCounter || Words.has(name, "id|uuid|row|line|column|unnamed");
   }
 
   /**
@@ -79,14 +75,32 @@ final class FieldProfile {
     first = count++ == 0 ? hash : first;
     varies |= hash != first;
     isScalar &= tape.kind(at) < Tape.LIST;
+    isOfFailures &= op.type == Type.FAIL || op.type == Type.INFO;
     if (isDescriptive) {
       return;
+    }
+    boolean isWord =
+        isError
+            || isStatus
+            || (tape.kind(at) == Tape.STRING && !isIdentifying && words.size() < SAMPLE / 10);
+    if (op.type == Type.OK
+        && isWord
+        && !tellsFailure
+        && (words.size() >= SAMPLE || words.add(hash))) {
+      Object value = tape.object(at);
+      tellsFailure =
+          isError
+              ? Words.isError(value)
+              : Outcome.isNegative(value)
+                  && (isStatus
+                      || value instanceof String text
+                          && text.chars().noneMatch(Character::isDigit));
     }
     boolean isInvocation = op.type == Type.INVOKE;
     long before = invoked.put(op.process, isInvocation ? hash : 0);
     if (isInvocation || isWhole) {
       inputs.add(op.f);
-      repeats |= sample.size() < SAMPLE && !sample.add(hash);
+      repeats |= sample.size() < SAMPLE && !sample.add(isCounter ? hash + op.process : hash);
     }
     changesInOperation |= !isInvocation && before != 0 && before != hash;
     if (op.type == Type.OK && before != hash) {

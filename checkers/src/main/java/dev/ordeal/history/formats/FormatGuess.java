@@ -62,9 +62,17 @@ final class FormatGuess {
     if (format.filter(HistoryFormat.JEPSEN_LOG::equals).isPresent()) {
       // The title of a table may begin with a date, but a table has no op as a log has it.
       boolean hasOps = head.lines().anyMatch(line -> line.contains("{") || LogLine.isOp(line));
-      return !hasOps && known(head, options).isPresent() ? Optional.of(HistoryFormat.CSV) : format;
+      boolean isTable =
+          known(head, options).isPresent()
+              || header(head, options).filter(one -> one.line() == 1).isPresent();
+      return !hasOps && isTable ? Optional.of(HistoryFormat.CSV) : format;
     }
-    return format.or(() -> header(head, options).map(any -> HistoryFormat.CSV));
+    return format
+        .or(() -> header(head, options).map(any -> HistoryFormat.CSV))
+        .or(
+            () ->
+                Optional.of(HistoryFormat.JEPSEN_LOG)
+                    .filter(any -> head.lines().anyMatch(LogLine::hasFields)));
   }
 
   /** Returns the header of a table that begins with {@code head}. */

@@ -17,7 +17,8 @@ import java.util.Set;
  *     only means that the operation had no effect
  * @param fields the name of the field for each meaning that the importer must not infer
  * @param ignoredFields the names of the fields that have no meaning
- * @param types the type of an op for each further word in the field {@code type}
+ * @param types the type of an op for each further word in its type, error or result
+ * @param signatures what the checker expects of the functions
  */
 public record ImportOptions(
     Limits limits,
@@ -25,7 +26,8 @@ public record ImportOptions(
     boolean isFailedCasAnswer,
     Map<String, String> fields,
     Set<String> ignoredFields,
-    Map<String, Op.Type> types) {
+    Map<String, Op.Type> types,
+    Signatures signatures) {
 
   /**
    * Creates options with copies of the collections.
@@ -37,6 +39,17 @@ public record ImportOptions(
     fields = Map.copyOf(fields);
     ignoredFields = Set.copyOf(ignoredFields);
     types = Map.copyOf(types);
+  }
+
+  /** Creates options for no particular checker. */
+  public ImportOptions(
+      Limits limits,
+      Order order,
+      boolean isFailedCasAnswer,
+      Map<String, String> fields,
+      Set<String> ignoredFields,
+      Map<String, Op.Type> types) {
+    this(limits, order, isFailedCasAnswer, fields, ignoredFields, types, Signatures.NONE);
   }
 
   /** Creates options with which the importer infers the meanings of all fields. */
@@ -74,7 +87,8 @@ public record ImportOptions(
 
   /** Returns a copy of these options that orders the ops by the given criterion. */
   public ImportOptions orderedBy(Order newOrder) {
-    return new ImportOptions(limits, newOrder, isFailedCasAnswer, fields, ignoredFields, types);
+    return new ImportOptions(
+        limits, newOrder, isFailedCasAnswer, fields, ignoredFields, types, signatures);
   }
 
   /**
@@ -82,34 +96,45 @@ public record ImportOptions(
    * the register did not hold the expected value.
    */
   public ImportOptions withFailedCasAsAnswer() {
-    return new ImportOptions(limits, order, true, fields, ignoredFields, types);
+    return new ImportOptions(limits, order, true, fields, ignoredFields, types, signatures);
   }
 
   /**
    * Returns a copy of these options in which a field has a meaning, as in {@code
    * withField("process", "client_id")}. An empty name declares that no field has that meaning.
    *
-   * @param meaning one of process, type, f, value, input, output, key, time, start, end, index and
-   *     error
+   * @param meaning one of process, type, f, value, input, output, key, time, start, end, duration,
+   *     index and error, or the input or output of one function, such as {@code cas.input}
+   * @param name a name, a path such as {@code request.key}, or several with commas between them
    * @throws IllegalArgumentException if the meaning is unknown
    */
   public ImportOptions withField(String meaning, String name) {
     var all = new HashMap<>(fields);
     all.put(meaning, name);
-    return new ImportOptions(limits, order, isFailedCasAnswer, all, ignoredFields, types);
+    return new ImportOptions(
+        limits, order, isFailedCasAnswer, all, ignoredFields, types, signatures);
   }
 
   /** Returns a copy of these options in which the field with this name has no meaning. */
   public ImportOptions ignoringField(String name) {
     var all = new HashSet<>(ignoredFields);
     all.add(name);
-    return new ImportOptions(limits, order, isFailedCasAnswer, fields, all, types);
+    return new ImportOptions(limits, order, isFailedCasAnswer, fields, all, types, signatures);
   }
 
   /** Returns a copy of these options in which a word, such as {@code timeout}, names a type. */
   public ImportOptions withType(String word, Op.Type type) {
     var all = new HashMap<>(types);
     all.put(word, type);
-    return new ImportOptions(limits, order, isFailedCasAnswer, fields, ignoredFields, all);
+    return new ImportOptions(
+        limits, order, isFailedCasAnswer, fields, ignoredFields, all, signatures);
+  }
+
+  /**
+   * Returns a copy of these options for a history that a checker with these signatures will check.
+   */
+  public ImportOptions withSignatures(Signatures expected) {
+    return new ImportOptions(
+        limits, order, isFailedCasAnswer, fields, ignoredFields, types, expected);
   }
 }

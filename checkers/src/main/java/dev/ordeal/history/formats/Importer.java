@@ -1,5 +1,6 @@
 package dev.ordeal.history.formats;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
@@ -7,8 +8,11 @@ import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.PackedHistory;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,18 +108,42 @@ final class Importer {
     ops.add(op);
   }
 
-  /** Returns the history of all added ops. */
-  Imported imported() {
+  /**
+   * Returns the history of all added ops.
+   *
+   * @param records the text of the first records, by the row of their first op
+   * @param mayBeMerged whether the file may have been merged from several by sorting its lines
+   */
+  Imported imported(Map<Integer, String> records, boolean mayBeMerged) {
+    int shownRows = records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1);
+    var shown = new TreeMap<Integer, Integer>();
+    var byLines = new BitSet();
     if (hasFaultsOfClients) {
       nameNemesis();
     }
     clients.note().ifPresent(notes::add);
     order();
     fresh = clients.fresh();
+    if (options.signatures().hasSessions()) {
+      keepSessions();
+    }
+    boolean notesTies =
+        mayBeMerged && !areTiesKept && !ops.isIndexed() && options.order() == Order.TOLD_BY_FILE;
     var history = new PackedHistory(ops.values(), ops.size());
     for (int at = 0; at < ops.size(); at++) {
       try {
         place(at, history);
+        int last = history.builder().size() - 1;
+        if (notesTies
+            && at > 0
+            && ops.time(at) != RecordedOp.NONE
+            && ops.time(at) == ops.time(at - 1)
+            && !ops.isTied(at)) {
+          byLines.set(last);
+        }
+        if (ops.row(at) < shownRows) {
+          shown.put(ops.row(at), last);
+        }
       } catch (IllegalArgumentException e) {
         throw new MalformedHistoryException("line " + ops.line(at) + ": " + e.getMessage(), e);
       }
@@ -131,7 +159,29 @@ final class Importer {
                   : " failed compare-and-sets are treated as results")
               + ": the register did not hold the expected value");
     }
-    return new Imported(history.finish(), notes);
+    History all = history.finish();
+    var preview = new ArrayList<String>();
+    shown.forEach(
+        (row, at) -> {
+          Optional.ofNullable(records.get(row)).ifPresent(preview::add);
+          preview.add("  -> " + RecordedOp.shown(all.get(at).toString().replaceAll(" +", " ")));
+        });
+    return new Imported(all, notes, preview, byLines);
+  }
+
+  /**
+   * Gives each indeterminate operation a process of its own, so that its client keeps its number.
+   */
+  private void keepSessions() {
+    var invoked = new ByProcess(-1);
+    for (int at = 0; at < ops.size(); at++) {
+      int process = ops.process(at);
+      int invocation = (int) invoked.put(process, ops.type(at) == Type.INVOKE ? at : -1);
+      if (ops.type(at) == Type.INFO && invocation >= 0 && Clients.isClient(process) && fresh > 0) {
+        ops.setProcess(invocation, fresh);
+        ops.setProcess(at, fresh++);
+      }
+    }
   }
 
   /** Treats a process as the nemesis if all its ops are infos that name a fault. */
@@ -226,8 +276,8 @@ final class Importer {
     return recorded == last && (areTiesKept || ops.isTied(at)) ? last : last + step;
   }
 
-  private static boolean isAnswer(Op failed) {
-    return failed.f().equals("cas") && failed.error() == null;
+  private boolean isAnswer(Op failed) {
+    return options.signatures().name(failed.f()).equals("cas") && failed.error() == null;
   }
 
   /**

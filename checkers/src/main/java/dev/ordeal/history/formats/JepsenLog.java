@@ -51,24 +51,20 @@ public final class JepsenLog {
     var records = new OpRecords(options);
     var ops = new LogLine(records);
     var lines = new Lines(in, options.limits().lineBytes());
-    int found = 0;
-    int skipped = 0;
+    boolean isBlank = true;
     for (String line = lines.next(); line != null; line = lines.next()) {
-      if (ops.add(lines.number(), line)) {
-        found++;
-      } else if (!line.isBlank()) {
-        skipped++;
+      if (!line.isBlank()) {
+        ops.add(lines.number(), line);
+        isBlank = false;
       }
     }
     if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
       records.importer().allowJitter(JITTER);
     }
-    if (found == 0 && skipped > 0) {
+    if (!isBlank && !records.hasRecords()) {
       throw new MalformedHistoryException(
           "no line contains an op: expected lines such as INFO jepsen.util - 0 :invoke :read nil,"
               + " 0 :invoke :read nil as in history.txt, or a map with the field type");
-    } else if (skipped > 0) {
-      records.importer().note("skipped lines without an op (" + skipped + ")");
     }
     return records.imported();
   }

@@ -141,7 +141,20 @@ final class LineOrder {
     }
     int restart = ops.isIndexed() ? firstRestart() : -1;
     if (restart >= 0 && areIndexesUnique()) {
+      int line = ops.line(restart);
+      boolean wasInOrder =
+          ops.time(0) == RecordedOp.NONE
+              ? IntStream.range(0, ops.size()).noneMatch(at -> ops.type(at) == Op.Type.INVOKE)
+                  && reordersClient()
+              : firstBack() < 0;
       ops.sortBy(ops::index);
+      if (wasInOrder && (firstBack() >= 0 || ops.time(0) == RecordedOp.NONE)) {
+        throw new MalformedHistoryException(
+            ("line %d: the index contradicts the order of the lines, and no time confirms it. If it"
+                 + " is not the position of the event, use --ignore-field index; otherwise sort the"
+                 + " lines")
+                .formatted(line));
+      }
       return Optional.of(By.INDEX);
     }
     int back = firstBack();
@@ -202,6 +215,12 @@ final class LineOrder {
 
   private static MalformedHistoryException refused(int line, String why) {
     return new MalformedHistoryException("line " + line + ": " + why + FIX);
+  }
+
+  private boolean reordersClient() {
+    var last = new ByProcess(RecordedOp.NONE);
+    return IntStream.range(0, ops.size())
+        .anyMatch(at -> last.put(ops.process(at), ops.index(at)) > ops.index(at));
   }
 
   private int firstRestart() {

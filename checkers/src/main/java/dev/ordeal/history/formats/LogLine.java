@@ -3,6 +3,7 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -50,6 +51,17 @@ final class LogLine {
   private static final Pattern TYPED =
       Pattern.compile("[:\"']type[\"']?[:\\s]++[\"']?(invoke|ok|fail|info)\\b");
 
+  private static final Pattern PAIR =
+      Pattern.compile(
+          "(?<![^\\s,{(\\[])([A-Za-z_][\\w.-]{0,63}+)=(?:\"((?:[^\"\\\\]++|\\\\.){0,999}+)\"|(\\[[^\\]]{0,99999}+]|\\S*+))");
+  private static final Pattern THREAD = Pattern.compile("\\[([A-Za-z][^\\]]{0,99}[0-9])]");
+  private static final int FEWEST_PAIRS = 3;
+
+  private final Cells cells;
+
+  /** The quoted name of the field of the function, which shows that a line is meant as an op. */
+  private String fieldName = "\"f\"";
+
   private final OpRecords records;
   private final Tape tape;
   private final EdnReader edn;
@@ -60,6 +72,7 @@ final class LogLine {
   LogLine(OpRecords records) {
     this.records = records;
     tape = records.tape();
+    cells = new Cells(tape);
     edn = new EdnReader(Dialect.EDN, tape);
     json = new EdnReader(Dialect.JSON, tape);
   }
@@ -95,8 +108,14 @@ final class LogLine {
     return op;
   }
 
-  /** Adds the op in a line, and returns whether there was one. */
-  boolean add(int number, String line) throws IOException {
+  /** Returns whether a line has a JSON object or several pairs {@code name=value}. */
+  static boolean hasFields(String line) {
+    return inPrefix(JSON, line, 0).find()
+        || inPrefix(PAIR, line, 0).results().count() >= FEWEST_PAIRS;
+  }
+
+  /** Adds the op in a line, or counts the line as skipped. */
+  void add(int number, String line) throws IOException {
     String text = line.strip();
     int start = tape.size();
     try {
@@ -104,10 +123,12 @@ final class LogLine {
       if (op >= 0) {
         hasJepsenOps = true;
         addPrinted(number, text.substring(op), date(text, op));
-        return true;
+      } else if (hasJepsenOps) {
+        // After its ops, Jepsen prints the results, which quote some of them as maps.
+        records.skip(number, Tape.ABSENT);
+      } else if (!addNotation(number, text)) {
+        addFields(number, text);
       }
-      // After its ops, Jepsen prints the results, which quote some of them as maps.
-      return !hasJepsenOps && (addNotation(number, text) || addMap(number, text));
     } catch (IllegalArgumentException e) {
       throw OpRecords.inLine(number, e);
     } finally {
@@ -135,32 +156,82 @@ final class LogLine {
     return true;
   }
 
-  private boolean addMap(int number, String text) throws IOException {
-    int brace = text.indexOf('{');
-    while (brace >= 0 && brace < PREFIX && text.startsWith("{GMT}", brace)) {
-      brace = text.indexOf('{', brace + 1);
+  /** Tries each map of a line, and then its pairs. The largest that is no op is kept for advice. */
+  private void addFields(int number, String text) throws IOException {
+    int largest = Tape.ABSENT;
+    for (int from = 0; from >= 0; ) {
+      int brace = text.indexOf('{', from);
+      boolean isMap = brace >= 0 && brace < PREFIX;
+      int map = isMap ? map(number, text, brace) : pairs(number, text);
+      if (records.current().looksLikeOp(map)) {
+        records.addMap(number, map, date(text, isMap ? brace : text.indexOf('=')));
+        fieldName = "\"" + records.fields().nameOf(Meaning.F) + "\"";
+        return;
+      }
+      largest =
+          map != Tape.ABSENT && (largest == Tape.ABSENT || tape.count(map) > tape.count(largest))
+              ? map
+              : largest;
+      from =
+          !isMap
+              ? -1
+              : map == Tape.ABSENT
+                  ? brace + 1
+                  : text.length() - parser(text, brace).rest().length();
     }
-    if (brace < 0 || brace >= PREFIX) {
-      return false;
-    }
-    boolean isJson = inPrefix(JSON, text, brace).lookingAt();
-    int map;
+    records.skip(number, largest);
+  }
+
+  private EdnReader parser(String text, int brace) {
+    return inPrefix(JSON, text, brace).lookingAt() ? json : edn;
+  }
+
+  /** Parses the map at a brace, unless that begins other text. A damaged op is rejected. */
+  private int map(int number, String text, int brace) throws IOException {
+    boolean isJson = parser(text, brace) == json;
+    int start = tape.size();
     try {
-      map = (isJson ? json : edn).of(text.substring(brace), number).next();
+      int map = parser(text, brace).of(text.substring(brace), number).next();
+      if (isJson) {
+        tape.roundWholeNumbers(map);
+      }
+      return map;
     } catch (MalformedHistoryException e) {
-      if (TYPED.matcher(text).find()) {
+      boolean isLast = text.indexOf('{', brace + 1) < 0;
+      if ((isJson || isLast)
+          && (TYPED.matcher(text).find() || text.indexOf(fieldName, brace) > 0)) {
         throw e;
       }
-      return false;
+      tape.truncate(start);
+      return Tape.ABSENT;
     }
-    if (!records.current().looksLikeOp(map)) {
-      return false;
+  }
+
+  /**
+   * Parses the pairs {@code name=value} of a line. The thread and the words before them are fields
+   * too.
+   */
+  private int pairs(int number, String text) throws IOException {
+    var pairs = new LinkedHashMap<String, String>();
+    for (Matcher pair = PAIR.matcher(text); pair.find(); ) {
+      if (pairs.isEmpty()) {
+        String before =
+            text.substring(0, pair.start())
+                .replaceAll("\\S*[0-9.\\[\\]]\\S*|\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b", "");
+        Matcher thread = THREAD.matcher(text).region(0, pair.start());
+        if (thread.find()) {
+          pairs.put("logger_thread", thread.group(1));
+        }
+        pairs.put("text", String.join(" ", before.replaceAll("[-:|]", " ").strip().split("\\s+")));
+      }
+      pairs.put(
+          pair.group(1),
+          pair.group(2) != null
+              ? pair.group(2).replace("\\\"", "\"")
+              : pair.group(3).replaceFirst("[,;]$", ""));
     }
-    if (isJson) {
-      tape.roundWholeNumbers(map);
-    }
-    records.addMap(number, map, date(text, brace));
-    return true;
+    pairs.remove("text", "");
+    return pairs.size() < FEWEST_PAIRS ? Tape.ABSENT : cells.add(pairs, number);
   }
 
   private void addPrinted(int line, String text, @Nullable Number time) throws IOException {

@@ -18,6 +18,8 @@ enum Meaning {
   TIME("time", "timestamp", "ts", "at"),
   START("start", "starttime"),
   END("end", "endtime"),
+  /** Only an option gives a field this meaning. */
+  DURATION("duration"),
   INDEX("index"),
   ERROR("error"),
 
@@ -47,7 +49,7 @@ enum Meaning {
   static @Nullable Meaning ofField(String name) {
     String letters = letters(name);
     for (Meaning meaning : values()) {
-      if (meaning.names.contains(letters)) {
+      if (meaning != DURATION && meaning.names.contains(letters)) {
         return meaning;
       }
     }
@@ -60,13 +62,15 @@ enum Meaning {
   }
 
   /**
-   * Returns the meaning with this standard name.
+   * Returns the meaning with this standard name, which for an input or output may follow a
+   * function.
    *
    * @throws IllegalArgumentException if there is none
    */
   static Meaning named(String word) {
     for (Meaning meaning : values()) {
-      if (!meaning.isOwn() && meaning.word().equals(word)) {
+      if (!meaning.isOwn()
+          && meaning.word().equals(word.replaceFirst(".+\\.(?=(in|out)put$)", ""))) {
         return meaning;
       }
     }

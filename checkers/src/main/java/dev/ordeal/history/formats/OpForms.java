@@ -5,6 +5,7 @@ import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +117,12 @@ final class OpForms implements EdnReader.Items {
 
   @Override
   public boolean takes(String field, int first) {
-    if (!records.fields().meaningsOf(field).isEmpty() || !records.current().looksLikeOp(first)) {
+    boolean hasFunction =
+        tape.object(first) instanceof Map<?, ?> map
+            && map.size() > 3
+            && EdnPrinter.text(map).matches("(?is).*\"(read|write|get|put|set|cas)\".*");
+    if (!records.fields().meaningsOf(field).isEmpty()
+        || !(hasFunction || records.current().looksLikeOp(first))) {
       return false;
     } else if (history != null) {
       throw new MalformedHistoryException(
@@ -157,7 +163,11 @@ final class OpForms implements EdnReader.Items {
   private void addMap(int line, int map) throws IOException {
     if (!records.fields().has(Meaning.F) && !records.fields().has(Meaning.TYPE)) {
       int message = tape.find(map, "message");
-      if (tape.kind(message) == Tape.STRING && !records.current().looksLikeOp(map)) {
+      if (tape.kind(message) == Tape.STRING
+          && !records.current().looksLikeOp(map)
+          && (LogLine.isOp(tape.text(message))
+              || LogLine.hasFields(tape.text(message))
+              || tape.text(message).contains("{:"))) {
         // Jepsen can log JSON objects, most of which contain no op.
         messages = messages == null ? new LogLine(records) : messages;
         messages.add(line, tape.text(message));

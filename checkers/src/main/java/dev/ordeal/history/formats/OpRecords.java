@@ -6,7 +6,9 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpRecords {
   private static final int NO_INVOCATION = CurrentRecord.NO_INVOCATION;
+
+  private static final int PREVIEWED = 4;
+  private static final int PREVIEW_WIDTH = 300;
 
   private final Tape tape = new Tape();
   private final RecordedOp op = new RecordedOp();
@@ -31,13 +36,25 @@ final class OpRecords {
 
   private int lineWithoutProcess;
 
+  private final ImportOptions options;
+  private final Durations durations = new Durations();
+  private final Sample sample = new Sample();
+  private final Map<Integer, String> preview = new LinkedHashMap<>();
+
+  /** The first record that the mapping does not explain. */
+  private @Nullable MalformedHistoryException problem;
+
+  private int skipped;
+  private int firstSkipped;
+
   OpRecords(ImportOptions options) {
+    this.options = options;
     importer = new Importer(options);
     ops = importer.ops();
     types = new OpTypes(options.types());
     fields = new FieldMapping(options, tape);
-    current = new CurrentRecord(tape, fields, types, ops);
-    unused = new UnusedFields(fields, tape, ops);
+    current = new CurrentRecord(tape, fields, options, types, ops);
+    unused = new UnusedFields(fields, tape, ops, options.signatures());
     values = new KeyedValues(tape, ops);
   }
 
@@ -72,20 +89,63 @@ final class OpRecords {
    */
   void addMap(int line, int map, @Nullable Number logged) {
     int size = tape.size();
-    addFlat(line, fields.flattened(map), logged);
+    int first = ops.size();
+    try {
+      if (problem == null) {
+        addFlat(line, fields.flattened(map), logged);
+      }
+    } catch (Unmapped e) {
+      problem = inLine(line, e);
+    }
+    sample.offer(
+        tape, map, line, logged, problem != null || skipped > ops.size() || unused.hasNews());
+    if (preview.size() < PREVIEWED && ops.size() > first) {
+      String text = EdnPrinter.text(tape.object(map));
+      preview.put(
+          first, text.length() > PREVIEW_WIDTH ? text.substring(0, PREVIEW_WIDTH) + "..." : text);
+    }
     tape.truncate(size);
+  }
+
+  /** Counts a line or a record that holds no op. A map is kept for advice. */
+  void skip(int line, int map) {
+    firstSkipped = skipped++ == 0 ? line : firstSkipped;
+    if (tape.kind(map) == Tape.MAP) {
+      sample.isLog = true;
+      sample.offer(tape, map, line, null, problem != null || skipped > ops.size());
+    }
+  }
+
+  /** Returns whether records were read that hold ops, or that advice may turn into ops. */
+  boolean hasRecords() {
+    return ops.size() > 0 || !sample.rows.isEmpty();
   }
 
   private void addFlat(int line, int map, @Nullable Number logged) {
     fields.read(map);
+    int process = fields.at(Meaning.PROCESS);
+    int open =
+        process == ABSENT || !tape.isNil(fields.at(Meaning.F))
+            ? NO_INVOCATION
+            : (int) pending.get(process(process));
+    if (current.isMessage() && (open == NO_INVOCATION || tape.isNil(fields.at(Meaning.ERROR)))) {
+      skip(line, ABSENT);
+      return;
+    }
+    String f = current.function(map, open);
+    if (fields.hasComposites()) {
+      fields.compose(map, f + ".");
+    }
     int own = fields.at(Meaning.ORDEAL);
     int ownType = correction(own, "type");
-    Type type = ownType != ABSENT ? types.of(tape, ownType) : current.type(map);
-    String f = current.function(map);
+    Type type = current.type(map, f);
+    type = ownType != ABSENT ? types.of(tape, ownType, f) : type;
     op.begin(line, process(line, type, f), type, f);
     int invocation = (int) pending.get(op.process);
-    if (type != Type.INVOKE && !tape.isNil(fields.at(Meaning.START)) && !continues(invocation)) {
-      addWhole(map);
+    if (type != Type.INVOKE
+        && (fields.isDeclared(Meaning.DURATION) || !tape.isNil(fields.at(Meaning.START)))
+        && !continues(invocation)) {
+      addWhole(map, logged);
       return;
     }
     setTime(type, logged);
@@ -97,7 +157,7 @@ final class OpRecords {
       op.cause = FailureCause.ofKey(tape.text(cause)).orElse(null);
     }
     boolean isAlone = type != Type.INVOKE && invocation == NO_INVOCATION;
-    int input = type == Type.INVOKE || isAlone ? current.input(isAlone) : ABSENT;
+    int input = type == Type.INVOKE || isAlone ? current.input(f, isAlone) : ABSENT;
     int value = type == Type.INVOKE ? input : current.output(op, invocation);
     if (Clients.isClient(op.process)) {
       unused.observe(op, isAlone, input, value);
@@ -130,12 +190,13 @@ final class OpRecords {
         || ops.time(invocation) == op.time;
   }
 
-  private void addWhole(int map) {
+  private void addWhole(int map, @Nullable Number logged) {
     Type type = op.type;
-    int input = current.input(true);
+    int input = current.input(op.f, true);
     int output = type == Type.OK ? current.output(op, NO_INVOCATION) : input;
-    Number start = current.time(Meaning.START);
-    Number end = current.end(type, map);
+    boolean isComputed = fields.isDeclared(Meaning.DURATION);
+    Number start = isComputed ? knownTime(logged) : current.time(Meaning.START);
+    Number end = isComputed ? start : current.end(type, map);
     if (Clients.isClient(op.process)) {
       unused.observe(op, true, input, output);
     }
@@ -147,6 +208,22 @@ final class OpRecords {
     op.beginsSpan = false;
     op.setTime(end == null ? start : end);
     add(fields.at(Meaning.KEY), output, fields.at(Meaning.ERROR), false);
+  }
+
+  /** Without a start or an end, an operation ended when it was logged. */
+  private Number knownTime(@Nullable Number logged) {
+    Meaning known = fields.has(Meaning.START) ? Meaning.START : Meaning.END;
+    Object time =
+        fields.has(known) || fields.has(Meaning.TIME) ? tape.object(fields.at(known)) : logged;
+    if (time == null || (fields.has(Meaning.START) && fields.has(Meaning.END))) {
+      throw new Unmapped(
+          "a duration needs either a start or an end: use --field start=NAME or --field end=NAME");
+    }
+    return durations.add(
+        time,
+        fields.nameOf(known),
+        tape.object(fields.at(Meaning.DURATION)),
+        fields.nameOf(Meaning.DURATION));
   }
 
   private void add(int key, int value, int error, boolean isInput) {
@@ -168,7 +245,7 @@ final class OpRecords {
     if (process != ABSENT) {
       return process(process);
     }
-    boolean isWhole = fields.at(Meaning.START) != ABSENT;
+    boolean isWhole = fields.at(Meaning.START) != ABSENT || fields.isDeclared(Meaning.DURATION);
     boolean isPaired = !isWhole && (type == Type.INVOKE || pending.get(0) != NO_INVOCATION);
     if (type == Type.INFO && !isWhole && (fields.has(Meaning.PROCESS) || FaultNames.isFault(f))) {
       return Clients.NOBODY;
@@ -189,7 +266,7 @@ final class OpRecords {
     }
     if (type == Type.INVOKE && !tape.isNil(fields.at(Meaning.END))) {
       String end = FieldMapping.quoted(RecordedOp.shown(fields.nameOf(Meaning.END)));
-      throw new MalformedHistoryException(
+      throw new Unmapped(
           "an invocation cannot have an end: remove it, or use --ignore-field " + end);
     }
   }
@@ -208,7 +285,7 @@ final class OpRecords {
     int type = tape.next(tuple + 1);
     int f = tape.next(type);
     int value = items > 3 ? tape.next(f) : ABSENT;
-    op.begin(line, process(tuple + 1), types.of(tape, type), CurrentRecord.function(tape, f));
+    op.begin(line, process(tuple + 1), types.of(tape, type, ""), CurrentRecord.function(tape, f));
     op.setTime(time);
     add(ABSENT, value, items > 4 ? tape.next(value) : ABSENT, false);
   }
@@ -222,10 +299,58 @@ final class OpRecords {
         : Collections.singletonList(ops.op(invocation, 0).value());
   }
 
-  /** Checks the mapping of the fields, and returns the history. */
+  /** Checks the mapping of the fields, and returns the history. A rejection comes with advice. */
   Imported imported() {
-    fields.requireNamedFields();
-    unused.check();
+    try {
+      if (problem == null && ops.size() > 0) {
+        fields.requireNamedFields();
+      }
+      return finish(false);
+    } catch (MalformedHistoryException | Unmapped e) {
+      throw new MalformedHistoryException(e.getMessage() + Advice.of(sample, options), e);
+    }
+  }
+
+  /** Imports some records of a sample, to try options. */
+  static Imported trial(
+      Sample sample, List<Sample.Row> rows, ImportOptions options, boolean isPartial) {
+    var records = new OpRecords(options);
+    for (Sample.Row row : rows) {
+      records.tape.truncate(0);
+      records.tape.add(row.fields());
+      if (!sample.isLog || records.current.looksLikeOp(0)) {
+        records.addMap(row.line(), 0, row.logged());
+      }
+    }
+    return records.finish(isPartial);
+  }
+
+  private Imported finish(boolean isPartial) {
+    if (problem != null) {
+      throw problem;
+    } else if (ops.size() == 0 && skipped > 0) {
+      throw new Unmapped(
+          "no record has a function; the fields are %s. Use --field f=NAME"
+              .formatted(
+                  FieldMapping.names(
+                      sample.rows.stream()
+                          .flatMap(row -> row.fields().keySet().stream())
+                          .map(String::valueOf)
+                          .distinct())));
+    } else if (!isPartial) {
+      unused.check();
+    }
+    if (fields.isDeclared(Meaning.DURATION)) {
+      if (!durations.covers(ops)) {
+        throw new Unmapped("with --field duration, each record must be a whole operation");
+      }
+      durations.finish(ops, fields.has(Meaning.START));
+      importer.note("each duration is extended by the resolution of the times");
+    }
+    if (skipped > 0) {
+      importer.note(
+          "skipped lines without an op (%d), first line %d".formatted(skipped, firstSkipped));
+    }
     if (lineWithoutProcess != 0 && fields.has(Meaning.PROCESS)) {
       throw new MalformedHistoryException(
           "line " + lineWithoutProcess + ": this op has no process, but others have one");
@@ -233,6 +358,6 @@ final class OpRecords {
     values.finish();
     current.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
-    return importer.imported();
+    return importer.imported(preview, fields.has(Meaning.F));
   }
 }

@@ -64,7 +64,10 @@ final class RecordedOp {
 
   /** Returns a value for a message, truncated because imported values can be long. */
   static String shown(@Nullable Object form) {
-    String text = form instanceof String string ? string : EdnPrinter.text(form);
+    String text =
+        form instanceof String string
+            ? string.replace("\n", "\\n").replace("\r", "\\r")
+            : EdnPrinter.text(form);
     return text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "...";
   }
 }

@@ -81,7 +81,8 @@ final class RecordedOps {
     return functions.size() - 1;
   }
 
-  private int row(int at) {
+  /** Returns the position that an op had when it was added. */
+  int row(int at) {
     int[] rows = order;
     return rows == null || at >= rows.length ? at : rows[at];
   }

@@ -3,15 +3,15 @@ package dev.ordeal.history.formats;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import de.siegmar.fastcsv.reader.FieldModifier;
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.PlainData;
-import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -19,33 +19,36 @@ import java.util.regex.Pattern;
  * is a record, and each column a field. This class is mutable.
  */
 final class Table {
-  private static final Set<String> NULLS = Set.of("", "NULL", "null", "nil", "\\N", "None", "NaN");
-
-  /** Numbers such as 007 and 1.10 stay text, because they may differ from 7 and 1.1. */
-  private static final Pattern NUMBER =
-      Pattern.compile(
-          "-?(0|[1-9][0-9]{0,30})"
-              + "(\\.(0{1,30}|[0-9]{0,30}[1-9])|(\\.[0-9]{1,30})?[eE][-+]?[0-9]{1,3})?");
-
   /** Matches the lines that SQL clients print around the rows. */
-  static final Pattern FRAME = Pattern.compile("[-+=|: ]*+|\\([0-9]++ rows?[a-z ]*+\\)");
+  static final Pattern FRAME =
+      Pattern.compile("[-+=|: ]*+|\\([0-9]++ rows?[a-z ]*+\\)|[0-9]++ rows? (in set|selected).*");
 
   private final OpRecords records;
   private final Tape tape;
-  private final EdnReader edn;
-  private final EdnReader json;
+  private final Cells values;
+  private final char separator;
   private List<String> header = List.of();
 
-  private Table(ImportOptions options) {
+  private Table(ImportOptions options, char separator) {
+    this.separator = separator;
     records = new OpRecords(options);
     tape = records.tape();
-    edn = new EdnReader(Dialect.EDN, tape);
-    json = new EdnReader(Dialect.JSON, tape);
+    values = new Cells(tape);
   }
 
   /** Reads the rows below a header. Does not close the reader. */
   static Imported read(Reader in, TableHeader at, ImportOptions options) throws IOException {
-    var table = new Table(options);
+    var table = new Table(options, at.separator());
+    if (at.line() > 1) {
+      table.records.importer().note("skipped the lines above the header in line " + at.line());
+    }
+    var stripping =
+        new FieldModifier() {
+          @Override
+          public String modify(long line, int column, boolean isQuoted, String cell) {
+            return isQuoted ? cell : cell.strip();
+          }
+        };
     try {
       for (CsvRecord row :
           CsvReader.builder()
@@ -54,10 +57,12 @@ final class Table {
               .allowMissingFields(true)
               .trimWhitespacesAroundQuotes(true)
               .maxBufferSize(options.limits().lineBytes())
-              .ofCsvRecord(new Body(in, at.line(), options))) {
+              .build(
+                  CsvRecordHandler.of(handler -> handler.fieldModifier(stripping)),
+                  new Body(in, at.line(), options))) {
         int line = (int) row.getStartingLineNumber();
         try {
-          table.add(line, row.getFields().stream().map(String::strip).toList());
+          table.add(line, row.getFields());
         } catch (IllegalArgumentException e) {
           throw OpRecords.inLine(line, e);
         }
@@ -121,58 +126,31 @@ final class Table {
       return;
     } else if (cells.equals(header) || cells.stream().allMatch(FRAME.asMatchPredicate())) {
       return;
+    } else if (cells.stream().anyMatch(this::holdsRow)) {
+      throw new MalformedHistoryException(
+          "a quote is not closed, so its cell would hold the rows after it: close or remove it");
     } else if (cells.size() != header.size()) {
       throw new MalformedHistoryException(
           "the row has %d cells, but the header has %d: quote each cell that contains the separator"
               .formatted(cells.size(), header.size()));
     }
     tape.truncate(0);
-    int row = tape.open(Tape.MAP);
-    int entries = 0;
+    var named = new LinkedHashMap<String, String>();
     for (int column = 0; column < cells.size(); column++) {
       String name = header.get(column);
       if (!name.isEmpty() || !cells.get(column).isEmpty()) {
-        tape.addText(name.isEmpty() ? "column " + (column + 1) : name);
-        addCell(cells.get(column), line);
-        entries++;
+        named.put(name.isEmpty() ? "column " + (column + 1) : name, cells.get(column));
       }
     }
-    tape.close(row, entries);
-    tape.roundWholeNumbers(row);
+    int row = values.add(named, line);
     records.addMap(line, row, null);
   }
 
-  private void addCell(String cell, int line) throws IOException {
-    if (NULLS.contains(cell)) {
-      tape.addNil();
-    } else if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
-      tape.add(cell.equalsIgnoreCase("true"));
-    } else if (NUMBER.matcher(cell).matches()) {
-      tape.add(EdnAtoms.atom(cell, line));
-    } else if (!addCollection(cell, line)) {
-      tape.addText(cell);
-    }
-  }
-
-  /** Adds a cell that holds JSON, EDN or an array of PostgreSQL, and returns whether it does. */
-  private boolean addCollection(String cell, int line) throws IOException {
-    if (!cell.startsWith("[") && !cell.startsWith("{") && !cell.startsWith("#{")) {
-      return false;
-    }
-    boolean isArray = cell.startsWith("{") && cell.indexOf(':') < 0;
-    String text = isArray ? cell.replace('{', '[').replace('}', ']') : cell;
-    int at = tape.size();
-    for (EdnReader reader : List.of(json, edn)) {
-      try {
-        reader.of(text, line).next();
-        if (!reader.hasNext() && tape.depth(at) <= PlainData.MAX_DEPTH) {
-          return true;
-        }
-      } catch (MalformedHistoryException e) {
-        // It is in the other syntax, or it is text.
-      }
-      tape.truncate(at);
-    }
-    return false;
+  private boolean holdsRow(String cell) {
+    return cell.indexOf('\n') >= 0
+        && cell.lines()
+            .skip(1)
+            .anyMatch(
+                line -> line.chars().filter(c -> c == separator).count() >= header.size() - 1);
   }
 }

@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  */
 record TableHeader(int line, char separator) {
   private static final String SEPARATORS = ",\t;|";
-  private static final Pattern NAME = Pattern.compile("[\\p{L}_@][\\p{L}\\p{N}_ .()/?#-]{0,63}+");
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}_@][\\p{L}\\p{N}_ .()\\[\\]%/?#-]{0,63}+");
   private static final Pattern TYPE = Pattern.compile("(?i)invoke|ok|fail|info");
+  private static final Pattern FUNCTION = Pattern.compile("(?i)read|write|cas|get|put|add");
   private static final int FEWEST_COLUMNS = 3;
 
   /**
@@ -40,7 +42,8 @@ record TableHeader(int line, char separator) {
       List<String> names = header.names(line);
       if (names.size() >= FEWEST_COLUMNS
           && names.stream().allMatch(NAME.asMatchPredicate())
-          && names.stream().noneMatch(TYPE.asMatchPredicate())) {
+          && (names.stream().noneMatch(TYPE.asMatchPredicate())
+              || names.stream().noneMatch(FUNCTION.asMatchPredicate()))) {
         return Optional.of(header);
       }
     }

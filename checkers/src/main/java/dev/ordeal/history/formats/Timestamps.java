@@ -20,7 +20,12 @@ final class Timestamps {
   /** Matches what may follow a date with an offset: the name of its zone. */
   private static final Pattern ZONE = Pattern.compile(" [A-Z]{2,5}|\\[[\\w/+-]{1,40}]");
 
+  private static final Pattern TIME_OF_DAY =
+      Pattern.compile("[0-9]{1,2}:[0-9]{2}:[0-9]{2}([.,][0-9]{1,9})?");
   private static final Pattern FRACTION = Pattern.compile("[0-9]{1,18}[.,][0-9]{1,18}");
+
+  /** The start of the date that a time of day gets, in nanoseconds. */
+  static final long ANY_DAY = 946_598_400_000_000_000L;
 
   private Timestamps() {}
 
@@ -33,10 +38,12 @@ final class Timestamps {
     return whole == null && form instanceof String text ? ofText(text.strip()) : whole;
   }
 
-  private static @Nullable Number ofText(String text) {
-    if (FRACTION.matcher(text).matches()) {
-      return Double.valueOf(text.replace(',', '.'));
+  private static @Nullable Number ofText(String given) {
+    if (FRACTION.matcher(given).matches()) {
+      return Double.valueOf(given.replace(',', '.'));
     }
+
+    String text = TIME_OF_DAY.matcher(given).matches() ? "1999-12-31 " + given : given;
     Matcher date = DATE.matcher(text);
     boolean isDate =
         date.lookingAt()

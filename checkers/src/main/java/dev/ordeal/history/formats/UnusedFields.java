@@ -2,17 +2,15 @@ package dev.ordeal.history.formats;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.FieldMapping.Field;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -21,8 +19,10 @@ import java.util.stream.IntStream;
  * name. This class is mutable.
  */
 final class UnusedFields {
-  static final Set<String> WITHOUT_INPUT = Set.of("read", "get");
-  private static final Set<String> WITHOUT_OUTPUT = Set.of("write", "put");
+  /** After this many records, only those with a rare field are looked at for advice. */
+  private static final int ADVISED = 10_000;
+
+  private static final int MOST_DOUBTS = 20;
 
   private final FieldMapping mapping;
   private final Tape tape;
@@ -35,7 +35,11 @@ final class UnusedFields {
   private boolean hasOtherThanTransactions;
   private int records;
 
-  UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops) {
+  private final Signatures signatures;
+  private boolean hasNews;
+
+  UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops, Signatures signatures) {
+    this.signatures = signatures;
     this.ops = ops;
     this.mapping = mapping;
     this.tape = tape;
@@ -53,29 +57,46 @@ final class UnusedFields {
     for (int i = 0; i < unused.size(); i++) {
       Field field = unused.get(i);
       if (!tape.isNil(field.at)) {
-        profiles
-            .computeIfAbsent(field, one -> new FieldProfile(one.name))
-            .add(tape, field.at, op, isWhole);
+        var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
+        profile.add(tape, field.at, op, isWhole);
+        hasNews |= !profile.isDescriptive;
       }
     }
+    hasOtherThanTransactions = hasOtherThanTransactions || !op.f.equals("txn");
     if (profiles.isEmpty()) {
       return;
     }
-    hasOtherThanTransactions |= !op.f.equals("txn");
     long asked = isWhole ? tape.hash(input) : inputs.put(op.process, tape.hash(input));
     if (!tape.isNil(input)) {
       withInput.add(op.f);
     }
     if (op.type == Type.OK
         && !tape.isNil(output)
+        && !isZero(output)
         && (tape.hash(output) != asked || hasReadValue(op.f, output))) {
       withResult.add(op.f);
     }
   }
 
+  /** A struct has such a value in the fields that do not apply. */
+  private boolean isZero(int at) {
+    return tape.kind(at) == Tape.STRING
+        ? tape.text(at).isEmpty()
+        : tape.kind(at) == Tape.LONG && tape.number(at) == 0;
+  }
+
+  /** Returns whether a field has occurred that may need advice. */
+  boolean hasNews() {
+    return hasNews
+        && (records < ADVISED
+            || mapping.unused().stream()
+                .anyMatch(
+                    one -> profiles.containsKey(one) && profiles.get(one).count < ADVISED / 100));
+  }
+
   /** Returns whether a value holds more of a read than its key. */
   private boolean hasReadValue(String f, int at) {
-    if (WITHOUT_INPUT.contains(f) || f.equals("r")) {
+    if (signatures.isRead(f) || f.equals("r")) {
       return !tape.isNil(tape.next(at) - 1);
     }
     for (int step = at + 1; f.equals("txn") && step < tape.next(at); step = tape.next(step)) {
@@ -89,17 +110,10 @@ final class UnusedFields {
 
   /** Rejects the file if an unused field could have a meaning that is missing. */
   void check() {
-    var names = new ArrayList<String>();
-    var options = new ArrayList<String>();
     var doubts = new ArrayList<String>();
-    Set<Meaning> offered = EnumSet.noneOf(Meaning.class);
     for (FieldProfile field : profiles.values()) {
-      rejectDuration(field);
       List<Meaning> possible = meanings(field);
       if (!possible.isEmpty()) {
-        names.add(field.name);
-        Optional<Meaning> fresh = possible.stream().filter(offered::add).findFirst();
-        fresh.ifPresent(meaning -> options.add(FieldMapping.option(meaning, field.name)));
         doubts.add(
             RecordedOp.shown(field.name)
                 + " (the "
@@ -107,44 +121,57 @@ final class UnusedFields {
                 + "?)");
       }
     }
-    if (!names.isEmpty()) {
-      throw new MalformedHistoryException(
-          ("the verdict may depend on unused fields: %s. Specify their meanings, as in %s, or"
-                  + " ignore them with --ignore-field %s")
-              .formatted(
-                  FieldMapping.names(doubts.stream()),
-                  String.join(" ", options),
-                  FieldMapping.quoted(String.join(",", names))));
-    }
-  }
-
-  /** A time beside a duration is as often the start of an operation as it is the end. */
-  private void rejectDuration(FieldProfile field) {
-    if (!hasOwnInvocations
-        && !mapping.has(Meaning.START)
+    boolean isUntimed =
+        records > 0
+            && !hasOwnInvocations
+            && !mapping.has(Meaning.START)
+            && !mapping.has(Meaning.DURATION);
+    if (isUntimed
         && mapping.has(Meaning.TIME)
-        && FieldProfile.namesDuration(field.name)) {
-      String time = mapping.nameOf(Meaning.TIME);
-      throw new MalformedHistoryException(
-          ("beside the duration %s, %s could be the start or the end. Add a field start or end that"
-                  + " is computed from both or, if it is the end, use %s")
-              .formatted(
-                  RecordedOp.shown(field.name),
-                  RecordedOp.shown(time),
-                  FieldMapping.option(Meaning.END, time)));
+        && (mapping.has(Meaning.END)
+            || profiles.values().stream().anyMatch(one -> Words.has(one.name, Words.DURATION)))) {
+      throw new Unmapped(
+          "beside an end or a duration, %s could be the start or the end: use --field start=NAME, --field end=NAME or --field duration=NAME"
+              .formatted(RecordedOp.shown(mapping.nameOf(Meaning.TIME))));
+    } else if (!doubts.isEmpty()) {
+      throw new Unmapped(
+          "the verdict may depend on unused fields: %s. Use --field MEANING=NAME, or --ignore-field NAME for one that has no such meaning"
+              .formatted(doubts.stream().limit(MOST_DOUBTS).collect(joining(", "))));
+    } else if (records > 0
+        && !hasOwnInvocations
+        && !mapping.has(Meaning.PROCESS)
+        && signatures.needsProcesses()) {
+      throw new Unmapped(
+          "this check depends on which client ran each operation: use --field process=NAME");
+    } else if (isUntimed
+        && !mapping.has(Meaning.PROCESS)
+        && records > 1
+        && hasOtherThanTransactions) {
+      throw new Unmapped(
+          "the records have neither a process nor a start, so no order of the operations is known");
     }
   }
 
   /** Returns the missing meanings that a field could have, the likeliest first. */
   private List<Meaning> meanings(FieldProfile field) {
     var possible = new ArrayList<Meaning>();
+    if (field.isOfFailures) {
+      return possible;
+    }
     boolean isPlain = field.varies && field.isScalar;
-    if (isPlain && field.isTime && !field.isDescriptive && !hasOwnInvocations) {
+    if (isPlain
+        && field.isTime
+        && !field.isDescriptive
+        && !hasOwnInvocations
+        && !mapping.has(Meaning.DURATION)) {
       addIfMissing(possible, Meaning.START);
       addIfMissing(possible, Meaning.END);
     }
     if (isPlain && !field.isDate) {
       addIfMissing(possible, Meaning.PROCESS);
+    }
+    if (field.tellsFailure && (mapping.has(Meaning.ERROR) || !mapping.isDeclared(Meaning.ERROR))) {
+      possible.add(Meaning.ERROR);
     }
     if (field.isDescriptive) {
       return possible;
@@ -153,7 +180,7 @@ final class UnusedFields {
       addIfMissing(possible, Meaning.TIME);
     }
     boolean isPartial = field.count < records;
-    if (isPartial && !mapping.has(Meaning.TYPE) && !mapping.isDeclared(Meaning.TYPE)) {
+    if (isPartial && !mapping.has(Meaning.TYPE) && !field.tellsFailure) {
       addIfMissing(possible, Meaning.ERROR);
     }
     if (!field.isDate && (isPartial || (isPlain && !field.isId()))) {
@@ -175,10 +202,10 @@ final class UnusedFields {
       }
     } else if ((field.varies || field.count < records)
         && !(field.isId() && field.count == records)) {
-      if (lack(field.inputs, WITHOUT_INPUT, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
+      if (lack(field.inputs, signatures::isRead, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
         possible.add(Meaning.INPUT);
       }
-      if ((lack(field.outputs, WITHOUT_OUTPUT, withResult)
+      if ((lack(field.outputs, f -> signatures.name(f).matches("write|put"), withResult)
               || field.couldBeOutcome(successes(field.outputs)))
           && !mapping.isDeclared(Meaning.OUTPUT)) {
         possible.add(Meaning.OUTPUT);
@@ -193,8 +220,10 @@ final class UnusedFields {
   }
 
   /** Returns whether some of the functions need a value, and none of them has one. */
-  private static boolean lack(Set<String> functions, Set<String> needless, Set<String> having) {
-    return !needless.containsAll(functions) && functions.stream().noneMatch(having::contains);
+  private static boolean lack(
+      Set<String> functions, Predicate<String> isNeedless, Set<String> having) {
+    return !functions.stream().allMatch(isNeedless)
+        && functions.stream().noneMatch(having::contains);
   }
 
   private void addIfMissing(List<Meaning> possible, Meaning meaning) {

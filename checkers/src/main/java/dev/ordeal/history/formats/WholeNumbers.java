@@ -8,7 +8,7 @@ final class WholeNumbers {
   /** Below this magnitude, a double represents every whole number exactly. */
   private static final double EXACT = 1L << 53;
 
-  private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,18}");
+  private static final Pattern DIGITS = Pattern.compile("-?[1-8]?[0-9]{1,18}");
 
   private WholeNumbers() {}
 

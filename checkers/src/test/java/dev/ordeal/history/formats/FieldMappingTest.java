@@ -43,17 +43,17 @@ class FieldMappingTest {
       quoteCharacter = '`',
       textBlock =
           """
-          process,type,f,val / 0,invoke,write,1 / 0,ok,write,1 | --field value=val
+          process,type,f,val / 0,invoke,write,1 / 0,ok,write,1 | --field input=val
           client_id,type,f / 1,invoke,lock / 2,invoke,lock | --field process=client_id
           process,type,f,value,response / 0,invoke,read,, / 0,ok,read,,1 | --field output=response
           process,type,f,value,by / 0,invoke,add,,5 / 0,invoke,put,1, | --field input=by
           process,type,f,value,k / 0,invoke,write,1,x / 1,invoke,write,1,y | --field key=k
-          process,type,f,value,won / 0,ok,cas,1,true / 0,ok,read,1,false | --field output=won
+          process,type,f,value,won / 0,ok,cas,1,true / 0,ok,read,1,false | won (the output
           process,type,f,t0,t1 / 0,ok,lock,1,2 / 1,ok,lock,3,4 | --field start=t0 --field end=t1
           process,type,f,start,took / 0,ok,lock,1,2 | has a start but no end
-          process,f,start,end,status / 0,lock,1,2,fail | --field type=status
-          process,f,start,end,code / 0,lock,1,2,200 / 0,lock,3,4,500 | code (the type
-          process,f,start,end,result / 0,lock,1,2,timeout | --field type=result
+          process,f,start,end,status / 0,lock,1,2,fail | status (the error
+          process,f,start,end,code / 0,lock,1,2,200 / 0,lock,3,4,500 | --field type=code
+          process,f,start,end,result / 0,lock,1,2,timeout | could be a status
           process,f,start,end,status / 0,lock,1,2, / 0,lock,3,4,timeout | status (the error or type
           process,f,start,end,exception / 0,a,1,2, / 0,a,3,4,Timeout | --field error=exception
           process,type,f,value,aborted / 0,ok,write,1,true / 0,ok,write,2, | aborted (the
@@ -61,7 +61,7 @@ class FieldMappingTest {
           process,f,start,end / 0,a,2,2 / 0,a,1,1 / 0,a,2,2 | record finer times
           process,type,f,value,reply / 0,ok,read,[1 nil],1 / 0,ok,read,[1 nil],2 | reply (the
           process,type,f,value,reply / 0,ok,txn,[[r x nil]],[1] / 0,ok,txn,[[w x 1]], | reply (the
-          process,type,status / 0,write,ok | --field type=type or --field type=status
+          process,type,status / 0,write,ok | --field f=type --field type=status
           client,thread,type,f / 1,2,invoke,read | --field process=client or --field process=thread
           process,type,f,value,result / 0,invoke,read,, / 0,ok,read,1,OK | --field output=value or
           process,type,f,ts / 0,invoke,read,3/1/26 10:00 | --ignore-field ts

@@ -15,18 +15,23 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
  * However a history is written, it keeps its verdict, or is rejected with the name of a field. With
- * options that explain its fields, it is never rejected.
+ * options that explain its fields, it is never rejected. The printed advice leads to no wrong
+ * verdict.
  */
 class MetamorphicImportTest {
   private static final int CLIENTS = 3;
   private static final int KEYS = 3;
+  private static final Pattern OPTION = Pattern.compile("--(\\S+) ('[^']*'|\\S+)");
 
   @Test
   void a_history_keeps_its_verdict_or_is_rejected_with_the_cause() throws IOException {
@@ -56,12 +61,37 @@ class MetamorphicImportTest {
             .as("%s%s", what, e.getMessage())
             .anyMatch(String.valueOf(e.getMessage())::contains);
         outcomes.add("rejected");
+        try {
+          Validity advised = validity(file, following(String.valueOf(e.getMessage())));
+          assertThat(advised).as("%s%s", what, e.getMessage()).isIn(known, Validity.UNKNOWN);
+          outcomes.add("advised " + advised);
+        } catch (MalformedHistoryException stillOpen) {
+          outcomes.add("open");
+        }
       }
     }
     assertThat(outcomes)
-        .contains(Validity.VALID, Validity.INVALID, "rejected")
+        .contains(Validity.VALID, Validity.INVALID, "rejected", "advised VALID", "advised INVALID")
         .containsAll(List.of(Rendering.Syntax.values()))
         .containsAll(List.of(Rendering.Layout.values()));
+  }
+
+  /** Returns the options that a rejection suggests. */
+  static ImportOptions following(String message) {
+    var options = ImportOptions.standard();
+    String advice = message.lines().filter(line -> line.startsWith("  --")).findFirst().orElse("");
+    for (Matcher option = OPTION.matcher(advice); option.find(); ) {
+      String[] sides = option.group(2).replace("'", "").split("=", -1);
+      options =
+          switch (option.group(1)) {
+            case "field" -> options.withField(sides[0], sides[1]);
+            case "type" ->
+                options.withType(sides[0], Op.Type.valueOf(sides[1].toUpperCase(Locale.ROOT)));
+            case "ignore-field" -> options.ignoringField(sides[0]);
+            default -> throw new AssertionError(advice);
+          };
+    }
+    return options;
   }
 
   private static Validity validity(byte[] file, ImportOptions options) throws IOException {

@@ -63,6 +63,8 @@ final class Rendering {
           "start", List.of("start", "startTime", "sent"),
           "end", List.of("end", "end_time", "received"));
 
+  private static final List<String> ERRORS = List.of("error", "err", "server_error");
+
   private static final List<String> EXTRAS =
       List.of("node", "latency_ms", "request_id", "cluster", "shard", "noise");
 
@@ -76,6 +78,8 @@ final class Rendering {
   private final List<String> extras = new ArrayList<>();
   private final List<String> columns = new ArrayList<>();
   private final int timeFormat;
+  private final int tickMillis;
+  private final boolean hasCapitals;
 
   Rendering(Random random) {
     this.random = random;
@@ -83,6 +87,8 @@ final class Rendering {
     boolean hasFields = syntax != Syntax.JEPSEN_LOG && syntax != Syntax.NOTATION;
     layout = pick(List.of(Layout.values()).subList(0, hasFields ? 3 : 2));
     timeFormat = random.nextInt(4);
+    tickMillis = 1 + random.nextInt(2);
+    hasCapitals = random.nextBoolean();
     if (!hasFields) {
       return;
     }
@@ -93,6 +99,15 @@ final class Rendering {
     for (String meaning : meanings) {
       List<String> known = Objects.requireNonNull(NAMES.get(meaning));
       names.put(meaning, random.nextInt(3) > 0 ? known.get(0) : pick(known));
+    }
+    if (syntax != Syntax.CSV && syntax != Syntax.TSV && random.nextBoolean()) {
+      List.of("key", "value", "input")
+          .forEach(meaning -> names.computeIfPresent(meaning, (any, name) -> "body." + name));
+    }
+    if (layout == Layout.WHOLE_OPERATIONS && random.nextBoolean()) {
+      // A failure then shows only in its error.
+      names.remove("type");
+      names.put("error", pick(ERRORS));
     }
     EXTRAS.stream().filter(any -> random.nextInt(4) == 0).forEach(extras::add);
     columns.addAll(names.values());
@@ -106,12 +121,15 @@ final class Rendering {
 
   /** Returns the fields whose meaning the importer does not know by their names. */
   List<String> unknownFields() {
-    return columns.stream().filter(name -> Meaning.ofField(name) == null).toList();
+    return columns.stream()
+        .filter(name -> Meaning.ofField(name) == null)
+        .map(name -> name.replaceFirst("\\..*", ""))
+        .toList();
   }
 
   /** Returns options that explain every field. */
   ImportOptions options() {
-    ImportOptions options = ImportOptions.standard();
+    ImportOptions options = ImportOptions.standard().withType("rejected", Op.Type.FAIL);
     for (var name : names.entrySet()) {
       options = options.withField(name.getKey(), name.getValue());
     }
@@ -129,7 +147,8 @@ final class Rendering {
       ops.removeIf(op -> op.type() == Op.Type.INVOKE);
       Collections.shuffle(ops, random);
     }
-    Stream<Map<String, @Nullable Object>> records = ops.stream().map(op -> record(history, op));
+    Stream<Map<String, @Nullable Object>> records =
+        ops.stream().map(op -> nested(record(history, op)));
     return switch (syntax) {
       case JSON_LINES -> lines(records, GSON::toJson);
       case JSON_IN_AN_OBJECT -> GSON.toJson(Map.of("name", "test", "ops", records.toList()));
@@ -192,7 +211,8 @@ final class Rendering {
     var meant = new LinkedHashMap<String, @Nullable Object>();
     meant.put("process", op.process());
     meant.put("type", type(op));
-    meant.put("f", op.f());
+    meant.put("error", op.type() == Op.Type.FAIL ? "rejected" : null);
+    meant.put("f", hasCapitals ? op.f().toUpperCase(Locale.ROOT) : op.f());
     meant.put("key", ((List<?>) Objects.requireNonNull(op.value())).get(0));
     meant.put("value", value(op));
     meant.put("input", hasInput ? value(invocation) : null);
@@ -207,6 +227,18 @@ final class Rendering {
     return named;
   }
 
+  private static Map<String, @Nullable Object> nested(Map<String, @Nullable Object> flat) {
+    var outer = new LinkedHashMap<String, @Nullable Object>();
+    var body = new LinkedHashMap<String, @Nullable Object>();
+    flat.forEach(
+        (name, value) ->
+            (name.startsWith("body.") ? body : outer).put(name.replace("body.", ""), value));
+    if (!body.isEmpty()) {
+      outer.put("body", body);
+    }
+    return outer;
+  }
+
   private @Nullable Object value(Op op) {
     return names.containsKey("key")
         ? ((List<?>) Objects.requireNonNull(op.value())).get(1)
@@ -214,9 +246,9 @@ final class Rendering {
   }
 
   private Object time(Op op) {
-    long millis = op.time() / 1_000_000;
+    long millis = op.time() / 1_000_000 / tickMillis * tickMillis;
     return switch (timeFormat) {
-      case 0 -> op.time() + 1_000_000;
+      case 0 -> (millis + 1) * 1_000_000;
       case 1 -> EPOCH_MILLIS + millis;
       case 2 -> (EPOCH_MILLIS + millis) / 1000.0;
       default ->

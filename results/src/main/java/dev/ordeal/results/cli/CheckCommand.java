@@ -2,8 +2,11 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
+import dev.ordeal.history.formats.Imported;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
@@ -38,12 +41,22 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
   @Override
   public Integer call() {
     Checker checker = choice.checker();
-    History history;
+    protectFrom(page);
+    History history = History.builder().build();
     Verdict verdict;
     try (var progress = ProgressLine.onTerminal(err())) {
-      history = history(progress);
-      progress.checking(history.size());
-      verdict = runner.by(checker, history).withEvidence(EvidenceOf.recorded(history));
+      Optional<Imported> imported =
+          runner.reading(() -> read(progress, choice.signatures(checker)));
+      if (imported.isEmpty()) {
+        verdict =
+            Verdict.unknown(
+                Gap.Cause.CHECK_GAVE_UP,
+                "the time ended before the file was read: allow more time with --within");
+      } else {
+        history = imported.get().history();
+        progress.checking(history.size());
+        verdict = check(checker, imported.get()).withEvidence(EvidenceOf.recorded(history));
+      }
     }
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
     String text = VerdictText.ofFile(name(), history, conclusion);
@@ -54,5 +67,22 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
       out().println("  report:      " + page);
     }
     return ExitCode.of(Optional.of(conclusion));
+  }
+
+  /**
+   * A violation must not rest on the order of lines with equal times, which a merge may have made.
+   */
+  private Verdict check(Checker checker, Imported imported) {
+    Verdict verdict = runner.by(checker, imported.history());
+    if (verdict.validity() != Validity.INVALID
+        || imported.orderedByLines().isEmpty()
+        || runner.by(checker, imported.withTies()).validity() == Validity.INVALID) {
+      return verdict;
+    }
+    return Verdict.unknown(
+        Gap.Cause.CHECK_UNDECIDED,
+        "the history is invalid only if lines with equal times are in the order of their events. If"
+            + " one program wrote them in that order, use --order lines; if the file was merged or"
+            + " sorted, --order times");
   }
 }

@@ -3,7 +3,9 @@ package dev.ordeal.results.cli;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Models;
 import dev.ordeal.checkers.transactions.Isolation;
@@ -12,12 +14,14 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
+import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.results.run.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,13 +93,71 @@ final class CheckerChoice {
       @Override
       public Verdict check(History history) {
         Verdict verdict = CheckerRunner.returned(checker.check(history));
-        List<String> notes = notes(renamed, history, verdict);
+        if (verdict.counts().containsKey("thin-air-read")
+            && new Reads(checker.vocabulary(), history).areUnrelated()) {
+          return Verdict.unknown(
+              Gap.Cause.UNREADABLE_HISTORY,
+              "no read returned any value that was written, so the results are in another form or"
+                  + " field: compare them with --preview");
+        }
+        if (verdict.validity() == Validity.INVALID && isValidFromZero(checker, history)) {
+          return Verdict.unknown(
+              Gap.Cause.CHECK_UNDECIDED,
+              "no read returned nil, and the history is valid if the registers start at 0: if they"
+                  + " do, use --initial 0, and otherwise --initial=nil");
+        }
+        List<String> notes = notes(checker, renamed, history, verdict);
         return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
       }
 
       @Override
       public Vocabulary vocabulary() {
         return checker.vocabulary();
+      }
+    };
+  }
+
+  private boolean isValidFromZero(Checker checker, History history) {
+    return signatures(checker).lacksInitial()
+        && new Reads(checker.vocabulary(), history).showZeroButNoNil()
+        && Models.holding(String.valueOf(modelName), 0L)
+            .map(
+                model ->
+                    Wording.of(renamed(), ignored)
+                            .on(Linearizable.of(model).withoutExplanation())
+                            .check(history)
+                            .validity()
+                        == Validity.VALID)
+            .orElse(false);
+  }
+
+  /** Returns what the checker expects of a history's functions. */
+  Signatures signatures(Checker checker) {
+    Signatures functions = checker.vocabulary().signatures();
+    return new Signatures() {
+      @Override
+      public Optional<Signature> of(String f) {
+        return functions.of(f);
+      }
+
+      @Override
+      public boolean hasSessions() {
+        return (checkerName + " " + isolation).matches("(?i).*(session|causal|sequential).*");
+      }
+
+      @Override
+      public boolean needsProcesses() {
+        String name =
+            modelName != null ? modelName : String.valueOf(checkerName).replace(LINEARIZABLE, "");
+        return hasSessions()
+            || Models.named(name)
+                .map(model -> !model.isAnonymous())
+                .orElse(name.startsWith("lock"));
+      }
+
+      @Override
+      public boolean lacksInitial() {
+        return initial == null && modelName != null && Models.holding(modelName, null).isPresent();
       }
     };
   }
@@ -119,7 +181,8 @@ final class CheckerChoice {
   }
 
   /** Returns notes on the options that had no effect, and on one that may be missing. */
-  private List<String> notes(Map<String, String> renamed, History history, Verdict verdict) {
+  private List<String> notes(
+      Checker checker, Map<String, String> renamed, History history, Verdict verdict) {
     var unused = new LinkedHashMap<String, String>();
     renamed.forEach((from, to) -> unused.put(from, "--rename " + from + "=" + to));
     ignored.forEach(f -> unused.put(f, "--ignore " + f));
@@ -131,9 +194,13 @@ final class CheckerChoice {
         (f, option) ->
             notes.add(
                 "%s had no effect: the history has no function \"%s\".".formatted(option, f)));
-    if (initial == null
-        && modelName == null
-        && hasRegisterTransactions()
+    if (verdict.validity() == Validity.VALID
+        && new Reads(checker.vocabulary(), history).areMissing()) {
+      notes.add("No read succeeded, so this history cannot show a lost or stale value.");
+    }
+    if ((modelName == null
+            ? initial == null && hasRegisterTransactions()
+            : signatures(checker).lacksInitial())
         && verdict.counts().containsKey("thin-air-read")) {
       notes.add("If registers start with a value other than nil, specify it with --initial.");
     }

@@ -10,10 +10,12 @@ import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.run.BrokenChecker;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,8 +31,34 @@ final class CheckerRunner {
       names = "--within",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "The time limit for checking, such as 90s or 5m (default: 1m).")
-  private Duration within = Deadlines.STANDARD;
+      description =
+          "The time limit for reading and checking, such as 90s or 5m (default: 1m for checking).")
+  private @Nullable Duration limit;
+
+  private long began;
+
+  /** Reads a file, unless the time limit expires first. The checks get the remaining time. */
+  <T> Optional<T> reading(Supplier<T> reader) {
+    if (limit == null) {
+      return Optional.of(reader.get());
+    }
+    began = System.nanoTime();
+    var read = new FutureTask<T>(reader::get);
+    Daemons.start("ordeal-reader", read);
+    try {
+      return Optional.of(read.get(limit.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) Objects.requireNonNull(failure.getCause());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (TimeoutException late) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * Returns the checker's verdict, or its partial verdict if the time limit expires.
@@ -38,7 +66,14 @@ final class CheckerRunner {
    * @throws BrokenChecker if the checker throws or returns null
    */
   Verdict by(Checker checker, History history) {
-    return by(checker, history, within, GRACE.plus(within.dividedBy(10)));
+    Duration within = Objects.requireNonNullElse(limit, Deadlines.STANDARD);
+    began = began == 0 ? System.nanoTime() : began;
+    return by(
+        checker,
+        history,
+        within,
+        Duration.ofNanos(System.nanoTime() - began),
+        GRACE.plus(within.dividedBy(10)));
   }
 
   /** Returns what a checker returned, and throws if that is null. */
@@ -47,12 +82,14 @@ final class CheckerRunner {
   }
 
   /** Checks on a daemon thread, which is abandoned if the checker does not poll its deadline. */
-  static Verdict by(Checker checker, History history, Duration within, Duration grace) {
-    Deadline deadline = Deadlines.in(within);
+  static Verdict by(
+      Checker checker, History history, Duration within, Duration spent, Duration grace) {
+    Duration left = within.compareTo(spent) > 0 ? within.minus(spent) : Duration.ZERO;
+    Deadline deadline = Deadline.of(within, Deadlines.in(left)::isOver);
     var check = new FutureTask<Verdict>(() -> returned(deadline.judge(checker, history)));
     Daemons.start("ordeal-checker", check);
     try {
-      return check.get(within.plus(grace).toMillis(), TimeUnit.MILLISECONDS);
+      return check.get(left.plus(grace).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       return Verdict.unknown(
           Gap.Cause.CHECK_GAVE_UP,

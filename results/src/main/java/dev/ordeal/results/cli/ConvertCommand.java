@@ -2,6 +2,7 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.HistoryFormat;
+import dev.ordeal.history.formats.Signatures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -35,9 +36,10 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
   @Override
   public Integer call() {
     HistoryFormat format = format(to, HistoryFormat::isWritten);
+    protectFrom(output);
     History history;
     try (var progress = ProgressLine.onTerminal(err())) {
-      history = history(progress);
+      history = read(progress, Signatures.NONE).history();
     }
     try {
       if (output == null) {

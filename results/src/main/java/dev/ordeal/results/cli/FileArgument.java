@@ -1,12 +1,12 @@
 package dev.ordeal.results.cli;
 
-import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.Imported;
+import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.results.report.ValueText;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -70,8 +70,8 @@ abstract class FileArgument {
       paramLabel = "MEANING=NAME",
       description =
           "The field or column that holds the process, type, f, key, value, input, output, time,"
-              + " start, end, index or error, as in process=client_id. An empty NAME means that"
-              + " none does. May be repeated.")
+              + " start, end, duration, index or error, as in process=client_id, key=request.key or"
+              + " cas.input=old,new. An empty NAME means that none does. May be repeated.")
   private List<String> fields = List.of();
 
   @Option(
@@ -85,20 +85,34 @@ abstract class FileArgument {
       names = "--type",
       paramLabel = "WORD=TYPE",
       description =
-          "Read WORD as the type invoke, ok, fail or info, as in timeout=info. May be repeated.")
+          "Read WORD in a type, error or result as invoke, ok, fail or info, as in timeout=info."
+              + " May be repeated.")
   private List<String> types = List.of();
 
+  @Option(
+      names = "--preview",
+      description = "Also show the first records of FILE beside the ops that they became.")
+  private boolean showsPreview;
+
+  @Option(
+      names = "--save-mapping",
+      paramLabel = "OUT",
+      description = "Write the options that say how to read FILE to OUT. Reuse them with @OUT.")
+  private @Nullable Path mapping;
+
   private List<String> notes = List.of();
+  private List<String> preview = List.of();
 
   /** Reads the history from the file. */
-  History history(ProgressLine progress) {
+  Imported read(ProgressLine progress, Signatures signatures) {
+    protectFrom(mapping);
     if (!isStandardInput() && !Files.exists(file)) {
       throw wrong("no such file: " + file);
     }
     if (!isStandardInput() && Files.isDirectory(file)) {
       throw wrong(file + " is a directory, not a regular file: specify the history file in it");
     }
-    ImportOptions options = options();
+    ImportOptions options = options().withSignatures(signatures);
     Object source = isStandardInput() ? name() : file;
     try (var raw = isStandardInput() ? System.in : new FileInputStream(file.toFile())) {
       var in = progress.reading(raw, isStandardInput() ? 0 : Files.size(file));
@@ -107,11 +121,23 @@ abstract class FileArgument {
               ? HistoryFormat.readAny(in, options)
               : format(formatName, format -> true).read(in, options);
       notes = imported.notes();
-      return imported.history();
+      preview = showsPreview ? imported.preview() : preview;
+      if (mapping != null) {
+        MappingFile.write(mapping, spec().commandLine().getParseResult());
+      }
+      return imported;
     } catch (MalformedHistoryException e) {
       throw new MalformedHistoryException(source + " cannot be read: " + e.getMessage(), e);
     } catch (IOException e) {
       throw new UncheckedIOException(source + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Rejects an output file that is the input. */
+  void protectFrom(@Nullable Path output) {
+    if (output != null
+        && PageFile.isSame(output, isStandardInput() ? Path.of("/dev/stdin") : file)) {
+      throw wrong(output + " is the input, and would be overwritten: write to another file");
     }
   }
 
@@ -171,6 +197,7 @@ abstract class FileArgument {
   /** Prints the importer's notes on where it reinterpreted the file. */
   void printNotes(PrintWriter to) {
     notes.forEach(note -> to.println("  read as:     " + ValueText.escape(note, NOTE_WIDTH)));
+    preview.forEach(line -> to.println("  preview:     " + ValueText.escape(line, NOTE_WIDTH)));
     to.flush();
   }
 

@@ -13,6 +13,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +40,7 @@ import picocli.CommandLine.ScopeType;
       "  1  invalid",
       "  2  inconclusive, failed or unfinished",
       "  3  invalid usage, or no such run or file",
-      "  4  a file is unreadable or incomplete",
+      "  4  a file is unreadable or incomplete, or cannot be written",
       "  5  checking aborted: out of memory or stack, or the checker failed"
     })
 public final class Main implements Runnable {
@@ -85,7 +87,13 @@ public final class Main implements Runnable {
           return ExitCode.USAGE;
         });
     try {
-      return line.execute(args);
+      int code = line.execute(args);
+      if (out.checkError()) {
+        err.println(
+            "ordeal: the output cannot be written: the disk is full, or its reader has ended");
+        return code == ExitCode.VALID ? ExitCode.CORRUPT : code;
+      }
+      return code;
     } catch (Error broken) {
       // The memory or stack that was exhausted has been released by now.
       err.println("ordeal: " + BrokenChecker.text(broken));
@@ -125,7 +133,14 @@ public final class Main implements Runnable {
 
   private static String message(Exception e) {
     String text = e.getMessage() == null ? e.toString() : e.getMessage();
-    return ValueText.escape("ordeal: " + text, MESSAGE_WIDTH);
+    // Only the advice of an import has several lines.
+    Stream<String> lines =
+        e instanceof MalformedHistoryException
+            ? ("ordeal: " + text).lines()
+            : Stream.of("ordeal: " + text);
+    return lines
+        .map(one -> ValueText.escape(one, MESSAGE_WIDTH))
+        .collect(Collectors.joining(System.lineSeparator()));
   }
 
   RunStore store() {

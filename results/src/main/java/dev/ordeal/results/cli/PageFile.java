@@ -16,4 +16,13 @@ final class PageFile {
       throw new UncheckedIOException("the HTML report cannot be written: " + e, e);
     }
   }
+
+  /** Returns whether two paths lead to one regular file. */
+  static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isRegularFile(one) && Files.isSameFile(one, other);
+    } catch (IOException absent) {
+      return false;
+    }
+  }
 }

@@ -2,11 +2,15 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.ReportPage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The {@code report} command: writes the HTML report of any run, even an old or unfinished one. */
 @Command(
@@ -25,6 +29,15 @@ final class ReportCommand extends RunArgument implements Callable<Integer> {
   public Integer call() {
     StoredRun run = run();
     Path page = file == null ? run.directory().resolve(ReportPage.FILE) : file;
+    try (var files = Files.list(run.directory())) {
+      if (files.anyMatch(one -> !one.toString().endsWith(".html") && PageFile.isSame(page, one))) {
+        throw new ParameterException(
+            spec().commandLine(),
+            page + " belongs to the run, and would be overwritten: write to another file");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     PageFile.write(page, run.page());
     out().println(page);
     return ExitCode.VALID;

@@ -106,7 +106,8 @@ class CheckerChoiceTest {
         };
     try {
       Verdict verdict =
-          CheckerRunner.by(stuck, History.parse(""), Duration.ofMillis(1), Duration.ZERO);
+          CheckerRunner.by(
+              stuck, History.parse(""), Duration.ofMillis(1), Duration.ZERO, Duration.ZERO);
       assertThat(verdict.validity()).isEqualTo(Verdict.Validity.UNKNOWN);
       assertThat(verdict.reason()).contains("1 ms", "--within");
     } finally {

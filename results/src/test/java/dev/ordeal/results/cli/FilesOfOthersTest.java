@@ -51,10 +51,14 @@ class FilesOfOthersTest {
     }
   }
 
-  /** Returns the valid samples that need no {@code --initial} option. */
+  /** Returns the valid samples that need no option or signature which {@code convert} lacks. */
   static List<Sample> valid() {
     return samples().stream()
-        .filter(sample -> sample.exit() == 0 && !sample.options().contains("--initial"))
+        .filter(
+            sample ->
+                sample.exit() == 0
+                    && !sample.options().contains("--initial")
+                    && !sample.options().contains("--rename"))
         .toList();
   }
 
@@ -106,13 +110,17 @@ class FilesOfOthersTest {
       var convert = new ArrayList<>(List.of("convert", file(sample), "--to", "notation"));
       convert.addAll(sample.options().subList(2, sample.options().size()));
       assertThat(terminal.ordeal(convert)).isZero();
-      String meant = out.toString();
+      String meant = withoutLineNumbers();
       String text = Files.readString(FILES.resolve(sample.file()));
       Path file = Files.write(temp.resolve(sample.file()), saved.bytes.apply(text));
       convert.set(1, file.toString());
       assertThat(terminal.ordeal(convert)).as("%s: %s", sample.file(), out).isZero();
-      assertThat(out.toString()).as(sample.file()).isEqualTo(meant);
+      assertThat(withoutLineNumbers()).as(sample.file()).isEqualTo(meant);
     }
+  }
+
+  private String withoutLineNumbers() {
+    return out.toString().replaceAll("(?m)^.*above the header.*\\R|line [0-9]+", "");
   }
 
   private static String file(Sample sample) {

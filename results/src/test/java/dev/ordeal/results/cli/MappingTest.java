@@ -1,0 +1,208 @@
+package dev.ordeal.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests ordinary logs from the first command to the verdict, and what the commands write. */
+class MappingTest {
+  private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\\S+");
+  private static final String STALE =
+      """
+      {"client_id":1,"cmd":"SET","req":{"k":"a","val":1},"t0":10,"t1":20,"status":"done"}
+      {"client_id":1,"cmd":"CAS","req":{"k":"a","old":1,"val":2},"t0":30,"t1":40,"status":"done"}
+      {"client_id":2,"cmd":"SET","req":{"k":"b","val":3},"t0":30,"t1":45,"status":"timed out"}
+      {"client_id":2,"cmd":"GET","req":{"k":"c"},"t0":50,"t1":55,"status":"not found"}
+      {"client_id":1,"cmd":"GET","req":{"k":"a"},"reply":1,"t0":60,"t1":70,"status":"done"}
+      """;
+
+  @TempDir private Path temp;
+  private final StringWriter out = new StringWriter();
+  private final Terminal terminal = new Terminal(out, out);
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(temp.resolve("log"), text.replace(" / ", "\n"));
+  }
+
+  private int check(Path file, String model, String options) {
+    var arguments = new ArrayList<>(List.of("check", file.toString(), "--model", model));
+    ARGUMENT
+        .matcher(options)
+        .results()
+        .forEach(one -> arguments.add(one.group(one.group(1) == null ? 0 : 1)));
+    return terminal.ordeal(arguments);
+  }
+
+  private String advice() {
+    return out.toString().lines().filter(line -> line.startsWith("  --")).findFirst().orElseThrow();
+  }
+
+  @Test
+  void the_advice_leads_to_the_verdict_and_can_be_saved() throws IOException {
+    Path saved = temp.resolve("mapping");
+    assertThat(check(file(STALE), "cas-register-store", "")).isEqualTo(ExitCode.CORRUPT);
+    assertThat(out.toString())
+        .contains("CAS.input=req.old,req.val", "--rename SET=write", "invoke CAS [a [1 2]]");
+
+    assertThat(
+            check(file(STALE), "cas-register-store", advice() + " --save-mapping '" + saved + "'"))
+        .as("%s", out)
+        .isEqualTo(ExitCode.INVALID);
+    Path correct = file(STALE.replace("\"reply\":1", "\"reply\":2"));
+    assertThat(check(correct, "cas-register-store", "--preview '@" + saved + "'"))
+        .as("%s", out)
+        .isZero();
+    assertThat(out.toString()).contains("preview:     {:client_id 1", "p1 invoke SET [a 1]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+              client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 / 2,read,1,1700000000020,1 | --field start=ts | 1
+              client,op,value,ts,took_ms / 1,write,1,1700000000009,9 / 1,write,2,1700000000012,2 / 2,read,1,1700000000019,8 | --field end=ts | 0
+              client,op,value,ts,took / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 / 2,read,1,1700000000020,1 | --field duration=took:ms | 1
+              client=1 op=write value=1 t0=1 t1=2 / client=2 op=read value=7 t0=3 t1=4 err=timeout / client=2 op=read value=1 t0=5 t1=6 | --field error=err | 0
+              client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 / 2,read,1,,5,6 | 'ERR not leader=info' | 0
+              client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found | '*not found*=ok' | 1
+          {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} | --field input=body --field output=response | 1
+          {"msg":"op start","client":1,"op":"read"} / {"msg":"op done","client":1,"op":"read"} / {"msg":"workload finished"} | 'op done=ok' | 0
+          """)
+  void the_records_decide_what_is_suggested(String log, String suggested, int verdict)
+      throws IOException {
+    assertThat(check(file(log), "register", "")).as("%s", out).isEqualTo(ExitCode.CORRUPT);
+    assertThat(advice()).contains(suggested);
+    assertThat(check(file(log), "register", advice())).as("%s", out).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,read,1,1700000000100,2 | if ts is when an operation began
+          client,op,value,started,ended / 1,write,1,5,2 / 2,read,1,9,4 | an op has no type
+          """)
+  void times_that_the_records_do_not_support_are_not_suggested(String log, String says)
+      throws IOException {
+    assertThat(check(file(log), "register", "")).isEqualTo(ExitCode.CORRUPT);
+    assertThat(out.toString()).contains(says);
+    assertThat(out.toString().lines()).noneMatch(line -> line.matches("  --.*(start|end)=.*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          op,start,end / acquire,1,2 / release,3,4 | owner-aware-mutex | `` | 4
+          client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 | register | --rename delete=write | 1
+          client,op,value,start,end / 1,write,1,23:59:58,23:59:59 / 2,read,1,00:00:01,00:00:02 | register | --order times | 4
+          {"client":1,"op":"CAS","args":["k",1,2],"start":1,"end":2} | cas-register-store | --field key=args.0 --field CAS.input=args.1,args.2 --initial 1 | 0
+          """)
+  void a_record_gets_the_meaning_that_its_model_needs(
+      String log, String model, String options, int exit) throws IOException {
+    assertThat(check(file(log), model, options)).as("%s", out).isEqualTo(exit);
+  }
+
+  @Test
+  void a_truncated_duration_does_not_end_an_operation_too_early() throws IOException {
+    // The second write may have lasted from 10.9 ms to 13.8 ms.
+    String log = "client,op,value,at_ms,took_ms / 1,write,1,1,1 / 1,write,2,10,2 / 2,read,1,%d,1";
+    String options = "--field start=at_ms --field duration=took_ms";
+    assertThat(check(file(log.formatted(13)), "register", options)).as("%s", out).isZero();
+    assertThat(check(file(log.formatted(14)), "register", options)).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void a_violation_that_rests_on_an_assumption_is_inconclusive() throws IOException {
+    Path zero = file("client,op,value,start,end / 1,read,0,1,2 / 1,write,1,3,4");
+    assertThat(check(zero, "register", "")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(check(zero, "register", "--initial nil")).isEqualTo(ExitCode.INVALID);
+
+    var wrapped = new StringBuilder("client,op,value,start,end");
+    for (int i = 0; i < 10; i++) {
+      wrapped.append(
+          " / 1,write,%1$d,%1$d1,%1$d2 / 1,read,Some(%1$d),%1$d3,%1$d4".formatted(i + 1));
+    }
+    assertThat(check(file(wrapped.toString()), "register", "")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(out.toString()).contains("--preview");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "check --model register --report",
+        "check --model register --save-mapping",
+        "convert --to edn -o"
+      })
+  void no_command_overwrites_its_input(String command) throws IOException {
+    Path log = file("p0 invoke read / p0 ok read");
+    var arguments = new ArrayList<>(List.of(command.split(" ")));
+    arguments.addAll(List.of(temp.resolve(".").resolve("log").toString(), log.toString()));
+    assertThat(terminal.ordeal(arguments)).isEqualTo(ExitCode.USAGE);
+    assertThat(log).hasContent("p0 invoke read\np0 ok read");
+  }
+
+  @Test
+  void a_failed_write_is_no_success() throws IOException {
+    var full = Writer.nullWriter();
+    full.close();
+    String log = file("p0 invoke read").toString();
+    assertThat(Main.run(new PrintWriter(full), new PrintWriter(out), "convert", log, "--to", "edn"))
+        .isEqualTo(ExitCode.CORRUPT);
+  }
+
+  @Test
+  @EnabledIf("hasJq")
+  void the_recipe_of_the_manual_writes_the_canonical_format()
+      throws IOException, InterruptedException {
+    String manual = Files.readString(Path.of("../docs/histories.md"));
+    var recipe = Pattern.compile("(?s)```json\\R(.*?)```.*?jq -c '(.*?)'").matcher(manual);
+    assertThat(recipe.find()).isTrue();
+    Path converted = temp.resolve("history.jsonl");
+    var jq = new ProcessBuilder("jq", "-c", recipe.group(2), file(recipe.group(1)).toString());
+    assertThat(jq.redirectOutput(converted.toFile()).start().waitFor()).isZero();
+
+    assertThat(check(converted, "register", "")).as("%s", out).isEqualTo(ExitCode.INVALID);
+    var schema =
+        JsonParser.parseString(Files.readString(Path.of("../docs/history.schema.json")))
+            .getAsJsonObject();
+    var required =
+        schema.getAsJsonArray("required").asList().stream().map(JsonElement::getAsString).toList();
+    assertThat(Files.readAllLines(converted))
+        .isNotEmpty()
+        .allSatisfy(
+            line ->
+                assertThat(JsonParser.parseString(line).getAsJsonObject().keySet())
+                    .containsAll(required)
+                    .isSubsetOf(schema.getAsJsonObject("properties").keySet()));
+  }
+
+  static boolean hasJq() {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(folder -> new File(folder, "jq").canExecute());
+  }
+}
