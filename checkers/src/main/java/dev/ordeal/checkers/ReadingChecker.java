@@ -20,7 +20,7 @@ record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) i
 
   @Override
   public Verdict check(History history) {
-    Reading reading = vocabulary.read(history);
+    Reading reading = vocabulary.read(history, Budget::spend);
     var objection = reading.objection();
     if (objection.isPresent()) {
       return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());

@@ -1,6 +1,5 @@
 package dev.ordeal.checkers.vocabulary;
 
-import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.vocabulary.Sense.Kind;
 import dev.ordeal.checkers.vocabulary.Word.Meant;
 import dev.ordeal.history.History;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * Validates all operations of a history, and converts them to the format that a checker expects.
@@ -71,11 +71,11 @@ final class Reader {
     }
   }
 
-  Reading read() {
+  Reading read(LongConsumer work) {
     Function last = null;
     for (int at = 0; at < history.size(); at++) {
       if (at % AT_ONCE == 0) {
-        Budget.spend(AT_ONCE);
+        work.accept(AT_ONCE);
       }
       if (history.type(at) == Type.INVOKE && history.process(at) != Op.NEMESIS) {
         String f = history.f(at);

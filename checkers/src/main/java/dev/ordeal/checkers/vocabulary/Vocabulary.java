@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,12 +216,22 @@ public final class Vocabulary {
    * there is one.
    */
   public Reading read(History history) {
+    return read(history, units -> {});
+  }
+
+  /**
+   * Reads a history, and reports the work to a callback, which may end it with an exception.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  public Reading read(History history, LongConsumer work) {
     var reader = new Reader(history, this);
-    Reading reading = reader.read();
+    Reading reading = reader.read(work);
     if (otherwise == null || (reading.isUnderstood() && !reader.namesKey())) {
       return reading;
     }
-    Reading other = otherwise.read(history);
+    Reading other = otherwise.read(history, work);
     return other.isUnderstood() ? other : reading;
   }
 

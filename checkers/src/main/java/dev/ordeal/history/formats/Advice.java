@@ -20,9 +20,11 @@ final class Advice {
       "client|thread|worker|process|proc|pid|tid|cid|session|conn|actor|goroutine|owner|holder|who";
   private static final String TIME = "time|timestamp|ts|t|at|ns|us|ms|nanos|micros|millis";
   private static final String START =
-      "start\\w*|begin|began|call\\w*|invok\\w*|invocation|sent|send|req|request\\w*|issued|submit\\w*|t0";
+      "start\\w*|begin|began|call\\w*|invok\\w*|invocation"
+          + "|sent|send|req|request\\w*|issued|submit\\w*|t0";
   private static final String END =
-      "end|ended|return\\w*|ret|finish\\w*|complet\\w*|done|recv|received|resp\\w*|reply|ack\\w*|t1";
+      "end|ended|return\\w*|ret|finish\\w*|complet\\w*|done"
+          + "|recv|received|resp\\w*|reply|ack\\w*|t1";
   private static final String ID = "id|uuid|seq|no|xid|rid";
 
   private final Sample sample;
@@ -202,7 +204,8 @@ final class Advice {
         break;
       }
     }
-    return "\nThe records do not decide the times. Add %s if %s is when an operation began, or else %s%s"
+    return ("\nThe records do not decide the times. Add %s if %s is when an operation began,"
+            + " or else %s%s")
         .formatted(
             FieldMapping.option(Meaning.START, time),
             time,

@@ -66,7 +66,8 @@ final class Durations {
     }
     if (number == null || unit < 0) {
       throw new Unmapped(
-          "%s %s needs to be a number with a unit: end the name in its option with :ns, :us, :ms or :s"
+          ("%s %s needs to be a number with a unit: end the name in its option with"
+                  + " :ns, :us, :ms or :s")
               .formatted(RecordedOp.shown(name), RecordedOp.shown(value)));
     }
     return new BigDecimal(number.toString()).movePointRight(3 * unit).longValue();

@@ -53,7 +53,8 @@ final class LogLine {
 
   private static final Pattern PAIR =
       Pattern.compile(
-          "(?<![^\\s,{(\\[])([A-Za-z_][\\w.-]{0,63}+)=(?:\"((?:[^\"\\\\]++|\\\\.){0,999}+)\"|(\\[[^\\]]{0,99999}+]|\\S*+))");
+          "(?<![^\\s,{(\\[])([A-Za-z_][\\w.-]{0,63}+)="
+              + "(?:\"((?:[^\"\\\\]++|\\\\.){0,999}+)\"|(\\[[^\\]]{0,99999}+]|\\S*+))");
   private static final Pattern THREAD = Pattern.compile("\\[([A-Za-z][^\\]]{0,99}[0-9])]");
   private static final int FEWEST_PAIRS = 3;
 

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** A mapping that is being worked out from a sample, and its options. This class is mutable. */
 final class Proposal {
   private static final String PARTS =
-      "key|k|value|val|v|op|operation|old|new|expected|err|status|code|message|ok|found|client|thread|ms|date";
+      "key|k|value|val|v|op|operation|old|new|expected|err|status|code|message"
+          + "|ok|found|client|thread|ms|date";
 
   /** The records, in which the fields of nested maps have their paths as names. */
   final List<Map<String, Object>> rows = new ArrayList<>();

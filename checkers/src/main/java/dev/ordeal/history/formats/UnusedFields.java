@@ -131,11 +131,13 @@ final class UnusedFields {
         && (mapping.has(Meaning.END)
             || profiles.values().stream().anyMatch(one -> Words.has(one.name, Words.DURATION)))) {
       throw new Unmapped(
-          "beside an end or a duration, %s could be the start or the end: use --field start=NAME, --field end=NAME or --field duration=NAME"
+          ("beside an end or a duration, %s could be the start or the end: use"
+                  + " --field start=NAME, --field end=NAME or --field duration=NAME")
               .formatted(RecordedOp.shown(mapping.nameOf(Meaning.TIME))));
     } else if (!doubts.isEmpty()) {
       throw new Unmapped(
-          "the verdict may depend on unused fields: %s. Use --field MEANING=NAME, or --ignore-field NAME for one that has no such meaning"
+          ("the verdict may depend on unused fields: %s. Use --field MEANING=NAME, or"
+                  + " --ignore-field NAME for one that has no such meaning")
               .formatted(doubts.stream().limit(MOST_DOUBTS).collect(joining(", "))));
     } else if (records > 0
         && !hasOwnInvocations

@@ -15,7 +15,8 @@ record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
   private static final String INPUT =
       "input|in|args?|argument|param|req|request|write|written|new|delta|amount|by";
   private static final String OUTPUT =
-      "output|out|result|res|ret|retval|returned|resp|response|reply|read|observed|got|items|members";
+      "output|out|result|res|ret|retval|returned|resp|response|reply"
+          + "|read|observed|got|items|members";
   private static final String EXPECTED = "from|old|expected|expect|exp|prev|compare|cmp";
 
   void map(Map<String, List<Map<String, Object>>> calls) {

@@ -16,20 +16,22 @@ final class Words {
   /** What a status word says, in the order in which the patterns are tried. */
   enum Outcome {
     MISSING(
-        "not found|notfound|no such|nonode|enoent|does not"
-            + " exist|miss|missing|absent|nil|null|none|empty|^(http )?404|no rows|no key"),
+        "not found|notfound|no such|nonode|enoent|does not exist|miss|missing|absent"
+            + "|nil|null|none|empty|^(http )?404|no rows|no key"),
     NO_EFFECT(
-        "mismatch|conflict|precondition|rejected|refused|econnrefused|denied|cas fail\\w*|busy|not"
-            + " applied|^(http )?(409|412)|rolled back"),
+        "mismatch|conflict|precondition|rejected|refused|econnrefused|denied"
+            + "|cas fail\\w*|busy|not applied|^(http )?(409|412)|rolled back"),
     FAILURE(
-        "errors?|err|fail\\w*|timeout|timed"
-            + " out|timedout|etimedout|deadline|unavailable|unknown|exception|abort\\w*|indeterminate|econnreset|reset|cancel\\w*|false|f|not"
-            + " \\w+|^(http )?[45][0-9]{2}"),
+        "errors?|err|fail\\w*|timeout|timed out|timedout|etimedout|deadline|unavailable"
+            + "|unknown|exception|abort\\w*|indeterminate|econnreset|reset|cancel\\w*|false|f"
+            + "|not \\w+|^(http )?[45][0-9]{2}"),
     SUCCESS(
-        "ok|success\\w*|succeeded|done|complete\\w*|return\\w*|ret|resp?|response|reply|end|finish\\w*|recv|receive\\w*|ack|acked|commit\\w*|applied|stored|hit|found|true|t|acquired|granted|released|swapped|deleted|^(http"
-            + " )?2[0-9]{2}"),
+        "ok|success\\w*|succeeded|done|complete\\w*|return\\w*|ret|resp?|response|reply"
+            + "|end|finish\\w*|recv|receive\\w*|ack|acked|commit\\w*|applied|stored|hit|found"
+            + "|true|t|acquired|granted|released|swapped|deleted|^(http )?2[0-9]{2}"),
     INVOCATION(
-        "inv|invok\\w*|invocation|call|req|request|start|started|begin|send|sending|sent|issued?|submit\\w*");
+        "inv|invok\\w*|invocation|call|req|request|start|started|begin|send|sending"
+            + "|sent|issued?|submit\\w*");
 
     private final Pattern pattern;
 
@@ -60,7 +62,8 @@ final class Words {
   static final String STATUS = "status|outcome|ok|success|succeeded|code|rc|state|result";
   static final String DURATION = "latency|lat|duration|dur|elapsed|took|rtt";
   static final String DESCRIPTIVE =
-      "node|host|hostname|server|replica|peer|endpoint|region|zone|level|logger|attempts?|retries|trace|span|debug|"
+      "node|host|hostname|server|replica|peer|endpoint|region|zone|level|logger"
+          + "|attempts?|retries|trace|span|debug|"
           + DURATION;
 
   /** What programs write into the field of an error if there is none. */

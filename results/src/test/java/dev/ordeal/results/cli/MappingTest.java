@@ -79,14 +79,25 @@ class MappingTest {
       quoteCharacter = '`',
       textBlock =
           """
-              client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 / 2,read,1,1700000000020,1 | --field start=ts | 1
-              client,op,value,ts,took_ms / 1,write,1,1700000000009,9 / 1,write,2,1700000000012,2 / 2,read,1,1700000000019,8 | --field end=ts | 0
-              client,op,value,ts,took / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 / 2,read,1,1700000000020,1 | --field duration=took:ms | 1
-              client=1 op=write value=1 t0=1 t1=2 / client=2 op=read value=7 t0=3 t1=4 err=timeout / client=2 op=read value=1 t0=5 t1=6 | --field error=err | 0
-              client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 / 2,read,1,,5,6 | 'ERR not leader=info' | 0
-              client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found | '*not found*=ok' | 1
-          {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} | --field input=body --field output=response | 1
-          {"msg":"op start","client":1,"op":"read"} / {"msg":"op done","client":1,"op":"read"} / {"msg":"workload finished"} | 'op done=ok' | 0
+          client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 \
+          / 2,read,1,1700000000020,1 | --field start=ts | 1
+          client,op,value,ts,took_ms / 1,write,1,1700000000009,9 / 1,write,2,1700000000012,2 \
+          / 2,read,1,1700000000019,8 | --field end=ts | 0
+          client,op,value,ts,took / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 \
+          / 2,read,1,1700000000020,1 | --field duration=took:ms | 1
+          client=1 op=write value=1 t0=1 t1=2 \
+          / client=2 op=read value=7 t0=3 t1=4 err=timeout \
+          / client=2 op=read value=1 t0=5 t1=6 | --field error=err | 0
+          client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 \
+          / 2,read,1,,5,6 | 'ERR not leader=info' | 0
+          client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found \
+          | '*not found*=ok' | 1
+          {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} \
+          / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} \
+          | --field input=body --field output=response | 1
+          {"msg":"op start","client":1,"op":"read"} \
+          / {"msg":"op done","client":1,"op":"read"} / {"msg":"workload finished"} \
+          | 'op done=ok' | 0
           """)
   void the_records_decide_what_is_suggested(String log, String suggested, int verdict)
       throws IOException {
@@ -101,7 +112,8 @@ class MappingTest {
       quoteCharacter = '`',
       textBlock =
           """
-          client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,read,1,1700000000100,2 | if ts is when an operation began
+          client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,read,1,1700000000100,2 \
+          | if ts is when an operation began
           client,op,value,started,ended / 1,write,1,5,2 / 2,read,1,9,4 | an op has no type
           """)
   void times_that_the_records_do_not_support_are_not_suggested(String log, String says)
@@ -118,9 +130,12 @@ class MappingTest {
       textBlock =
           """
           op,start,end / acquire,1,2 / release,3,4 | owner-aware-mutex | `` | 4
-          client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 | register | --rename delete=write | 1
-          client,op,value,start,end / 1,write,1,23:59:58,23:59:59 / 2,read,1,00:00:01,00:00:02 | register | --order times | 4
-          {"client":1,"op":"CAS","args":["k",1,2],"start":1,"end":2} | cas-register-store | --field key=args.0 --field CAS.input=args.1,args.2 --initial 1 | 0
+          client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 \
+          | register | --rename delete=write | 1
+          client,op,value,start,end / 1,write,1,23:59:58,23:59:59 \
+          / 2,read,1,00:00:01,00:00:02 | register | --order times | 4
+          {"client":1,"op":"CAS","args":["k",1,2],"start":1,"end":2} | cas-register-store \
+          | --field key=args.0 --field CAS.input=args.1,args.2 --initial 1 | 0
           """)
   void a_record_gets_the_meaning_that_its_model_needs(
       String log, String model, String options, int exit) throws IOException {
