@@ -219,11 +219,7 @@ public final class Vocabulary {
     return read(history, units -> {});
   }
 
-  /**
-   * Reads a history, and reports the work to a callback, which may end it with an exception.
-   *
-   * @hidden
-   */
+  /** Reads a history, and reports the work to a callback, which may end it with an exception. */
   @API(status = API.Status.INTERNAL)
   public Reading read(History history, LongConsumer work) {
     var reader = new Reader(history, this);
