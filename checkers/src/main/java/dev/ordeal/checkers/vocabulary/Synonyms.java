@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Common synonyms for the function names of the built-in models. They are used only for hints in
@@ -12,29 +13,35 @@ import java.util.Optional;
  */
 final class Synonyms {
   /** In each group, the models' names for a function come before the colon. */
-  private static final List<String> GROUPS =
-      List.of(
-          "read get: read get r fetch load query select find lookup value smembers members",
-          "write put: write set put w store save update upsert assign",
-          "cas: compareandset compareandswap compareexchange testandset cmpxchg",
-          "acquire: lock trylock take enter obtain",
-          "release: unlock free exit leave",
-          "enqueue push insert: enqueue enq offer add push put send publish produce insert",
-          "dequeue pop poll: dequeue deq poll pop take receive consume remove extractmin deletemin",
-          "add: insert put append broadcast write sadd",
-          "append: add push send log",
-          "increment: inc incr incrby add up plus hit",
-          "decrement: dec decr decrby subtract sub down minus",
-          "generate: next nextid id new create allocate",
-          "txn: transaction tx transact multi",
-          "transfer: move pay send",
-          "contains: has exists member ismember",
-          // A deletion writes nil.
-          "write put: delete del remove");
+  private static final List<Group> GROUPS =
+      Stream.of(
+              "read get: read get r fetch load query select find lookup value smembers members",
+              "write put: write set put w store save update upsert assign",
+              "cas: compareandset compareandswap compareexchange testandset cmpxchg",
+              "acquire: lock trylock take enter obtain",
+              "release: unlock free exit leave",
+              "enqueue push insert: enqueue enq offer add push put send publish produce insert",
+              "dequeue pop poll: dequeue deq poll pop take receive consume remove extractmin"
+                  + " deletemin",
+              "add: insert put append broadcast write sadd",
+              "append: add push send log",
+              "increment: inc incr incrby add up plus hit",
+              "decrement: dec decr decrby subtract sub down minus",
+              "generate: next nextid id new create allocate",
+              "txn: transaction tx transact multi",
+              "transfer: move pay send",
+              "contains: has exists member ismember",
+              // A deletion writes nil.
+              "write put: delete del remove")
+          .map(group -> group.split(": ", -1))
+          .map(sides -> new Group(List.of(sides[0].split(" ")), List.of(sides[1].split(" "))))
+          .toList();
 
   /** A name with such a word does more than its other words say. */
   private static final List<String> CONDITIONS =
       List.of("if", "and", "or", "unless", "cond", "conditional", "nx", "cas");
+
+  private record Group(List<String> names, List<String> synonyms) {}
 
   private Synonyms() {}
 
@@ -65,14 +72,9 @@ final class Synonyms {
         .or(
             () ->
                 GROUPS.stream()
-                    .map(group -> group.split(":", -1))
-                    .filter(group -> has(group[1], f))
-                    .flatMap(group -> known.stream().filter(word -> has(group[0], word)))
+                    .filter(group -> group.synonyms().contains(f))
+                    .flatMap(group -> known.stream().filter(group.names()::contains))
                     .findFirst());
-  }
-
-  private static boolean has(String words, String word) {
-    return List.of(words.strip().split(" ")).contains(word);
   }
 
   /**

@@ -1,210 +1,100 @@
 package dev.ordeal.history.formats;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ordeal.history.MalformedHistoryException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Decodes the bytes of a file, which may be compressed with gzip. The encoding is UTF-8, unless a
- * byte order mark specifies another or every second byte is zero, which indicates UTF-16. The mark
- * is removed.
+ * The text of a file, which may be compressed with gzip. Its encoding is UTF-8, unless a byte order
+ * mark specifies another or every second byte is zero, which indicates UTF-16. Other encodings
+ * cannot be detected reliably.
  *
- * <p>Other encodings cannot be detected reliably. They are rejected with a message that names the
- * line and the first invalid byte.
+ * @param utf8 the text without the mark. If the file is UTF-8, it has not been validated yet
+ * @param head the beginning of the text
  */
-final class DecodedText extends Reader {
+record DecodedText(InputStream utf8, String head) {
   /** The number of bytes that are read at a time. */
   static final int BLOCK = 1 << 16;
 
   /** The number of leading bytes from which the encoding is detected. */
   private static final int HEAD = 64;
 
-  /** The position of "ustar" in a tar archive. */
-  private static final int TAR_MAGIC = 257;
+  /** The position of the zero before "ustar" in a tar archive. */
+  private static final int TAR_MAGIC = 256;
 
-  private final InputStream in;
-  private final Charset charset;
-  private final CharsetDecoder decoder;
-  private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
-  private boolean ended;
-  private boolean flushed;
-  private int line = 1;
+  private static final String GZIP = "\037\213";
 
-  private DecodedText(InputStream in) throws IOException {
-    this.in = in;
-    bytes.limit(in.readNBytes(bytes.array(), 0, BLOCK));
-    ended = bytes.limit() < BLOCK;
-    charset = charset();
-    decoder = charset.newDecoder();
-  }
-
-  /** Reads the first block of a stream. Closing the result does not close the stream. */
+  /** Reads the first block of a stream. Does not close the stream. */
   static DecodedText of(InputStream in) throws IOException {
-    var text = new DecodedText(in);
-    if (text.begins(0x1f, 0x8b)) {
-      text = new DecodedText(new GZIPInputStream(text.unread(), BLOCK));
-    }
-    text.refusePacked();
-    return text;
+    return of(in, true);
   }
 
-  /** Returns the text of the first block without consuming it. */
-  String head() {
-    return charset.decode(bytes.duplicate()).toString();
-  }
-
-  /** Returns the text as UTF-8, without decoding it if it is UTF-8 already. */
-  InputStream utf8() {
-    return charset.equals(StandardCharsets.UTF_8) ? unread() : new Utf8Bytes(this);
-  }
-
-  private InputStream unread() {
-    return new FilterInputStream(in) {
-      @Override
-      public int read(byte[] into, int from, int length) throws IOException {
-        if (!bytes.hasRemaining()) {
-          return ended ? -1 : super.read(into, from, length);
-        }
-        int count = Math.min(length, bytes.remaining());
-        bytes.get(into, from, count);
-        return count;
-      }
-
-      @Override
-      public int read() throws IOException {
-        return bytes.hasRemaining() ? bytes.get() & 0xff : ended ? -1 : super.read();
-      }
-
-      /** Makes a gzip stream try to read another member, even from a pipe that is empty now. */
-      @Override
-      public int available() {
-        return 1;
-      }
-    };
-  }
-
-  private int at(int index) {
-    return index < bytes.limit() ? bytes.get(index) & 0xff : -1;
-  }
-
-  private boolean begins(int... head) {
-    for (int i = 0; i < head.length; i++) {
-      if (at(i) != head[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private void refusePacked() {
-    if (begins('J', 'E', 'P', 'S', 'E', 'N')) {
+  private static DecodedText of(InputStream in, boolean mayBeCompressed) throws IOException {
+    var all =
+        new PushbackInputStream(in, BLOCK) {
+          /** Makes a gzip stream try to read another member, even from a pipe that is empty now. */
+          @Override
+          public int available() {
+            return 1;
+          }
+        };
+    byte[] block = in.readNBytes(BLOCK);
+    all.unread(block);
+    String bytes = new String(block, ISO_8859_1);
+    if (bytes.startsWith(GZIP) && mayBeCompressed) {
+      return of(new GZIPInputStream(all, BLOCK), false);
+    } else if (bytes.startsWith("JEPSEN")) {
       throw new MalformedHistoryException(
           "this is Jepsen's binary test file: use the history.edn or history.txt next to it");
-    }
-    if (begins(0x1f, 0x8b) || begins('P', 'K', 3, 4) || isTar()) {
+    } else if (bytes.startsWith(GZIP)
+        || bytes.startsWith("PK\3\4")
+        || bytes.startsWith("\0ustar", TAR_MAGIC)) {
       throw new MalformedHistoryException(
           "this is an archive or a workbook: extract the history, or save the sheet as CSV");
     }
+    Charset charset = charset(bytes);
+    String mark = new String("\ufeff".getBytes(charset), ISO_8859_1);
+    int from = bytes.startsWith(mark) ? mark.length() : 0;
+    all.skipNBytes(from);
+    return new DecodedText(
+        charset.equals(UTF_8)
+            ? all
+            : new Utf8Bytes(new InputStreamReader(all, charset.newDecoder())),
+        new String(block, from, block.length - from, charset));
   }
 
-  private boolean isTar() {
-    return at(TAR_MAGIC - 1) == 0 && at(TAR_MAGIC) == 'u' && at(TAR_MAGIC + 1) == 's';
-  }
-
-  private Charset charset() {
-    if (begins(0xff, 0xfe, 0, 0) || begins(0, 0, 0xfe, 0xff)) {
-      bytes.position(4);
-      return Charset.forName(at(0) == 0 ? "UTF-32BE" : "UTF-32LE");
+  private static Charset charset(String bytes) {
+    if (bytes.startsWith("\377\376\0\0") || bytes.startsWith("\0\0\376\377")) {
+      return Charset.forName(bytes.charAt(0) == 0 ? "UTF-32BE" : "UTF-32LE");
+    } else if (bytes.startsWith("\377\376") || hasZeros(bytes, 1)) {
+      return UTF_16LE;
     }
-    if (begins(0xff, 0xfe) || begins(0xfe, 0xff)) {
-      bytes.position(2);
-      return at(0) == 0xff ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
-    }
-    if (begins(0xef, 0xbb, 0xbf)) {
-      bytes.position(3);
-      return StandardCharsets.UTF_8;
-    }
-    if (hasZeros(1)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return hasZeros(0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+    return bytes.startsWith("\376\377") || hasZeros(bytes, 0) ? UTF_16BE : UTF_8;
   }
 
   /** Returns whether every second leading byte is zero, as for ASCII text in UTF-16. */
-  private boolean hasZeros(int from) {
-    int end = Math.min(bytes.limit(), HEAD) & ~1;
+  private static boolean hasZeros(String bytes, int from) {
+    int end = Math.min(bytes.length(), HEAD) & ~1;
     for (int at = 0; at < end; at++) {
-      if (at(at) == 0 != (at % 2 == from)) {
+      if (bytes.charAt(at) == 0 != (at % 2 == from)) {
         return false;
       }
     }
     return end > 0;
   }
 
-  @Override
-  public int read(char[] into, int from, int length) throws IOException {
-    CharBuffer out = CharBuffer.wrap(into, from, length).slice();
-    while (out.position() == 0 && !flushed) {
-      CoderResult result = decoder.decode(bytes, out, ended);
-      if (result.isError()) {
-        throw wrong(out);
-      }
-      if (result.isUnderflow()) {
-        more(out);
-      }
-    }
-    int read = out.position();
-    countLines(into, from, read);
-    return read == 0 && flushed ? -1 : read;
-  }
-
-  private void more(CharBuffer out) throws IOException {
-    if (ended) {
-      flushed = decoder.flush(out).isUnderflow();
-      return;
-    }
-    bytes.compact();
-    int read = in.read(bytes.array(), bytes.position(), bytes.remaining());
-    ended = read < 0;
-    bytes.position(bytes.position() + Math.max(0, read)).flip();
-  }
-
-  private void countLines(char[] chars, int from, int length) {
-    for (int at = from; at < from + length; at++) {
-      if (chars[at] == '\n') {
-        line++;
-      }
-    }
-  }
-
-  private MalformedHistoryException wrong(CharBuffer out) {
-    int read = out.position();
-    countLines(out.array(), out.arrayOffset(), read);
-    return invalidByte(line, charset, bytes.get(bytes.position()) & 0xff);
-  }
-
-  static MalformedHistoryException invalidByte(int line, Charset charset, int invalid) {
+  static MalformedHistoryException invalidByte(int line, int invalid) {
     return new MalformedHistoryException(
-        String.format(
-            Locale.ROOT,
-            "line %d: the text is not %s: byte 0x%02x is invalid. Save the file as UTF-8",
-            line,
-            charset.name().toUpperCase(Locale.ROOT),
-            invalid));
-  }
-
-  @Override
-  public void close() {
-    // The caller closes the stream.
+        "line %s: the text is not UTF-8: byte 0x%02x is invalid. Save the file as UTF-8"
+            .formatted(line, invalid));
   }
 }

@@ -4,7 +4,6 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,26 +28,24 @@ final class EdnExport {
   private static final Set<String> ECHOED = Set.of("write", "cas", "add", "enqueue");
 
   private final History history;
-  private final Appendable out;
+
   private int lines;
   private int openNemesisOps;
 
-  private EdnExport(History history, Appendable out) {
+  private EdnExport(History history) {
     this.history = history;
-    this.out = out;
   }
 
   /** Writes one op per line. */
   static void write(History history, Appendable out) throws IOException {
-    var export = new EdnExport(history, out);
-    try {
-      Ties.inLines(history, export::line);
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
+    var export = new EdnExport(history);
+    for (int at : Ties.order(history)) {
+      out.append(export.line(at));
+      export.lines++;
     }
   }
 
-  private void line(int at) {
+  private StringBuilder line(int at) {
     Op op = history.get(at);
     var own = new LinkedHashMap<String, @Nullable Object>();
     Type type = op.isNemesis() ? Type.INFO : op.type();
@@ -74,12 +71,7 @@ final class EdnExport {
       own.put("value", op.value());
     }
     boolean isTied = at > 0 && history.time(at - 1) == op.time();
-    try {
-      out.append(line(op, isTied, type, value, own));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    lines++;
+    return line(op, isTied, type, value, own);
   }
 
   private static boolean repeatsInput(Op op) {

@@ -174,7 +174,7 @@ final class EdnScanner {
     String text = has(length) ? new String(bytes, at, length, UTF_8) : "";
     byte[] again = text.getBytes(UTF_8);
     if (text.isEmpty() || !Arrays.equals(again, 0, again.length, bytes, at, at + length)) {
-      throw DecodedText.invalidByte(line, UTF_8, c);
+      throw DecodedText.invalidByte(line, c);
     }
     return text.codePointAt(0);
   }

@@ -6,15 +6,14 @@ import dev.ordeal.history.MalformedHistoryException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +68,7 @@ final class FieldMapping {
   private final Set<String> named = new LinkedHashSet<>();
 
   /** The options that apply to one function, or that name several fields or a unit. */
-  private final Map<String, String> composites = new HashMap<>();
+  private final Map<String, Composite> composites = new TreeMap<>();
 
   private final Set<Meaning> composed = EnumSet.noneOf(Meaning.class);
 
@@ -86,27 +85,16 @@ final class FieldMapping {
     options
         .fields()
         .forEach(
-            (meaning, names) -> {
-              named.addAll(parts(names));
-              if (meaning.contains(".") || !parts(names).equals(List.of(names))) {
-                composites.put(meaning, names);
+            (meaning, text) -> {
+              var composite = Composite.of(text);
+              named.addAll(composite.names());
+              if (meaning.contains(".")
+                  || (!text.isEmpty() && !composite.names().equals(List.of(text)))) {
+                composites.put(meaning, composite);
               }
             });
-    composites.entrySet().removeIf(one -> one.getValue().isEmpty() && !one.getKey().contains("."));
     named.addAll(options.ignoredFields());
     named.stream().filter(name -> name.indexOf('.') > 0).forEach(paths::add);
-  }
-
-  /** Returns the names of the fields in a list such as {@code old,new} or {@code to:dst,by:n}. */
-  static List<String> parts(String names) {
-    return Stream.of(names.split(","))
-        .map(
-            part ->
-                names.contains(",")
-                    ? part.substring(part.indexOf(':') + 1)
-                    : part.replaceFirst(":[num]?s$", ""))
-        .filter(part -> !part.isEmpty())
-        .toList();
   }
 
   /** Returns whether an option names a field. */
@@ -134,7 +122,7 @@ final class FieldMapping {
     }
     boolean isPart =
         composites.entrySet().stream()
-            .anyMatch(one -> !one.getKey().contains(".") && parts(one.getValue()).contains(name));
+            .anyMatch(one -> !one.getKey().contains(".") && one.getValue().names().contains(name));
     Meaning implied =
         isPart || options.ignoredFields().contains(name) ? null : Meaning.ofField(name);
     // The field "value" stays the input if it is declared as the output, and the reverse.
@@ -172,19 +160,27 @@ final class FieldMapping {
       return map;
     }
     var flat = new LinkedHashMap<String, @Nullable Object>();
-    flatten("", tape.object(map), flat);
+    flatten(
+        "",
+        tape.object(map),
+        path -> paths.stream().anyMatch(one -> one.startsWith(path + ".")),
+        flat);
     int at = tape.size();
     tape.add(flat);
     return at;
   }
 
-  private void flatten(String path, @Nullable Object value, Map<String, @Nullable Object> flat) {
+  /** Adds a value under its path, or else its items under theirs if that path is to be opened. */
+  static void flatten(
+      String path,
+      @Nullable Object value,
+      Predicate<String> opens,
+      Map<String, @Nullable Object> flat) {
     String prefix = path.isEmpty() ? "" : path + ".";
-    if (value instanceof Map<?, ?> map && paths.stream().anyMatch(one -> one.startsWith(prefix))) {
-      map.forEach((name, item) -> flatten(prefix + name, item, flat));
-    } else if (value instanceof List<?> items
-        && paths.stream().anyMatch(one -> one.startsWith(prefix))) {
-      IntStream.range(0, items.size()).forEach(i -> flatten(prefix + i, items.get(i), flat));
+    if (value instanceof Map<?, ?> map && (path.isEmpty() || opens.test(path))) {
+      map.forEach((name, item) -> flatten(prefix + name, item, opens, flat));
+    } else if (value instanceof List<?> items && opens.test(path)) {
+      IntStream.range(0, items.size()).forEach(i -> flatten(prefix + i, items.get(i), opens, flat));
     } else {
       flat.put(path, value);
     }
@@ -199,53 +195,44 @@ final class FieldMapping {
     compose(map, "");
   }
 
-  /**
-   * Applies the composite options of a function, such as {@code "cas."}, or else the general ones.
-   */
-  void compose(int map, String prefix) {
+  /** Applies the composite options of a function, or with an empty name the general ones. */
+  void compose(int map, String f) {
     for (int i = 0; i < MEANINGS.length && !composites.isEmpty(); i++) {
-      String names = composites.get(prefix + MEANINGS[i].word());
-      if (names == null || (prefix.isEmpty() && tape.find(map, names) != Tape.ABSENT)) {
+      Composite composite = composites.get((f.isEmpty() ? "" : f + ".") + MEANINGS[i].word());
+      // The name of a single field may have a comma too.
+      if (composite == null || (f.isEmpty() && tape.find(map, composite.text()) != Tape.ABSENT)) {
         continue;
       }
-      var items = new ArrayList<@Nullable Object>();
-      var labelled = new LinkedHashMap<String, @Nullable Object>();
-      for (String part : parts(names)) {
-        int at = tape.find(map, part);
-        labelled.put(names.split(",", -1)[items.size()].split(":", -1)[0], tape.object(at));
-        items.add(tape.object(at));
-        positions[Meaning.VALUE.ordinal()] =
-            at == at(Meaning.VALUE) ? Tape.ABSENT : at(Meaning.VALUE);
-        if (at != Tape.ABSENT) {
-          field(part).isUsed = true;
-        }
+      Object value = composite.value(take(map, composite.names()));
+      positions[i] = value == null ? Tape.ABSENT : tape.size();
+      tape.add(value != null && MEANINGS[i] == Meaning.PROCESS ? value.toString() : value);
+      if (sources[i] == null && f.isEmpty()) {
+        sources[i] = new Field(composite.text(), List.of(), true, true);
       }
-      boolean isEmpty = items.stream().allMatch(Objects::isNull);
-      positions[i] = isEmpty ? Tape.ABSENT : tape.size();
-      tape.add(
-          isEmpty
-              ? null
-              : items.size() == 1
-                  ? items.get(0)
-                  : MEANINGS[i] == Meaning.PROCESS
-                      ? items.toString()
-                      : names.contains(":") ? labelled : items);
-      sources[i] =
-          sources[i] == null && prefix.isEmpty()
-              ? new Field(names, List.of(), true, true)
-              : sources[i];
       composed.add(MEANINGS[i]);
       isUnambiguous = false;
     }
   }
 
+  /** Returns the values of some fields, none of which is the record's {@code value} any longer. */
+  private List<@Nullable Object> take(int map, List<String> names) {
+    var items = new ArrayList<@Nullable Object>();
+    for (String name : names) {
+      int at = tape.find(map, name);
+      items.add(tape.object(at));
+      if (at != Tape.ABSENT) {
+        field(name).isUsed = true;
+      }
+      if (at == at(Meaning.VALUE)) {
+        positions[Meaning.VALUE.ordinal()] = Tape.ABSENT;
+      }
+    }
+    return items;
+  }
+
   /** Returns whether the current record has a meaning from a composite option. */
   boolean isComposed(Meaning meaning) {
     return composed.contains(meaning);
-  }
-
-  boolean hasComposites() {
-    return !composites.isEmpty();
   }
 
   private boolean readAsPrevious(int map) {
@@ -319,6 +306,13 @@ final class FieldMapping {
                 option(meaning, other)));
   }
 
+  /** Returns the error for a current record that lacks something. */
+  Unmapped missing(String what, String fix) {
+    return new Unmapped(
+        "an op has %s; its fields are %s. Use %s"
+            .formatted(what, names(Stream.of(previous).map(field -> field.name)), fix));
+  }
+
   /** Returns the option that gives a field a meaning. */
   static String option(Meaning meaning, String name) {
     return "--field " + quoted(meaning.word() + "=" + RecordedOp.shown(name));
@@ -356,10 +350,8 @@ final class FieldMapping {
   void requireNamedFields() {
     for (String name : named) {
       boolean isPart =
-          options.fields().values().stream()
-              .anyMatch(
-                  whole ->
-                      whole.contains(name) && fields.containsKey(whole) && whole.contains(","));
+          composites.values().stream()
+              .anyMatch(one -> one.names().contains(name) && fields.containsKey(one.text()));
       if (!isPart && !fields.containsKey(name)) {
         throw new MalformedHistoryException(
             "an option names the field %s, but %s"
@@ -383,8 +375,7 @@ final class FieldMapping {
         }
       }
     }
-    new TreeMap<>(composites)
-        .forEach((meaning, names) -> used.add(meaning + "=" + RecordedOp.shown(names)));
+    composites.forEach((meaning, one) -> used.add(meaning + "=" + RecordedOp.shown(one.text())));
     var others = new ArrayList<String>();
     for (Field field : fields.values()) {
       if (!field.isUsed) {

@@ -1,5 +1,6 @@
 package dev.ordeal.history.formats;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.Words.Outcome;
 import java.util.HashSet;
@@ -18,6 +19,13 @@ final class FieldProfile {
   final boolean isDescriptive;
   private final boolean isIdentifying;
 
+  /**
+   * If the field names a place: for each record, its row in the upper half, and its value's hash.
+   */
+  private final @Nullable LongColumn places;
+
+  private boolean variesInProcess;
+
   /** Whether each client may count its own operations in it. */
   private final boolean isCounter;
 
@@ -25,7 +33,7 @@ final class FieldProfile {
   private final boolean isStatus;
 
   /** Whether it says that an operation failed which counts as successful. */
-  boolean tellsFailure;
+  boolean reportsFailure;
 
   private final Set<Long> words = new HashSet<>();
 
@@ -60,7 +68,8 @@ final class FieldProfile {
     this.name = name;
     isError = Words.has(name, Words.ERROR);
     isStatus = Words.has(name, Words.STATUS);
-    isDescriptive = !isError && Words.has(name, Words.DESCRIPTIVE);
+    isDescriptive = !isError && Words.isDescriptive(name);
+    places = isDescriptive && Words.has(name, Words.PLACE) ? new LongColumn() : null;
     isCounter = Words.has(name, "seq|sequence");
     isIdentifying = isCounter || Words.has(name, "id|uuid|row|line|column|unnamed");
   }
@@ -70,12 +79,17 @@ final class FieldProfile {
    *
    * @param isWhole whether the record has no separate invocation
    */
-  void add(Tape tape, int at, RecordedOp op, boolean isWhole) {
+  void add(Tape tape, int at, RecordedOp op, int row, boolean isWhole) {
     long hash = tape.hash(at);
     first = count++ == 0 ? hash : first;
     varies |= hash != first;
     isScalar &= tape.kind(at) < Tape.LIST;
     isOfFailures &= op.type == Type.FAIL || op.type == Type.INFO;
+    if (places != null) {
+      places.add((long) row << 32 | hash >>> 32);
+      long before = invoked.put(op.process, hash);
+      variesInProcess |= before != 0 && before != hash;
+    }
     if (isDescriptive) {
       return;
     }
@@ -85,12 +99,12 @@ final class FieldProfile {
             || (tape.kind(at) == Tape.STRING && !isIdentifying && words.size() < SAMPLE / 10);
     if (op.type == Type.OK
         && isWord
-        && !tellsFailure
+        && !reportsFailure
         && (words.size() >= SAMPLE || words.add(hash))) {
       Object value = tape.object(at);
-      tellsFailure =
+      reportsFailure =
           isError
-              ? Words.isError(value)
+              ? Outcomes.isError(value)
               : Outcome.isNegative(value)
                   && (isStatus
                       || value instanceof String text
@@ -152,5 +166,22 @@ final class FieldProfile {
    */
   boolean couldBeOutcome(long successes) {
     return booleans == 3 || (booleans != 0 && trueOrFalse < successes);
+  }
+
+  /** Returns whether it names a place, and does not merely say where each client is connected. */
+  boolean couldBeKeyDespiteName() {
+    return variesInProcess && isScalar;
+  }
+
+  /**
+   * Returns a hash of the value for each invocation of a history, given the position of each row.
+   */
+  int[] byInvocation(History history, int[] positions) {
+    int[] hashes = new int[history.size()];
+    for (int i = 0; places != null && i < places.size(); i++) {
+      int at = positions[(int) (places.get(i) >>> 32)];
+      hashes[history.type(at) == Type.INVOKE ? at : history.partner(at)] = (int) places.get(i);
+    }
+    return hashes;
   }
 }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Detects the format of a history from its first significant line. */
-final class FormatGuess {
+/** Detects the format of a history from the first significant line of its beginning. */
+record FormatGuess(String head, ImportOptions options) {
   /** Only this many characters of a line are examined. */
   private static final int EXAMINED = 2_000;
 
@@ -23,8 +25,6 @@ final class FormatGuess {
       Pattern.compile(
           "[\\[\\s]*+(\\{\\s*(\"[^\"]*\"\\s*:|'[^']*'\\s*:|\\w+:\\s)"
               + "|(-?\\d+|\"[^\"]*\")\\s*,\\s*\"[a-zA-Z]+\")");
-
-  private FormatGuess() {}
 
   /** The patterns that a file of maps does not need. */
   private static final class Logs {
@@ -43,10 +43,8 @@ final class FormatGuess {
     static final Pattern COMMENT = Pattern.compile(";|//|#|```");
   }
 
-  /**
-   * Returns the format of a text that begins with {@code head}, skipping comments and blank lines.
-   */
-  static Optional<HistoryFormat> of(String head, ImportOptions options) {
+  /** Returns the format, skipping comments and blank lines. */
+  Optional<HistoryFormat> format() {
     Optional<HistoryFormat> format = Optional.empty();
     int at = head.startsWith("\ufeff") ? 1 : 0;
     for (int number = 1; at < head.length() && format.isEmpty(); number++) {
@@ -55,47 +53,44 @@ final class FormatGuess {
       String line = head.substring(at, Math.min(end, at + EXAMINED)).strip();
       if (!line.isEmpty()) {
         String rest = head.substring(at, Math.min(head.length(), at + EXAMINED)).stripLeading();
-        format = ofLine(line, number, rest, options);
+        format = ofLine(line, number, rest);
       }
       at = end + 1;
     }
     if (format.filter(HistoryFormat.JEPSEN_LOG::equals).isPresent()) {
       // The title of a table may begin with a date, but a table has no op as a log has it.
       boolean hasOps = head.lines().anyMatch(line -> line.contains("{") || LogLine.isOp(line));
-      boolean isTable =
-          known(head, options).isPresent()
-              || header(head, options).filter(one -> one.line() == 1).isPresent();
+      boolean isTable = headers().anyMatch(one -> one.line() == 1 || one.hasMeaning(options));
       return !hasOps && isTable ? Optional.of(HistoryFormat.CSV) : format;
+    } else if (format.isPresent() || headers().findAny().isPresent()) {
+      return Optional.of(format.orElse(HistoryFormat.CSV));
     }
-    return format
-        .or(() -> header(head, options).map(any -> HistoryFormat.CSV))
-        .or(
+    return head.lines().anyMatch(LogLine::hasFields)
+        ? Optional.of(HistoryFormat.JEPSEN_LOG)
+        : format;
+  }
+
+  /** Returns the header of a table. */
+  TableHeader header() {
+    return headers()
+        .filter(one -> one.hasMeaning(options))
+        .findFirst()
+        .or(() -> headers().findFirst())
+        .orElseThrow(
             () ->
-                Optional.of(HistoryFormat.JEPSEN_LOG)
-                    .filter(any -> head.lines().anyMatch(LogLine::hasFields)));
+                new MalformedHistoryException(
+                    "the table has no header: begin it with a row of column names, such as"
+                        + " process,type,f,value"));
   }
 
-  /** Returns the header of a table that begins with {@code head}. */
-  static Optional<TableHeader> header(String head, ImportOptions options) {
+  private Stream<TableHeader> headers() {
     List<String> lines = head.lines().toList();
-    Optional<TableHeader> header = known(head, options);
-    for (int at = 0; at < lines.size() && header.isEmpty(); at++) {
-      header = TableHeader.of(lines.get(at), at + 1);
-    }
-    return header;
+    return IntStream.range(0, lines.size())
+        .boxed()
+        .flatMap(at -> TableHeader.of(lines.get(at), at + 1).stream());
   }
 
-  private static Optional<TableHeader> known(String head, ImportOptions options) {
-    List<String> lines = head.lines().toList();
-    Optional<TableHeader> header = Optional.empty();
-    for (int at = 0; at < lines.size() && header.isEmpty(); at++) {
-      header = TableHeader.of(lines.get(at), at + 1, options);
-    }
-    return header;
-  }
-
-  private static Optional<HistoryFormat> ofLine(
-      String line, int number, String rest, ImportOptions options) {
+  private Optional<HistoryFormat> ofLine(String line, int number, String rest) {
     if (line.charAt(0) == '{') {
       return Optional.of(ofData(rest));
     } else if (LogLine.STAMP.matcher(line + " ").lookingAt()
@@ -105,7 +100,7 @@ final class FormatGuess {
       return Optional.of(ofData(rest));
     } else if (Logs.COMMENT.matcher(line).lookingAt()) {
       return Optional.empty();
-    } else if (TableHeader.of(line, number, options).isPresent()) {
+    } else if (TableHeader.of(line, number).filter(one -> one.hasMeaning(options)).isPresent()) {
       return Optional.of(HistoryFormat.CSV);
     } else if (NotationLines.isOp(line) || NotationLines.isNamedInvocation(line)) {
       return Optional.of(HistoryFormat.NOTATION);

@@ -3,23 +3,29 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 
-/** Reads a history from a string. */
+/** Reads a history from characters, with the default options. */
 final class FromText {
-
   private FromText() {}
 
-  /** A parser for one format. */
+  /** A parser that passes on the records of a text in UTF-8. */
   interface Format {
-    History read(Reader in, Limits limits) throws IOException;
+    void read(InputStream in, OpRecords records) throws IOException;
+  }
+
+  static History read(Reader in, Limits limits, Format format) throws IOException {
+    var records = new OpRecords(new Mapping(ImportOptions.of(limits)));
+    format.read(new Utf8Bytes(in), records);
+    return records.result().history();
   }
 
   static History read(String text, Format format) {
     try {
-      return format.read(new StringReader(text), Limits.standard());
+      return read(new StringReader(text), Limits.standard(), format);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

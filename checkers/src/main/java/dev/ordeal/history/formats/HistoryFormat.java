@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -69,12 +71,8 @@ public enum HistoryFormat {
     return switch (word) {
       case "json" -> Optional.of(JSON_LINES);
       case "tsv" -> Optional.of(CSV);
-      default -> byWord(word);
+      default -> Arrays.stream(values()).filter(format -> format.word.equals(word)).findFirst();
     };
-  }
-
-  private static Optional<HistoryFormat> byWord(String word) {
-    return Arrays.stream(values()).filter(format -> format.word.equals(word)).findFirst();
   }
 
   /**
@@ -94,7 +92,7 @@ public enum HistoryFormat {
    *     a limit is exceeded
    */
   public static Imported readAny(InputStream in, ImportOptions options) throws IOException {
-    return read(in, options, null);
+    return imported(in, options, null);
   }
 
   /**
@@ -113,37 +111,37 @@ public enum HistoryFormat {
    * @throws MalformedHistoryException if the history is malformed or a limit is exceeded
    */
   public Imported read(InputStream in, ImportOptions options) throws IOException {
-    return read(in, options, this);
+    return imported(in, options, this);
   }
 
-  private static Imported read(InputStream in, ImportOptions options, @Nullable HistoryFormat given)
+  private static Imported imported(
+      InputStream in, ImportOptions options, @Nullable HistoryFormat given) throws IOException {
+    Mapping.Result result = new Mapping(options).read(in, given);
+    return new Imported(result.history(), result.notes());
+  }
+
+  /** Passes on the records of a file in a format, or else in the detected one. */
+  static void read(InputStream in, @Nullable HistoryFormat given, OpRecords records)
       throws IOException {
     try {
       DecodedText text = DecodedText.of(in);
       String head = Lines.clean(text.head());
-      HistoryFormat format = given != null ? given : FormatGuess.of(head, options).orElse(null);
-      if (format == null) {
-        throw new MalformedHistoryException(unknown(head));
+      var guess = new FormatGuess(head, records.options());
+      switch (given != null
+          ? given
+          : guess.format().orElseThrow(() -> new MalformedHistoryException(unknown(head)))) {
+        case JSON_LINES -> OpForms.read(text.utf8(), Dialect.JSON, records, null);
+        case NOTATION -> NotationLines.read(text.utf8(), records);
+        case EDN, PORCUPINE_KV -> OpForms.read(text.utf8(), Dialect.EDN, records, null);
+        case JEPSEN_LOG -> JepsenLog.read(text.utf8(), records);
+        case CSV -> Table.read(text.utf8(), guess.header(), records);
       }
-      return switch (format) {
-        case JSON_LINES -> OpForms.read(text.utf8(), Dialect.JSON, options);
-        case NOTATION -> NotationLines.read(text, options);
-        case EDN, PORCUPINE_KV -> OpForms.read(text.utf8(), Dialect.EDN, options);
-        case JEPSEN_LOG -> JepsenLog.read(text, options);
-        case CSV -> Table.read(text, header(head, options), options);
-      };
     } catch (EOFException | ZipException e) {
       throw new MalformedHistoryException("the gzip data is truncated or corrupt", e);
+    } catch (CharacterCodingException e) {
+      throw new MalformedHistoryException(
+          "the text begins as UTF-16 or UTF-32, but is not valid: save the file as UTF-8", e);
     }
-  }
-
-  private static TableHeader header(String head, ImportOptions options) {
-    return FormatGuess.header(head, options)
-        .orElseThrow(
-            () ->
-                new MalformedHistoryException(
-                    "the table has no header: begin it with a row of column names, such as"
-                        + " process,type,f,value"));
   }
 
   private static String unknown(String head) {
@@ -195,5 +193,16 @@ public enum HistoryFormat {
           throw new IllegalArgumentException(
               word + " is a read-only format: write edn, which Jepsen can read");
     }
+  }
+
+  /** Returns a history in this format. */
+  String text(History history) {
+    var out = new StringBuilder();
+    try {
+      print(history, out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return out.toString();
   }
 }

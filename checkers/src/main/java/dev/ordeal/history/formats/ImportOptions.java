@@ -18,7 +18,6 @@ import java.util.Set;
  * @param fields the name of the field for each meaning that the importer must not infer
  * @param ignoredFields the names of the fields that have no meaning
  * @param types the type of an op for each further word in its type, error or result
- * @param signatures what the checker expects of the functions
  */
 public record ImportOptions(
     Limits limits,
@@ -26,8 +25,7 @@ public record ImportOptions(
     boolean isFailedCasAnswer,
     Map<String, String> fields,
     Set<String> ignoredFields,
-    Map<String, Op.Type> types,
-    Signatures signatures) {
+    Map<String, Op.Type> types) {
 
   /**
    * Creates options with copies of the collections.
@@ -39,17 +37,6 @@ public record ImportOptions(
     fields = Map.copyOf(fields);
     ignoredFields = Set.copyOf(ignoredFields);
     types = Map.copyOf(types);
-  }
-
-  /** Creates options for no particular checker. */
-  public ImportOptions(
-      Limits limits,
-      Order order,
-      boolean isFailedCasAnswer,
-      Map<String, String> fields,
-      Set<String> ignoredFields,
-      Map<String, Op.Type> types) {
-    this(limits, order, isFailedCasAnswer, fields, ignoredFields, types, Signatures.NONE);
   }
 
   /** Creates options with which the importer infers the meanings of all fields. */
@@ -87,8 +74,7 @@ public record ImportOptions(
 
   /** Returns a copy of these options that orders the ops by the given criterion. */
   public ImportOptions orderedBy(Order newOrder) {
-    return new ImportOptions(
-        limits, newOrder, isFailedCasAnswer, fields, ignoredFields, types, signatures);
+    return new ImportOptions(limits, newOrder, isFailedCasAnswer, fields, ignoredFields, types);
   }
 
   /**
@@ -96,7 +82,7 @@ public record ImportOptions(
    * the register did not hold the expected value.
    */
   public ImportOptions withFailedCasAsAnswer() {
-    return new ImportOptions(limits, order, true, fields, ignoredFields, types, signatures);
+    return new ImportOptions(limits, order, true, fields, ignoredFields, types);
   }
 
   /**
@@ -111,30 +97,20 @@ public record ImportOptions(
   public ImportOptions withField(String meaning, String name) {
     var all = new HashMap<>(fields);
     all.put(meaning, name);
-    return new ImportOptions(
-        limits, order, isFailedCasAnswer, all, ignoredFields, types, signatures);
+    return new ImportOptions(limits, order, isFailedCasAnswer, all, ignoredFields, types);
   }
 
   /** Returns a copy of these options in which the field with this name has no meaning. */
   public ImportOptions ignoringField(String name) {
     var all = new HashSet<>(ignoredFields);
     all.add(name);
-    return new ImportOptions(limits, order, isFailedCasAnswer, fields, all, types, signatures);
+    return new ImportOptions(limits, order, isFailedCasAnswer, fields, all, types);
   }
 
   /** Returns a copy of these options in which a word, such as {@code timeout}, names a type. */
   public ImportOptions withType(String word, Op.Type type) {
     var all = new HashMap<>(types);
     all.put(word, type);
-    return new ImportOptions(
-        limits, order, isFailedCasAnswer, fields, ignoredFields, all, signatures);
-  }
-
-  /**
-   * Returns a copy of these options for a history that a checker with these signatures will check.
-   */
-  public ImportOptions withSignatures(Signatures expected) {
-    return new ImportOptions(
-        limits, order, isFailedCasAnswer, fields, ignoredFields, types, expected);
+    return new ImportOptions(limits, order, isFailedCasAnswer, fields, ignoredFields, all);
   }
 }

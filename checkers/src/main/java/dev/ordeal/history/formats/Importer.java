@@ -7,12 +7,12 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.PackedHistory;
 import dev.ordeal.history.formats.ImportOptions.Order;
+import dev.ordeal.history.formats.Signatures.Role;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +35,7 @@ final class Importer {
 
   private static final long UNCHANGED = -2;
 
+  private final Mapping mapping;
   private final ImportOptions options;
   private final Clients clients = new Clients();
   private final RecordedOps ops = new RecordedOps();
@@ -53,8 +54,9 @@ final class Importer {
   private int casAnswers;
   private int marks;
 
-  Importer(ImportOptions options) {
-    this.options = options;
+  Importer(Mapping mapping) {
+    this.mapping = mapping;
+    options = mapping.options();
   }
 
   /** Returns the process numbering of this file. */
@@ -113,10 +115,14 @@ final class Importer {
    *
    * @param records the text of the first records, by the row of their first op
    * @param mayBeMerged whether the file may have been merged from several by sorting its lines
+   * @param possibleKeys the unused fields that could be the key although their names suggest
+   *     otherwise
    */
-  Imported imported(Map<Integer, String> records, boolean mayBeMerged) {
-    int shownRows = records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1);
-    var shown = new TreeMap<Integer, Integer>();
+  Mapping.Result result(
+      Map<Integer, String> records, boolean mayBeMerged, List<FieldProfile> possibleKeys) {
+    int shownRows =
+        Math.min(ops.size(), records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1));
+    int[] positions = new int[possibleKeys.isEmpty() ? shownRows : ops.size()];
     var byLines = new BitSet();
     if (hasFaultsOfClients) {
       nameNemesis();
@@ -124,7 +130,7 @@ final class Importer {
     clients.note().ifPresent(notes::add);
     order();
     fresh = clients.fresh();
-    if (options.signatures().hasSessions()) {
+    if (mapping.traits().contains(Mapping.Trait.SESSIONS)) {
       keepSessions();
     }
     boolean notesTies =
@@ -141,8 +147,8 @@ final class Importer {
             && !ops.isTied(at)) {
           byLines.set(last);
         }
-        if (ops.row(at) < shownRows) {
-          shown.put(ops.row(at), last);
+        if (ops.row(at) < positions.length) {
+          positions[ops.row(at)] = last;
         }
       } catch (IllegalArgumentException e) {
         throw new MalformedHistoryException("line " + ops.line(at) + ": " + e.getMessage(), e);
@@ -161,12 +167,20 @@ final class Importer {
     }
     History all = history.finish();
     var preview = new ArrayList<String>();
-    shown.forEach(
-        (row, at) -> {
-          Optional.ofNullable(records.get(row)).ifPresent(preview::add);
-          preview.add("  -> " + RecordedOp.shown(all.get(at).toString().replaceAll(" +", " ")));
-        });
-    return new Imported(all, notes, preview, byLines);
+    for (int row = 0; row < shownRows; row++) {
+      Optional.ofNullable(records.get(row)).ifPresent(preview::add);
+      preview.add(
+          "  -> " + RecordedOp.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
+    }
+    var assumptions = new ArrayList<Assumption>();
+    if (!byLines.isEmpty()) {
+      assumptions.add(Assumption.ofLineOrder(all, byLines));
+    }
+    for (FieldProfile field : possibleKeys) {
+      assumptions.add(
+          Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
+    }
+    return new Mapping.Result(all, notes, preview, assumptions);
   }
 
   /**
@@ -277,7 +291,7 @@ final class Importer {
   }
 
   private boolean isAnswer(Op failed) {
-    return options.signatures().name(failed.f()).equals("cas") && failed.error() == null;
+    return mapping.signatures().role(failed.f()) == Role.COMPARE && failed.error() == null;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.PlainData;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,11 @@ public final class JepsenEdn {
    * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
-    return OpForms.read(new Utf8Bytes(in), Dialect.EDN, ImportOptions.of(limits)).history();
+    return FromText.read(in, limits, JepsenEdn::read);
+  }
+
+  private static void read(InputStream in, OpRecords records) throws IOException {
+    OpForms.read(in, Dialect.EDN, records, null);
   }
 
   /**
@@ -79,12 +84,6 @@ public final class JepsenEdn {
    * Returns a history in Jepsen's format, with one op per line. Parsing it gives an equal history.
    */
   public static String print(History history) {
-    var out = new StringBuilder();
-    try {
-      EdnExport.write(history, out);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return out.toString();
+    return HistoryFormat.EDN.text(history);
   }
 }

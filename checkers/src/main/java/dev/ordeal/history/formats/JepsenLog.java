@@ -4,6 +4,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 
 /**
@@ -44,13 +45,12 @@ public final class JepsenLog {
    * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
-    return read(in, ImportOptions.of(limits)).history();
+    return FromText.read(in, limits, JepsenLog::read);
   }
 
-  static Imported read(Reader in, ImportOptions options) throws IOException {
-    var records = new OpRecords(options);
+  static void read(InputStream in, OpRecords records) throws IOException {
     var ops = new LogLine(records);
-    var lines = new Lines(in, options.limits().lineBytes());
+    var lines = new Lines(in, records.options().limits());
     boolean isBlank = true;
     for (String line = lines.next(); line != null; line = lines.next()) {
       if (!line.isBlank()) {
@@ -63,9 +63,8 @@ public final class JepsenLog {
     }
     if (!isBlank && !records.hasRecords()) {
       throw new MalformedHistoryException(
-          "no line contains an op: expected lines such as INFO jepsen.util - 0 :invoke :read nil,"
-              + " 0 :invoke :read nil as in history.txt, or a map with the field type");
+          "no line contains an op: expected a map, pairs such as op=get key=a, or lines such as"
+              + " INFO jepsen.util - 0 :invoke :read nil. Convert other text to JSON Lines first");
     }
-    return records.imported();
   }
 }

@@ -1,29 +1,36 @@
 package dev.ordeal.history.formats;
 
+import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of a history file, counts them and limits their length. A line may end with LF,
- * CR or CRLF. ANSI colour sequences are removed.
+ * Reads the lines of a history file in UTF-8, counts them and limits their length. A line may end
+ * with LF, CR or CRLF. ANSI colour sequences are removed.
  */
 final class Lines {
   private static final Pattern COLOUR = Pattern.compile("\u001b(?:\\[[ -?]*+[@-~]?)?");
 
-  private final Reader in;
-  private final int lineChars;
-  private final char[] block = new char[1 << 13];
+  private final InputStream in;
+  private final int lineBytes;
+  private final byte[] block = new byte[1 << 13];
+  private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
   private int at;
   private int end;
   private boolean isAfterReturn;
   private int number;
 
-  Lines(Reader in, int lineChars) {
+  Lines(InputStream in, Limits limits) {
     this.in = in;
-    this.lineChars = lineChars;
+    lineBytes = limits.lineBytes();
   }
 
   /** Returns a text with LF as its line ending, and without colour sequences. */
@@ -50,22 +57,28 @@ final class Lines {
       return null;
     }
     number++;
-    var line = new StringBuilder();
+    var line = new ByteArrayOutputStream();
     while (hasMore()) {
       int from = at;
       while (at < end && block[at] != '\n' && block[at] != '\r') {
         at++;
       }
-      if (line.append(block, from, at - from).length() > lineChars) {
+      line.write(block, from, at - from);
+      if (line.size() > lineBytes) {
         throw new MalformedHistoryException(
-            "line " + number + " exceeds the limit of " + lineChars + " characters");
+            "line " + number + " exceeds the limit of " + lineBytes + " bytes");
       }
       if (at < end) {
         isAfterReturn = block[at++] == '\r';
         break;
       }
     }
-    return withoutColours(line.toString());
+    var bytes = ByteBuffer.wrap(line.toByteArray());
+    try {
+      return withoutColours(decoder.decode(bytes).toString());
+    } catch (CharacterCodingException e) {
+      throw DecodedText.invalidByte(number, bytes.get() & 0xff);
+    }
   }
 
   private boolean hasMore() throws IOException {

@@ -60,9 +60,6 @@ final class LogLine {
 
   private final Cells cells;
 
-  /** The quoted name of the field of the function, which shows that a line is meant as an op. */
-  private String fieldName = "\"f\"";
-
   private final OpRecords records;
   private final Tape tape;
   private final EdnReader edn;
@@ -160,27 +157,25 @@ final class LogLine {
   /** Tries each map of a line, and then its pairs. The largest that is no op is kept for advice. */
   private void addFields(int number, String text) throws IOException {
     int largest = Tape.ABSENT;
-    for (int from = 0; from >= 0; ) {
-      int brace = text.indexOf('{', from);
+    int brace = text.indexOf('{');
+    while (true) {
       boolean isMap = brace >= 0 && brace < PREFIX;
       int map = isMap ? map(number, text, brace) : pairs(number, text);
       if (records.current().looksLikeOp(map)) {
         records.addMap(number, map, date(text, isMap ? brace : text.indexOf('=')));
-        fieldName = "\"" + records.fields().nameOf(Meaning.F) + "\"";
+        return;
+      } else if (map != Tape.ABSENT
+          && (largest == Tape.ABSENT || tape.count(map) > tape.count(largest))) {
+        largest = map;
+      }
+      if (!isMap) {
+        records.skip(number, largest);
         return;
       }
-      largest =
-          map != Tape.ABSENT && (largest == Tape.ABSENT || tape.count(map) > tape.count(largest))
-              ? map
-              : largest;
-      from =
-          !isMap
-              ? -1
-              : map == Tape.ABSENT
-                  ? brace + 1
-                  : text.length() - parser(text, brace).rest().length();
+      int end =
+          map == Tape.ABSENT ? brace + 1 : text.length() - parser(text, brace).rest().length();
+      brace = text.indexOf('{', end);
     }
-    records.skip(number, largest);
   }
 
   private EdnReader parser(String text, int brace) {
@@ -199,8 +194,8 @@ final class LogLine {
       return map;
     } catch (MalformedHistoryException e) {
       boolean isLast = text.indexOf('{', brace + 1) < 0;
-      if ((isJson || isLast)
-          && (TYPED.matcher(text).find() || text.indexOf(fieldName, brace) > 0)) {
+      String function = '"' + records.fields().nameOf(Meaning.F) + '"';
+      if ((isJson || isLast) && (TYPED.matcher(text).find() || text.indexOf(function, brace) > 0)) {
         throw e;
       }
       tape.truncate(start);

@@ -4,7 +4,7 @@ import dev.ordeal.history.ArenaWriter;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,10 +31,9 @@ final class NotationLines {
     importer.readAsOwn();
   }
 
-  static Imported read(Reader in, ImportOptions options) throws IOException {
-    var records = new OpRecords(options);
+  static void read(InputStream in, OpRecords records) throws IOException {
     var notation = new NotationLines(records.importer());
-    var lines = new Lines(in, options.limits().lineBytes());
+    var lines = new Lines(in, records.options().limits());
     for (String line = lines.next(); line != null; line = lines.next()) {
       try {
         notation.add(lines.number(), line);
@@ -42,7 +41,6 @@ final class NotationLines {
         throw OpRecords.inLine(lines.number(), e);
       }
     }
-    return records.imported();
   }
 
   /** Returns whether a line begins like an op of a numbered process or of the nemesis. */

@@ -5,7 +5,6 @@ import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,27 +34,23 @@ final class OpForms implements EdnReader.Items {
   private OpForms(
       InputStream in,
       Dialect dialect,
-      ImportOptions options,
+      OpRecords records,
       @Nullable ObjIntConsumer<Tape> validator) {
-    records = new OpRecords(options);
+    this.records = records;
     tape = records.tape();
-    forms = new EdnReader(in, options.limits().lineBytes(), dialect, tape);
+    forms = new EdnReader(in, records.options().limits().lineBytes(), dialect, tape);
     isJson = dialect == Dialect.JSON;
     this.validator = validator;
   }
 
-  /** Reads UTF-8 to the end of the input. Does not close the stream. */
-  static Imported read(InputStream in, Dialect dialect, ImportOptions options) throws IOException {
-    return new OpForms(in, dialect, options, null).all();
-  }
-
-  /** Reads EDN, and first passes each record to a validator, which may reject it. */
-  static Imported read(InputStream in, ImportOptions options, ObjIntConsumer<Tape> validator)
+  /** Reads UTF-8 to its end. A validator, if there is one, may reject each record. */
+  static void read(
+      InputStream in, Dialect dialect, OpRecords records, @Nullable ObjIntConsumer<Tape> validator)
       throws IOException {
-    return new OpForms(in, Dialect.EDN, options, validator).all();
+    new OpForms(in, dialect, records, validator).all();
   }
 
-  private Imported all() throws IOException {
+  private void all() throws IOException {
     forms.offerItems(this);
     try {
       while (forms.hasNext()) {
@@ -71,7 +66,6 @@ final class OpForms implements EdnReader.Items {
         batches.finish();
       }
     }
-    return records.imported();
   }
 
   private void collection() throws IOException {
@@ -118,9 +112,7 @@ final class OpForms implements EdnReader.Items {
   @Override
   public boolean takes(String field, int first) {
     boolean hasFunction =
-        tape.object(first) instanceof Map<?, ?> map
-            && map.size() > 3
-            && EdnPrinter.text(map).matches("(?is).*\"(read|write|get|put|set|cas)\".*");
+        tape.kind(first) == Tape.MAP && tape.count(first) > 3 && records.hasFunction(first);
     if (!records.fields().meaningsOf(field).isEmpty()
         || !(hasFunction || records.current().looksLikeOp(first))) {
       return false;

@@ -5,10 +5,13 @@ import static dev.ordeal.history.formats.Tape.ABSENT;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.Signatures.Role;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,7 @@ final class OpRecords {
   private final RecordedOp op = new RecordedOp();
   private final Importer importer;
   private final RecordedOps ops;
-  private final OpTypes types;
+  private final Outcomes outcomes;
   private final FieldMapping fields;
   private final CurrentRecord current;
   private final UnusedFields unused;
@@ -36,7 +39,14 @@ final class OpRecords {
 
   private int lineWithoutProcess;
 
-  private final ImportOptions options;
+  private final Mapping mapping;
+  private final Map<String, Role> roles = new HashMap<>();
+
+  /**
+   * For each function, whether its name is that of a deletion and the model takes it for a write.
+   */
+  private final Map<String, Boolean> deletions = new HashMap<>();
+
   private final Durations durations = new Durations();
   private final Sample sample = new Sample();
   private final Map<Integer, String> preview = new LinkedHashMap<>();
@@ -47,20 +57,24 @@ final class OpRecords {
   private int skipped;
   private int firstSkipped;
 
-  OpRecords(ImportOptions options) {
-    this.options = options;
-    importer = new Importer(options);
+  OpRecords(Mapping mapping) {
+    this.mapping = mapping;
+    importer = new Importer(mapping);
     ops = importer.ops();
-    types = new OpTypes(options.types());
-    fields = new FieldMapping(options, tape);
-    current = new CurrentRecord(tape, fields, options, types, ops);
-    unused = new UnusedFields(fields, tape, ops, options.signatures());
+    fields = new FieldMapping(mapping.options(), tape);
+    outcomes = new Outcomes(tape, fields, mapping);
+    current = new CurrentRecord(tape, fields, outcomes, ops);
+    unused = new UnusedFields(fields, tape, ops, mapping);
     values = new KeyedValues(tape, ops);
   }
 
   /** Returns the tape from which records are read. */
   Tape tape() {
     return tape;
+  }
+
+  ImportOptions options() {
+    return mapping.options();
   }
 
   Importer importer() {
@@ -98,7 +112,7 @@ final class OpRecords {
       problem = inLine(line, e);
     }
     sample.offer(
-        tape, map, line, logged, problem != null || skipped > ops.size() || unused.hasNews());
+        tape, map, line, logged, problem != null || skipped > ops.size() || unused.mayNeedAdvice());
     if (preview.size() < PREVIEWED && ops.size() > first) {
       String text = EdnPrinter.text(tape.object(map));
       preview.put(
@@ -121,6 +135,17 @@ final class OpRecords {
     return ops.size() > 0 || !sample.rows.isEmpty();
   }
 
+  /** Returns whether a value has the name of a function anywhere in it. */
+  boolean hasFunction(int value) {
+    return IntStream.range(value, tape.next(value))
+        .filter(at -> tape.kind(at) == Tape.STRING)
+        .mapToObj(tape::text)
+        .anyMatch(
+            text ->
+                mapping.signatures().role(text) != Role.OTHER
+                    || mapping.signatures().of(text).isPresent());
+  }
+
   private void addFlat(int line, int map, @Nullable Number logged) {
     fields.read(map);
     int process = fields.at(Meaning.PROCESS);
@@ -132,33 +157,37 @@ final class OpRecords {
       skip(line, ABSENT);
       return;
     }
-    String f = current.function(map, open);
-    if (fields.hasComposites()) {
-      fields.compose(map, f + ".");
+    String f = current.function(open);
+    Role role = roles.get(f);
+    if (role == null) {
+      role = mapping.signatures().role(f);
+      roles.put(f, role);
     }
+    fields.compose(map, f);
     int own = fields.at(Meaning.ORDEAL);
     int ownType = correction(own, "type");
-    Type type = current.type(map, f);
-    type = ownType != ABSENT ? types.of(tape, ownType, f) : type;
+    Type type = outcomes.type(f, role);
+    type = ownType != ABSENT ? outcomes.named(ownType, f) : type;
     op.begin(line, process(line, type, f), type, f);
     int invocation = (int) pending.get(op.process);
     if (type != Type.INVOKE
         && (fields.isDeclared(Meaning.DURATION) || !tape.isNil(fields.at(Meaning.START)))
         && !continues(invocation)) {
-      addWhole(map, logged);
+      addWhole(role, logged);
       return;
     }
     setTime(type, logged);
     int ownIndex = correction(own, "index");
     op.index = current.index(ownIndex != ABSENT ? ownIndex : fields.at(Meaning.INDEX));
-    op.isTied = tape.kind(fields.at(Meaning.TIED)) == Tape.BOOLEAN && isTrue(Meaning.TIED);
+    int tied = fields.at(Meaning.TIED);
+    op.isTied = tape.kind(tied) == Tape.BOOLEAN && tape.number(tied) != 0;
     int cause = fields.at(Meaning.CAUSE);
     if (tape.kind(cause) == Tape.STRING) {
       op.cause = FailureCause.ofKey(tape.text(cause)).orElse(null);
     }
     boolean isAlone = type != Type.INVOKE && invocation == NO_INVOCATION;
-    int input = type == Type.INVOKE || isAlone ? current.input(f, isAlone) : ABSENT;
-    int value = type == Type.INVOKE ? input : current.output(op, invocation);
+    int input = type == Type.INVOKE || isAlone ? input(role, isAlone) : ABSENT;
+    int value = type == Type.INVOKE ? input : current.output(op, role, invocation);
     if (Clients.isClient(op.process)) {
       unused.observe(op, isAlone, input, value);
     }
@@ -170,8 +199,21 @@ final class OpRecords {
     }
   }
 
-  private boolean isTrue(Meaning meaning) {
-    return tape.number(fields.at(meaning)) != 0;
+  private int input(Role role, boolean isAlone) {
+    int input = current.input(isAlone);
+    if (role == Role.WRITE
+        && !tape.isNil(input)
+        && tape.kind(input) < Tape.LIST
+        && !fields.isComposed(Meaning.INPUT)
+        && deletions.computeIfAbsent(op.f, Words::isDelete)) {
+      throw new Unmapped(
+          "%s would write %s. If it deletes, use --field %s"
+              .formatted(
+                  RecordedOp.shown(op.f),
+                  RecordedOp.shown(tape.object(input)),
+                  FieldMapping.quoted(RecordedOp.shown(op.f) + ".input=")));
+    }
+    return input;
   }
 
   /** Returns the original value of a field that Ordeal's export has changed. */
@@ -190,13 +232,13 @@ final class OpRecords {
         || ops.time(invocation) == op.time;
   }
 
-  private void addWhole(int map, @Nullable Number logged) {
+  private void addWhole(Role role, @Nullable Number logged) {
     Type type = op.type;
-    int input = current.input(op.f, true);
-    int output = type == Type.OK ? current.output(op, NO_INVOCATION) : input;
+    int input = input(role, true);
+    int output = type == Type.OK ? current.output(op, role, NO_INVOCATION) : input;
     boolean isComputed = fields.isDeclared(Meaning.DURATION);
     Number start = isComputed ? knownTime(logged) : current.time(Meaning.START);
-    Number end = isComputed ? start : current.end(type, map);
+    Number end = isComputed ? start : current.end(type);
     if (Clients.isClient(op.process)) {
       unused.observe(op, true, input, output);
     }
@@ -285,7 +327,7 @@ final class OpRecords {
     int type = tape.next(tuple + 1);
     int f = tape.next(type);
     int value = items > 3 ? tape.next(f) : ABSENT;
-    op.begin(line, process(tuple + 1), types.of(tape, type, ""), CurrentRecord.function(tape, f));
+    op.begin(line, process(tuple + 1), outcomes.named(type, ""), CurrentRecord.function(tape, f));
     op.setTime(time);
     add(ABSENT, value, items > 4 ? tape.next(value) : ABSENT, false);
   }
@@ -300,32 +342,37 @@ final class OpRecords {
   }
 
   /** Checks the mapping of the fields, and returns the history. A rejection comes with advice. */
-  Imported imported() {
+  Mapping.Result result() {
     try {
       if (problem == null && ops.size() > 0) {
         fields.requireNamedFields();
       }
       return finish(false);
     } catch (MalformedHistoryException | Unmapped e) {
-      throw new MalformedHistoryException(e.getMessage() + Advice.of(sample, options), e);
+      throw new MalformedHistoryException(
+          Advice.of(String.valueOf(e.getMessage()), sample, mapping), e);
     }
   }
 
-  /** Imports some records of a sample, to try options. */
-  static Imported trial(
-      Sample sample, List<Sample.Row> rows, ImportOptions options, boolean isPartial) {
-    var records = new OpRecords(options);
+  /**
+   * Imports some records of a sample, to test a mapping.
+   *
+   * @param isPartial whether the mapping may leave fields unexplained
+   */
+  static Mapping.Result read(
+      List<Sample.Row> rows, boolean isLog, Mapping mapping, boolean isPartial) {
+    var records = new OpRecords(mapping);
     for (Sample.Row row : rows) {
       records.tape.truncate(0);
       records.tape.add(row.fields());
-      if (!sample.isLog || records.current.looksLikeOp(0)) {
+      if (!isLog || records.current.looksLikeOp(0)) {
         records.addMap(row.line(), 0, row.logged());
       }
     }
     return records.finish(isPartial);
   }
 
-  private Imported finish(boolean isPartial) {
+  private Mapping.Result finish(boolean isPartial) {
     if (problem != null) {
       throw problem;
     } else if (ops.size() == 0 && skipped > 0) {
@@ -339,6 +386,7 @@ final class OpRecords {
                           .distinct())));
     } else if (!isPartial) {
       unused.check();
+      current.checkIncrements();
     }
     if (fields.isDeclared(Meaning.DURATION)) {
       if (!durations.covers(ops)) {
@@ -356,8 +404,8 @@ final class OpRecords {
           "line " + lineWithoutProcess + ": this op has no process, but others have one");
     }
     values.finish();
-    current.note().ifPresent(importer::note);
+    outcomes.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
-    return importer.imported(preview, fields.has(Meaning.F));
+    return importer.result(preview, fields.has(Meaning.F), unused.possibleKeys());
   }
 }

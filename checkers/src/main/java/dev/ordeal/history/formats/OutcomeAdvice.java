@@ -1,6 +1,7 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.Words.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,279 +9,266 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the {@link Advice} that concerns types, errors and status words. */
 final class OutcomeAdvice {
-  private static final Pattern NOT_FOUND =
-      Pattern.compile(
-          "(?i)not.?found|no such|does not exist|mismatch|conflict|refused|rejected|timeout|timed"
-              + " out|error|err");
-
   private static final String ANSWERS = "--failed-cas-answers";
 
-  private final Proposal proposal;
-  private boolean hasEvents;
+  /** The part by which to match a message that also names a key or a time. */
+  private static final Pattern GIST =
+      Pattern.compile(
+          "(?i)not.?found|no such|does not exist|mismatch|conflict|refused|rejected|timeout"
+              + "|timed out|error|err");
 
+  /** Whether invocations and completions have separate records. */
+  final boolean hasEvents;
+
+  private final Proposal proposal;
+  private final Map<String, Rows> calls = new LinkedHashMap<>();
+
+  /** Finds the field that tells invocations from completions, if there is one. */
   OutcomeAdvice(Proposal proposal) {
     this.proposal = proposal;
-  }
-
-  static boolean isEvent(Proposal proposal, Map<String, Object> row) {
-    return Outcome.of(row.get(proposal.field(Meaning.TYPE))) != null
-        || "info".equals(row.get(proposal.field(Meaning.TYPE)));
-  }
-
-  /** Finds the field that tells invocations from completions, and returns whether there is one. */
-  boolean findEvents() {
-    var ops =
-        proposal.rows.stream().filter(row -> row.containsKey(proposal.field(Meaning.F))).toList();
+    Rows ops = proposal.rows.having(proposal.field(Meaning.F));
     Predicate<String> hasInvocations =
-        name ->
-            3 * ops.stream().filter(row -> Outcome.of(row.get(name)) == Outcome.INVOCATION).count()
-                    >= ops.size()
-                && proposal.values(name).size() > 1;
+        name -> {
+          var words = ops.values(name).stream().filter(OutcomeAdvice::isInvocation).toList();
+          int count = ops.having(name).where(row -> words.contains(row.get(name))).size();
+          return 3 * count >= ops.size() && proposal.rows.values(name).size() > 1;
+        };
     proposal.choose(
         Meaning.TYPE,
         proposal.free(Meaning.TYPE).filter(hasInvocations),
         "event|ev|phase|type|kind|dir");
-    String type =
-        proposal.choose(Meaning.TYPE, proposal.free(Meaning.TYPE).filter(hasInvocations), ".*");
-    hasEvents = hasInvocations.test(type);
-    for (Object word : hasEvents ? proposal.values(type) : List.of()) {
-      if (Outcome.of(word) == Outcome.INVOCATION && OpTypes.standard("" + word) == null) {
-        proposal.translate("" + word, Type.INVOKE);
+    hasEvents = hasInvocations.test(proposal.field(Meaning.TYPE));
+    for (Object word : proposal.rows.values(proposal.field(Meaning.TYPE))) {
+      if (hasEvents && isInvocation(word) && Outcomes.standard("" + word) == null) {
+        proposal.translate("" + word, "invoke");
       }
     }
-    return hasEvents;
   }
 
-  boolean isRequest(Map<String, Object> row) {
-    return !hasEvents || !isResponse(row);
+  private static boolean isInvocation(@Nullable Object word) {
+    return Outcome.of(word) == Outcome.INVOCATION;
   }
 
-  boolean isResponse(Map<String, Object> row) {
-    return !hasEvents || Outcome.of(row.get(proposal.field(Meaning.TYPE))) != Outcome.INVOCATION;
+  static boolean isEvent(Proposal proposal, Map<String, @Nullable Object> row) {
+    Object type = row.get(proposal.field(Meaning.TYPE));
+    return Outcome.of(type) != null || "info".equals(type);
+  }
+
+  Set<String> functions() {
+    return calls.keySet();
+  }
+
+  Rows requests(Predicate<String> function) {
+    return rows(function, true);
+  }
+
+  Rows responses(Predicate<String> function) {
+    return rows(function, false);
+  }
+
+  private Rows rows(Predicate<String> function, boolean areRequests) {
+    var rows =
+        calls.entrySet().stream()
+            .filter(one -> function.test(one.getKey()))
+            .flatMap(one -> one.getValue().all().stream());
+    return new Rows(rows.toList())
+        .where(
+            row ->
+                !hasEvents || isInvocation(row.get(proposal.field(Meaning.TYPE))) == areRequests);
   }
 
   /** Groups the records by their function, which a response may leave to its request. */
-  Map<String, List<Map<String, Object>>> byFunction() {
-    var calls = new LinkedHashMap<String, List<Map<String, Object>>>();
+  private void groupByFunction() {
     var pending = new HashMap<Object, Object>();
-    for (Map<String, Object> row : proposal.rows) {
-      Object client =
-          FieldMapping.parts(proposal.field(Meaning.PROCESS)).stream().map(row::get).toList();
+    List<String> process = Composite.of(proposal.field(Meaning.PROCESS)).names();
+    for (var row : proposal.rows.all()) {
+      Object client = process.stream().map(row::get).toList();
       Object f =
           row.getOrDefault(
               proposal.field(Meaning.F), isEvent(proposal, row) ? pending.get(client) : null);
       if (f != null) {
         pending.put(client, f);
-        calls.computeIfAbsent(f.toString(), any -> new ArrayList<>()).add(row);
+        calls.computeIfAbsent(f.toString(), any -> new Rows(new ArrayList<>())).all().add(row);
       }
     }
-    return calls;
   }
 
   /** Chooses the fields of the status and of the error, and translates their words. */
-  void chooseFields(Map<String, List<Map<String, Object>>> calls) {
-    var responses = calls.values().stream().flatMap(List::stream).filter(this::isResponse).toList();
-    var statuses =
-        proposal
-            .free(Meaning.TYPE, Meaning.OUTPUT)
-            .filter(name -> isStatus(name, responses))
-            .toList();
+  void chooseFields() {
+    groupByFunction();
+    Rows responses = responses(any -> true);
     Meaning meaning = hasEvents ? Meaning.ERROR : Meaning.TYPE;
-    for (String words : List.of("status|outcome", "result|code|rc|state", "ok|success", ".*")) {
-      proposal.choose(meaning, statuses.stream(), words);
-    }
+    var statuses =
+        proposal.free(Meaning.TYPE, Meaning.OUTPUT).filter(name -> isStatus(name, responses));
+    proposal.choose(meaning, statuses, "status|outcome", "result|code|rc|state", "ok|success");
     String status = proposal.field(meaning);
     var errors = proposal.free(Meaning.ERROR).filter(name -> Words.has(name, Words.ERROR)).toList();
+    Rows failed = responses.where(row -> errors.stream().map(row::get).anyMatch(Outcomes::isError));
     proposal.choose(
         Meaning.ERROR,
         errors.stream()
-            .filter(
-                name ->
-                    responses.stream()
-                        .allMatch(
-                            row ->
-                                Words.isError(row.get(name))
-                                    || errors.stream()
-                                        .noneMatch(other -> Words.isError(row.get(other)))))
-            .limit(1),
-        ".*");
-    if (proposal.field(Meaning.TYPE).isEmpty()
-        && (proposal.field(Meaning.START) + proposal.field(Meaning.DURATION)).isEmpty()
-        && !proposal.field(Meaning.END).isEmpty()) {
+            .filter(name -> failed.all().stream().allMatch(row -> Outcomes.isError(row.get(name))))
+            .limit(1));
+    String type = proposal.field(Meaning.TYPE);
+    String error = proposal.field(Meaning.ERROR);
+    if (type.isEmpty()
+        && proposal.has(Meaning.END)
+        && !proposal.has(Meaning.START)
+        && !proposal.has(Meaning.DURATION)) {
       proposal.declare(Meaning.TYPE.word(), "");
     }
-    String type = proposal.field(Meaning.TYPE);
     translate(
-        calls,
-        type,
-        (f, word) -> OpTypes.standard("" + word) != null ? null : meaningOf(f, word, type, calls));
-    if (!type.isEmpty() && responses.stream().anyMatch(row -> !row.containsKey(type))) {
-      proposal.translate("", Type.INFO);
+        type, (f, word) -> Outcomes.standard("" + word) != null ? null : meaningOf(f, word, type));
+    if (!type.isEmpty() && responses.having(type).size() < responses.size()) {
+      proposal.translate("", "info");
     }
-    String error = proposal.field(Meaning.ERROR);
-    boolean hasNil = responses.stream().anyMatch(row -> !row.containsKey(error));
+    boolean hasNil = responses.having(error).size() < responses.size();
     translate(
-        calls,
         error,
-        (f, word) -> {
-          if (error.equals(status)) {
-            return meaningOf(f, word, error, calls);
-          } else if (!Words.isError(word)) {
-            return hasNil && (word instanceof Map || word instanceof List) ? Type.INFO : null;
-          }
-          Type meant =
-              Outcome.of(word) == Outcome.SUCCESS ? Type.INFO : meaningOf(f, word, error, calls);
-          return meant == Type.INFO ? null : meant;
-        });
-    if (responses.stream()
-        .anyMatch(
-            row ->
-                OpTypes.standard("" + row.get(type)) == Type.OK && Words.isError(row.get(error)))) {
+        (f, word) ->
+            error.equals(status) ? meaningOf(f, word, error) : meaningOfError(f, word, hasNil));
+    Rows successes = responses.where(row -> Outcomes.standard("" + row.get(type)) == Type.OK);
+    if (successes.values(error).stream().anyMatch(Outcomes::isError)) {
       proposal.declare(Meaning.ERROR.word(), error);
     }
   }
 
-  private boolean isStatus(String name, List<Map<String, Object>> responses) {
-    List<Object> words = Proposal.values(name, responses);
-    boolean isText = words.stream().allMatch(String.class::isInstance);
-    long having = responses.stream().filter(row -> row.containsKey(name)).count();
+  private static boolean isStatus(String name, Rows responses) {
+    List<Object> words = responses.values(name);
+    boolean isText = words.size() > 1 && words.stream().allMatch(String.class::isInstance);
     boolean isCode = Words.has(name, "status|code|rc|ok|success") && words.contains(0L);
-    return !Words.has(name, Words.DESCRIPTIVE + "|" + Words.ERROR)
-        && ((isText && words.size() > 1) || Words.has(name, Words.STATUS))
+    boolean hasSuccess = words.stream().anyMatch(word -> Outcome.of(word) == Outcome.SUCCESS);
+    return !Words.isDescriptive(name)
+        && !Words.has(name, Words.ERROR)
+        && (isText || Words.has(name, Words.STATUS))
         && (isCode
-            || (words.stream().anyMatch(word -> Outcome.of(word) == Outcome.SUCCESS)
-                && Advice.mostly(words, word -> Outcome.of(word) != null)))
-        && having >= responses.size() * 0.9;
+            || (hasSuccess
+                && (Words.has(name, "status|outcome|sqlstate")
+                    || responses.mostly(name, word -> Outcome.of(word) != null))))
+        && responses.having(name).size() >= responses.size() * 0.9;
+  }
+
+  /** Returns the translation of an error, or null if it is indeterminate as any error is. */
+  private @Nullable String meaningOfError(String f, Object word, boolean hasNil) {
+    if (!Outcomes.isError(word)) {
+      return hasNil && (word instanceof Map || word instanceof List) ? "info" : null;
+    }
+    String meant = meaningOf(f, word, proposal.field(Meaning.ERROR));
+    return meant.equals("fail") || meant.equals("nil") ? meant : null;
   }
 
   /**
-   * Returns the type that a word of a field means for a function. A failure is indeterminate,
-   * unless only a comparison or a lock can have it.
+   * Returns the translation of a word for a function, or an empty one if it is unknown. A failure
+   * is indeterminate, unless only a comparison or a lock can have it.
    */
-  @Nullable Type meaningOf(
-      String f, Object word, String field, Map<String, List<Map<String, Object>>> calls) {
+  String meaningOf(String f, Object word, String field) {
     Outcome outcome = Outcome.of(word);
     if (outcome == null && word instanceof Long code) {
       outcome =
           code == (Words.has(field, "ok|success") ? 1 : 0) ? Outcome.SUCCESS : Outcome.FAILURE;
     }
-    if (outcome == null || outcome == Outcome.INVOCATION) {
-      return null;
-    }
-    Predicate<String> isConditional =
-        one -> proposal.signatures.name(one).matches("cas|acquire|release");
-    boolean isRefusal =
+    Role role = proposal.role(f);
+    boolean isDenial =
         ("" + word).matches("(?i)0|f|false|fail|failed")
-            && calls.keySet().stream()
-                .allMatch(
-                    one ->
-                        isConditional.test(one)
-                            || !Proposal.values(field, calls.getOrDefault(one, List.of()))
-                                .contains(word));
-    if (isRefusal
-        && proposal.signatures.name(f).equals("cas")
+            && outcome == Outcome.FAILURE
+            && !responses(one -> !proposal.role(one).isConditional()).values(field).contains(word);
+    if (isDenial
+        && role == Role.COMPARE
         && !("" + word).startsWith("fail")
         && !proposal.arguments.contains(ANSWERS)
-        && !proposal.options.isFailedCasAnswer()) {
+        && !proposal.mapping.options().isFailedCasAnswer()) {
       proposal.arguments.add(ANSWERS);
     }
-    return switch (outcome) {
-      case MISSING ->
-          proposal.signatures.isRead(f) || Words.isDelete(f)
-              ? Type.OK
-              : isConditional.test(f) ? Type.FAIL : Type.INFO;
-      case NO_EFFECT -> Type.FAIL;
-      case FAILURE -> isRefusal ? Type.FAIL : Type.INFO;
-      default -> Type.OK;
+    return switch (Objects.requireNonNullElse(outcome, Outcome.INVOCATION)) {
+      case MISSING -> missing(f, role);
+      case NO_EFFECT -> "fail";
+      case FAILURE -> isDenial ? "fail" : "info";
+      case SUCCESS -> "ok";
+      case INVOCATION -> "";
     };
+  }
+
+  private static String missing(String f, Role role) {
+    if (role == Role.READ || Words.isDelete(f)) {
+      return "nil";
+    }
+    return role.isConditional() ? "fail" : "info";
   }
 
   /**
    * Translates the words of a field in the responses: once, or for each function if those differ.
    */
-  void translate(
-      Map<String, List<Map<String, Object>>> calls,
-      String field,
-      BiFunction<String, Object, @Nullable Type> meaning) {
-    var words = new LinkedHashMap<String, Map<String, @Nullable Type>>();
-    calls.forEach(
-        (f, rows) -> {
-          for (Object word :
-              Proposal.values(field, rows.stream().filter(this::isResponse).toList())) {
-            words
-                .computeIfAbsent(pattern(word), any -> new LinkedHashMap<>())
-                .put(f, meaning.apply(f, word));
-          }
-        });
+  void translate(String field, BiFunction<String, Object, @Nullable String> meaning) {
+    var words = new LinkedHashMap<String, Map<String, @Nullable String>>();
+    for (String f : functions()) {
+      for (Object word : responses(f::equals).values(field)) {
+        words
+            .computeIfAbsent(pattern(word), any -> new LinkedHashMap<>())
+            .put(f, meaning.apply(f, word));
+      }
+    }
     boolean isType =
         field.equals(proposal.field(Meaning.TYPE)) || field.equals(proposal.field(Meaning.ERROR));
-    words.forEach(
-        (word, types) ->
-            types.forEach(
-                (f, type) -> {
-                  boolean isCommon =
-                      new HashSet<>(types.values()).size() == 1
-                          && (isType || word.matches(".*[A-Za-z].*"));
-                  if (type != null) {
-                    proposal.translate(isCommon ? word : f + "." + word, type);
-                  }
-                }));
+    for (var word : words.entrySet()) {
+      boolean isCommon =
+          new HashSet<>(word.getValue().values()).size() == 1
+              && (isType || word.getKey().matches(".*[A-Za-z].*"));
+      word.getValue()
+          .forEach(
+              (f, to) -> {
+                if (to != null) {
+                  proposal.translate((isCommon ? "" : f + ".") + word.getKey(), to);
+                }
+              });
+    }
   }
 
-  /** A message that names a key or a time is matched by its telling part. */
   private static String pattern(Object word) {
     String text = word.toString();
-    Matcher telling = NOT_FOUND.matcher(text);
-    return text.matches("(?s).*[0-9='\"].*|.* .* .* .*") && telling.find()
-        ? "*" + telling.group() + "*"
+    Matcher gist = GIST.matcher(text);
+    return text.matches("(?s).*[0-9='\"].*|.* .* .* .*") && gist.find()
+        ? "*" + gist.group() + "*"
         : text;
   }
 
-  /**
-   * Ignores the fields that only repeat what the function, the outcome and a missing result say.
-   */
+  /** Ignores the fields that follow from the function, the outcome and the lack of a result. */
   void ignoreRedundant() {
-    var known = Stream.of(Meaning.F, Meaning.TYPE, Meaning.ERROR).map(proposal::field).toList();
-    Function<Map<String, Object>, Object> group =
-        row ->
-            Stream.concat(
-                    known.stream().map(name -> "" + row.get(name)),
-                    Stream.of(Meaning.OUTPUT, Meaning.VALUE)
-                        .map(
-                            one ->
-                                ""
-                                    + !List.of("", 0L)
-                                        .contains(row.getOrDefault(proposal.field(one), ""))))
-                .toList();
-    var groups = proposal.rows.stream().collect(Collectors.groupingBy(group)).values();
-    proposal.free().toList().stream()
-        .filter(
-            name ->
-                4 * groups.size() <= proposal.rows.size() && !Words.has(name, Words.DESCRIPTIVE))
-        .filter(
-            name ->
-                groups.stream()
-                    .allMatch(
-                        rows ->
-                            rows.stream().map(row -> "" + row.get(name)).distinct().count() == 1))
-        .filter(
-            name ->
-                groups.stream().map(rows -> "" + rows.get(0).get(name)).distinct().count() > 1
-                    && (proposal.values(name).stream()
-                            .noneMatch(word -> word instanceof String && Outcome.isNegative(word))
-                        || !proposal.field(Meaning.ERROR).isEmpty()
-                        || !proposal.field(Meaning.TYPE).isEmpty()))
-        .forEach(proposal::ignore);
+    var groups = new HashMap<List<Object>, Rows>();
+    for (var row : proposal.rows.all()) {
+      var group = new ArrayList<Object>();
+      Stream.of(Meaning.F, Meaning.TYPE, Meaning.ERROR)
+          .forEach(one -> group.add("" + row.get(proposal.field(one))));
+      Stream.of(Meaning.OUTPUT, Meaning.VALUE)
+          .forEach(one -> group.add(ValueAdvice.isZero(row.get(proposal.field(one)))));
+      groups.computeIfAbsent(group, any -> new Rows(new ArrayList<>())).all().add(row);
+    }
+    boolean hasOutcome = proposal.has(Meaning.ERROR) || proposal.has(Meaning.TYPE);
+    for (String name : proposal.free().toList()) {
+      var inGroups =
+          groups.values().stream()
+              .map(rows -> rows.all().stream().map(row -> "" + row.get(name)).distinct().toList())
+              .distinct()
+              .toList();
+      if (4 * groups.size() <= proposal.rows.size()
+          && !Words.isDescriptive(name)
+          && inGroups.size() > 1
+          && inGroups.stream().allMatch(values -> values.size() == 1)
+          && (hasOutcome
+              || proposal.rows.values(name).stream()
+                  .noneMatch(word -> word instanceof String && Outcome.isNegative(word)))) {
+        proposal.ignore(name);
+      }
+    }
   }
 }

@@ -5,9 +5,10 @@ import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,8 +54,11 @@ public final class PorcupineKv {
    * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
-    return OpForms.read(new Utf8Bytes(in), ImportOptions.of(limits), PorcupineKv::requireOp)
-        .history();
+    return FromText.read(in, limits, PorcupineKv::read);
+  }
+
+  private static void read(InputStream in, OpRecords records) throws IOException {
+    OpForms.read(in, Dialect.EDN, records, PorcupineKv::requireOp);
   }
 
   /** Returns whether a value is a map with a key and one of the functions. */
@@ -80,13 +84,7 @@ public final class PorcupineKv {
    * @throws IllegalArgumentException if an op is not a key-value op; the message names the op
    */
   public static String print(History history) {
-    var out = new StringBuilder();
-    try {
-      write(history, out);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return out.toString();
+    return HistoryFormat.PORCUPINE_KV.text(history);
   }
 
   /** Writes one op per line. Writes nothing if {@link #print} would reject the history. */
@@ -97,21 +95,10 @@ public final class PorcupineKv {
         check(said(history, at), keys);
       }
     }
-    try {
-      Ties.inLines(history, at -> write(history, at, out));
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-  }
-
-  private static void write(History history, int at, Appendable out) {
-    if (history.process(at) == Op.NEMESIS) {
-      return;
-    }
-    try {
-      out.append(line(said(history, at), claims(history, at)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (int at : Ties.order(history)) {
+      if (history.process(at) != Op.NEMESIS) {
+        out.append(line(said(history, at), claims(history, at)));
+      }
     }
   }
 

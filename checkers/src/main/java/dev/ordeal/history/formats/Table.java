@@ -5,8 +5,10 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldModifier;
+import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -29,18 +31,19 @@ final class Table {
   private final char separator;
   private List<String> header = List.of();
 
-  private Table(ImportOptions options, char separator) {
+  private Table(OpRecords records, char separator) {
     this.separator = separator;
-    records = new OpRecords(options);
+    this.records = records;
     tape = records.tape();
     values = new Cells(tape);
   }
 
-  /** Reads the rows below a header. Does not close the reader. */
-  static Imported read(Reader in, TableHeader at, ImportOptions options) throws IOException {
-    var table = new Table(options, at.separator());
+  /** Reads the rows below a header. Does not close the stream. */
+  static void read(InputStream in, TableHeader at, OpRecords records) throws IOException {
+    var table = new Table(records, at.separator());
+    Limits limits = records.options().limits();
     if (at.line() > 1) {
-      table.records.importer().note("skipped the lines above the header in line " + at.line());
+      records.importer().note("skipped the lines above the header in line " + at.line());
     }
     var stripping =
         new FieldModifier() {
@@ -56,10 +59,10 @@ final class Table {
               .allowExtraFields(true)
               .allowMissingFields(true)
               .trimWhitespacesAroundQuotes(true)
-              .maxBufferSize(options.limits().lineBytes())
+              .maxBufferSize(limits.lineBytes())
               .build(
                   CsvRecordHandler.of(handler -> handler.fieldModifier(stripping)),
-                  new Body(in, at.line(), options))) {
+                  new Body(new Lines(in, limits), at.line()))) {
         int line = (int) row.getStartingLineNumber();
         try {
           table.add(line, row.getFields());
@@ -76,7 +79,6 @@ final class Table {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new MalformedHistoryException("the table is malformed: " + cause.getMessage(), e);
     }
-    return table.records.imported();
   }
 
   /** The text of a table, in which the lines above the header are blank. */
@@ -86,8 +88,8 @@ final class Table {
     private String line = "";
     private int at;
 
-    Body(Reader in, int headerLine, ImportOptions options) {
-      lines = new Lines(in, options.limits().lineBytes());
+    Body(Lines lines, int headerLine) {
+      this.lines = lines;
       this.headerLine = headerLine;
     }
 

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Orders ops with equal timestamps when a history is exported, so that other tools see the same
@@ -19,18 +19,17 @@ import java.util.function.IntConsumer;
  */
 final class Ties {
   private final History history;
-  private final IntConsumer lines;
+  private final IntStream.Builder lines = IntStream.builder();
   private final Deque<Deque<Integer>> goOn = new ArrayDeque<>();
   private final Deque<Integer> last = new ArrayDeque<>();
 
-  private Ties(History history, IntConsumer lines) {
+  private Ties(History history) {
     this.history = history;
-    this.lines = lines;
   }
 
-  /** Passes the positions of all ops to a consumer, in the order in which to write them. */
-  static void inLines(History history, IntConsumer lines) {
-    var ties = new Ties(history, lines);
+  /** Returns the positions of all ops, in the order in which to write them. */
+  static int[] order(History history) {
+    var ties = new Ties(history);
     int at = 0;
     while (at < history.size()) {
       int end = at + 1;
@@ -38,12 +37,13 @@ final class Ties {
         end++;
       }
       if (end == at + 1) {
-        lines.accept(at);
+        ties.lines.accept(at);
       } else {
         ties.untie(at, end);
       }
       at = end;
     }
+    return ties.lines.build().toArray();
   }
 
   private void untie(int from, int to) {

@@ -4,19 +4,19 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.FieldMapping.Field;
+import dev.ordeal.history.formats.Signatures.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * Rejects a file in which a meaning is missing while an unused field could have it, because
- * ignoring that field could change the verdict. It decides by the values of the field, not by its
- * name. This class is mutable.
+ * ignoring that field could change the verdict. A field whose name is {@linkplain
+ * Words#isDescriptive descriptive} is only considered for the process. This class is mutable.
  */
 final class UnusedFields {
   /** After this many records, only those with a rare field are looked at for advice. */
@@ -36,10 +36,12 @@ final class UnusedFields {
   private int records;
 
   private final Signatures signatures;
-  private boolean hasNews;
+  private final boolean needsProcesses;
+  private boolean hasDoubtfulField;
 
-  UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops, Signatures signatures) {
-    this.signatures = signatures;
+  UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops, Mapping check) {
+    signatures = check.signatures();
+    needsProcesses = check.traits().contains(Mapping.Trait.PROCESSES);
     this.ops = ops;
     this.mapping = mapping;
     this.tape = tape;
@@ -58,8 +60,8 @@ final class UnusedFields {
       Field field = unused.get(i);
       if (!tape.isNil(field.at)) {
         var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
-        profile.add(tape, field.at, op, isWhole);
-        hasNews |= !profile.isDescriptive;
+        profile.add(tape, field.at, op, ops.size(), isWhole);
+        hasDoubtfulField |= !profile.isDescriptive;
       }
     }
     hasOtherThanTransactions = hasOtherThanTransactions || !op.f.equals("txn");
@@ -86,8 +88,8 @@ final class UnusedFields {
   }
 
   /** Returns whether a field has occurred that may need advice. */
-  boolean hasNews() {
-    return hasNews
+  boolean mayNeedAdvice() {
+    return hasDoubtfulField
         && (records < ADVISED
             || mapping.unused().stream()
                 .anyMatch(
@@ -96,7 +98,7 @@ final class UnusedFields {
 
   /** Returns whether a value holds more of a read than its key. */
   private boolean hasReadValue(String f, int at) {
-    if (signatures.isRead(f) || f.equals("r")) {
+    if (signatures.role(f) == Role.READ || f.equals("r")) {
       return !tape.isNil(tape.next(at) - 1);
     }
     for (int step = at + 1; f.equals("txn") && step < tape.next(at); step = tape.next(step)) {
@@ -142,7 +144,7 @@ final class UnusedFields {
     } else if (records > 0
         && !hasOwnInvocations
         && !mapping.has(Meaning.PROCESS)
-        && signatures.needsProcesses()) {
+        && needsProcesses) {
       throw new Unmapped(
           "this check depends on which client ran each operation: use --field process=NAME");
     } else if (isUntimed
@@ -152,6 +154,13 @@ final class UnusedFields {
       throw new Unmapped(
           "the records have neither a process nor a start, so no order of the operations is known");
     }
+  }
+
+  /** Returns the fields that were not asked about, although they could be the missing key. */
+  List<FieldProfile> possibleKeys() {
+    return mapping.has(Meaning.KEY) || mapping.isDeclared(Meaning.KEY) || !hasOtherThanTransactions
+        ? List.of()
+        : profiles.values().stream().filter(FieldProfile::couldBeKeyDespiteName).toList();
   }
 
   /** Returns the missing meanings that a field could have, the likeliest first. */
@@ -172,7 +181,8 @@ final class UnusedFields {
     if (isPlain && !field.isDate) {
       addIfMissing(possible, Meaning.PROCESS);
     }
-    if (field.tellsFailure && (mapping.has(Meaning.ERROR) || !mapping.isDeclared(Meaning.ERROR))) {
+    if (field.reportsFailure
+        && (mapping.has(Meaning.ERROR) || !mapping.isDeclared(Meaning.ERROR))) {
       possible.add(Meaning.ERROR);
     }
     if (field.isDescriptive) {
@@ -182,7 +192,7 @@ final class UnusedFields {
       addIfMissing(possible, Meaning.TIME);
     }
     boolean isPartial = field.count < records;
-    if (isPartial && !mapping.has(Meaning.TYPE) && !field.tellsFailure) {
+    if (isPartial && !mapping.has(Meaning.TYPE) && !field.reportsFailure) {
       addIfMissing(possible, Meaning.ERROR);
     }
     if (!field.isDate && (isPartial || (isPlain && !field.isId()))) {
@@ -204,10 +214,10 @@ final class UnusedFields {
       }
     } else if ((field.varies || field.count < records)
         && !(field.isId() && field.count == records)) {
-      if (lack(field.inputs, signatures::isRead, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
+      if (lack(field.inputs, Role.READ, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
         possible.add(Meaning.INPUT);
       }
-      if ((lack(field.outputs, f -> signatures.name(f).matches("write|put"), withResult)
+      if ((lack(field.outputs, Role.WRITE, withResult)
               || field.couldBeOutcome(successes(field.outputs)))
           && !mapping.isDeclared(Meaning.OUTPUT)) {
         possible.add(Meaning.OUTPUT);
@@ -221,10 +231,9 @@ final class UnusedFields {
         .count();
   }
 
-  /** Returns whether some of the functions need a value, and none of them has one. */
-  private static boolean lack(
-      Set<String> functions, Predicate<String> isNeedless, Set<String> having) {
-    return !functions.stream().allMatch(isNeedless)
+  /** Returns whether none of the functions has a value, although only one role needs none. */
+  private boolean lack(Set<String> functions, Role exempt, Set<String> having) {
+    return functions.stream().anyMatch(f -> signatures.role(f) != exempt)
         && functions.stream().noneMatch(having::contains);
   }
 

@@ -1,13 +1,13 @@
 package dev.ordeal.history.formats;
 
-import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.Words.Outcome;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The part of the {@link Advice} that concerns the arguments and the results of each function. */
 record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
@@ -15,43 +15,36 @@ record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
   private static final String INPUT =
       "input|in|args?|argument|param|req|request|write|written|new|delta|amount|by";
   private static final String OUTPUT =
-      "output|out|result|res|ret|retval|returned|resp|response|reply"
+      "output|out|result|res|ret|retval|return|returned|resp|response|reply"
           + "|read|observed|got|items|members";
   private static final String EXPECTED = "from|old|expected|expect|exp|prev|compare|cmp";
+  private static final String ANSWER =
+      "ok|success|succeeded|swapped|applied|affected|acquired|granted|released";
 
-  void map(Map<String, List<Map<String, Object>>> calls) {
+  /** Returns whether a value is what a struct has in a field that does not apply. */
+  static boolean isZero(@Nullable Object value) {
+    return value == null || List.of("", 0L, false).contains(value);
+  }
+
+  void map() {
     var fields =
         proposal
             .free(Meaning.VALUE, Meaning.INPUT, Meaning.OUTPUT)
             .filter(
-                name -> !Words.has(name, Words.DESCRIPTIVE + "|id|bytes|size|len|time|version|rev"))
+                name ->
+                    !Words.isDescriptive(name)
+                        && !Words.has(name, "id|bytes|size|len|time|version|rev"))
             .toList();
-    var reads =
-        calls.keySet().stream()
-            .filter(proposal.signatures::isRead)
-            .flatMap(f -> calls.getOrDefault(f, List.of()).stream())
-            .filter(outcomes::isResponse)
-            .toList();
-    var updates =
-        calls.keySet().stream()
-            .filter(f -> !proposal.signatures.isRead(f))
-            .flatMap(f -> calls.getOrDefault(f, List.of()).stream())
-            .filter(outcomes::isRequest)
-            .toList();
+    Rows reads = outcomes.responses(f -> proposal.role(f) == Role.READ);
     var inputs = new LinkedHashMap<String, String>();
     var written = new HashSet<>();
-    calls.forEach(
-        (f, rows) -> {
-          var requests = rows.stream().filter(outcomes::isRequest).toList();
-          String input =
-              proposal.signatures.isRead(f) || Words.isDelete(f)
-                  ? ""
-                  : input(f, filled(fields, requests));
-          if (!input.isEmpty()) {
-            inputs.put(f, input);
-            written.addAll(Proposal.values(input.substring(input.indexOf(',') + 1), requests));
-          }
-        });
+    for (String f : outcomes.functions()) {
+      Rows requests = outcomes.requests(f::equals);
+      String input =
+          proposal.role(f) == Role.READ || isDeletion(f) ? "" : input(f, filled(fields, requests));
+      inputs.put(f, input);
+      written.addAll(requests.values(input.substring(input.indexOf(',') + 1)));
+    }
     String output =
         proposal.isDeclared(Meaning.OUTPUT)
             ? proposal.field(Meaning.OUTPUT)
@@ -63,135 +56,116 @@ record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
       proposal.set(proposal.isImplied(input, Meaning.VALUE) ? Meaning.VALUE : Meaning.INPUT, input);
       proposal.set(
           proposal.isImplied(output, Meaning.VALUE) ? Meaning.VALUE : Meaning.OUTPUT, output);
-      if (!output.isEmpty() && !Proposal.values(input, reads).isEmpty()) {
+      if (!output.isEmpty() && !reads.values(input).isEmpty()) {
         proposal.declare(Meaning.OUTPUT.word(), output);
       }
     }
-    calls.forEach(
-        (f, rows) -> {
-          String own = inputs.getOrDefault(f, "");
-          if (!own.isEmpty() && !own.equals(input)) {
+    inputs.forEach(
+        (f, own) -> {
+          if (own.isEmpty()
+              ? isDeletion(f) && !outcomes.requests(f::equals).values(input).isEmpty()
+              : !own.equals(input)) {
             proposal.declare(f + ".input", own);
           }
-          if (proposal.signatures.name(f).matches("cas|acquire|release")) {
-            outcome(f, fields, rows.stream().filter(outcomes::isResponse).toList(), output);
+          if (proposal.role(f).isConditional()) {
+            answer(f, fields, output);
           }
         });
-    words(calls, output, written);
-    if (calls.keySet().stream().noneMatch(Words::isDelete)) {
-      initial(output, reads, written);
-    }
+    translateUnwritten(output, reads, written);
     if (input.isEmpty() && output.isEmpty()) {
       // Under any name, the values are what each update has anew, and what the reads have again.
+      Rows updates = outcomes.requests(f -> proposal.role(f) != Role.READ);
       proposal.choose(
           Meaning.VALUE,
           proposal
               .free()
               .filter(
                   name ->
-                      2 * Proposal.values(name, updates).size() > updates.size()
-                          && Advice.mostly(
-                              Proposal.values(name, reads),
-                              new HashSet<>(Proposal.values(name, updates))::contains)),
-          ".*");
+                      2 * updates.values(name).size() > updates.size()
+                          && reads.mostly(name, Set.copyOf(updates.values(name))::contains)));
     }
   }
 
-  /** Returns the fields that hold more than a zero value in some records. */
-  private static List<String> filled(List<String> fields, List<Map<String, Object>> rows) {
+  private boolean isDeletion(String f) {
+    return proposal.role(f) == Role.WRITE && Words.isDelete(f);
+  }
+
+  private static List<String> filled(List<String> fields, Rows rows) {
     return fields.stream()
-        .filter(name -> !List.of("", 0L, false).containsAll(Proposal.values(name, rows)))
+        .filter(name -> !rows.values(name).stream().allMatch(ValueAdvice::isZero))
         .toList();
   }
 
   private String input(String f, List<String> filled) {
-    var fields =
-        filled.stream().filter(name -> !Words.has(name, OUTPUT) || Words.has(name, INPUT)).toList();
+    var fields = new ArrayList<>(filled);
+    fields.removeIf(name -> Words.has(name, OUTPUT) && !Words.has(name, INPUT));
     String from = Proposal.only(fields, EXPECTED);
-    var others = fields.stream().filter(name -> !name.equals(from)).toList();
-    String value =
-        first(
-            Proposal.only(others, "new|to"),
-            Proposal.only(others, VALUE),
-            Proposal.only(others, INPUT + "|" + VALUE));
-    return !proposal.signatures.name(f).equals("cas")
-        ? (from.isEmpty() ? value : "")
-        : from.isEmpty() || value.isEmpty() ? value : from + "," + value;
+    fields.remove(from);
+    String value = Proposal.only(fields, "new|to", VALUE, INPUT + "|" + VALUE);
+    if (from.isEmpty() || value.isEmpty()) {
+      return value;
+    }
+    return proposal.role(f) == Role.WRITE ? "" : from + "," + value;
   }
 
   /** The results of reads are mostly values that were written. */
-  private static String output(
-      List<String> fields, List<Map<String, Object>> reads, Set<Object> written) {
-    var showing =
-        fields.stream()
-            .filter(name -> Advice.mostly(Proposal.values(name, reads), written::contains))
-            .toList();
-    return first(
-        Proposal.only(showing, OUTPUT + "|" + VALUE), Proposal.only(fields, OUTPUT + "|" + VALUE));
-  }
-
-  private static String first(String... names) {
-    return Stream.of(names).filter(name -> !name.isEmpty()).findFirst().orElse("");
+  private static String output(List<String> fields, Rows reads, Set<Object> written) {
+    var showing = fields.stream().filter(name -> reads.mostly(name, written::contains)).toList();
+    return Proposal.only(
+        Proposal.only(showing, OUTPUT + "|" + VALUE).isEmpty() ? fields : showing,
+        OUTPUT + "|" + VALUE);
   }
 
   /** Finds the boolean that says whether a conditional operation succeeded. */
-  private void outcome(
-      String f, List<String> fields, List<Map<String, Object>> responses, String output) {
+  private void answer(String f, List<String> fields, String output) {
+    Rows responses = outcomes.responses(f::equals);
     var flags =
         fields.stream()
-            .filter(
-                name ->
-                    !Proposal.values(name, responses).isEmpty()
-                        && List.of(true, false, 0L, 1L)
-                            .containsAll(Proposal.values(name, responses)))
+            .filter(name -> responses.having(name).size() > 0)
+            .filter(name -> List.of(true, false, 0L, 1L).containsAll(responses.values(name)))
             .toList();
-    String answer =
-        Proposal.only(
-            flags,
-            "ok|success|succeeded|swapped|applied|affected|acquired|granted|released|" + OUTPUT);
+    String answer = Proposal.only(flags, ANSWER + "|" + OUTPUT);
     if (!answer.isEmpty()
         && !answer.equals(output)
         && !proposal.isImplied(answer, Meaning.OUTPUT)) {
       proposal.declare(f + ".output", answer);
     }
-    if (Proposal.values(answer, responses).contains(1L)) {
-      proposal.translate(f + ".0", Type.FAIL);
-      proposal.translate(f + ".1", Type.OK);
+    if (responses.values(answer).contains(1L)) {
+      proposal.translate(f + ".0", "fail");
+      proposal.translate(f + ".1", "ok");
     }
   }
 
-  /** Translates the results that no client wrote, and that are status words or zero values. */
-  private void words(
-      Map<String, List<Map<String, Object>>> calls, String output, Set<Object> written) {
+  /**
+   * Explains the results that no client wrote: as status words, as nil, or as the initial value.
+   */
+  private void translateUnwritten(String output, Rows reads, Set<Object> written) {
     boolean isRegister =
-        calls.keySet().stream().anyMatch(f -> proposal.signatures.name(f).matches("write|put"));
-    boolean deletes = calls.keySet().stream().anyMatch(Words::isDelete);
+        outcomes.functions().stream().anyMatch(f -> proposal.role(f) == Role.WRITE);
+    boolean deletes = outcomes.functions().stream().anyMatch(this::isDeletion);
+    List<Object> numbers = List.of(0L, -1L);
     outcomes.translate(
-        calls,
         output,
         (f, word) -> {
-          boolean isRead = proposal.signatures.isRead(f);
-          boolean isConditional = proposal.signatures.name(f).matches("cas|acquire");
+          Role role = proposal.role(f);
           if (written.contains(word)) {
             return null;
-          } else if (isRead && isRegister && List.of("", "-", 0L, -1L).contains(word)) {
-            return word instanceof String || deletes ? Type.OK : null;
+          } else if (role == Role.READ
+              && isRegister
+              && (List.of("", "-").contains(word) || (deletes && numbers.contains(word)))) {
+            return "nil";
           }
-          return word instanceof String && (Outcome.isNegative(word) || isConditional)
-              ? outcomes.meaningOf(f, word, output, calls)
-              : null;
+          boolean isStatus =
+              word instanceof String
+                  && (Outcome.isNegative(word)
+                      || (role.isConditional() && Outcome.of(word) != null));
+          return isStatus ? outcomes.meaningOf(f, word, output) : null;
         });
-  }
-
-  /** Suggests an initial value that a read returns, and that no client ever writes. */
-  private void initial(String output, List<Map<String, Object>> reads, Set<Object> written) {
-    Stream.of(0L, -1L)
-        .filter(
-            zero ->
-                proposal.signatures.lacksInitial()
-                    && !written.contains(zero)
-                    && Proposal.values(output, reads).contains(zero))
-        .limit(1)
-        .forEach(zero -> proposal.add("--initial", "" + zero));
+    if (!deletes && proposal.mapping.traits().contains(Mapping.Trait.DEFAULT_INITIAL)) {
+      numbers.stream()
+          .filter(one -> !written.contains(one) && reads.values(output).contains(one))
+          .findFirst()
+          .ifPresent(one -> proposal.add("--initial", "" + one));
+    }
   }
 }

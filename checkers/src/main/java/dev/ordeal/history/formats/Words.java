@@ -1,19 +1,19 @@
 package dev.ordeal.history.formats;
 
-import java.util.List;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the names and the status words of logs usually mean. They decide only which question is
- * asked and which option is suggested, never what an operation means.
+ * What the names and the status words of logs usually mean. They decide which records are looked
+ * at, which question is asked and which option is suggested, but never what an operation did.
  */
 final class Words {
-  /** What a status word says, in the order in which the patterns are tried. */
+  /** What a status word says, in the order in which the words are tried. */
   enum Outcome {
     MISSING(
         "not found|notfound|no such|nonode|enoent|does not exist|miss|missing|absent"
@@ -28,25 +28,25 @@ final class Words {
     SUCCESS(
         "ok|success\\w*|succeeded|done|complete\\w*|return\\w*|ret|resp?|response|reply"
             + "|end|finish\\w*|recv|receive\\w*|ack|acked|commit\\w*|applied|stored|hit|found"
-            + "|true|t|acquired|granted|released|swapped|deleted|^(http )?2[0-9]{2}"),
+            + "|true|t|acquired|granted|released|swapped|deleted|^00+$|^(http )?2[0-9]{2}"),
     INVOCATION(
         "inv|invok\\w*|invocation|call|req|request|start|started|begin|send|sending"
             + "|sent|issued?|submit\\w*");
 
-    private final Pattern pattern;
+    private final String words;
 
     Outcome(String words) {
-      pattern = Pattern.compile("(?<![a-z0-9])(" + words + ")(?![a-z0-9])");
+      this.words = words;
     }
 
     /** Returns what a value says, or null if it is no known word. */
     static @Nullable Outcome of(@Nullable Object value) {
-      String text =
-          value == null || value instanceof Map || value instanceof List
-              ? ""
-              : spaced(RecordedOp.shown(value));
+      if (value == null || value instanceof Collection || value instanceof Map) {
+        return null;
+      }
+      String text = spaced(RecordedOp.shown(value));
       return Stream.of(values())
-          .filter(one -> one.pattern.matcher(text).find())
+          .filter(one -> pattern(one.words).matcher(text).find())
           .findFirst()
           .orElse(null);
     }
@@ -59,19 +59,18 @@ final class Words {
 
   static final String ERROR =
       "err|errors?|errno|errmsg|exception|exc|failure|failed|timed out|timedout";
-  static final String STATUS = "status|outcome|ok|success|succeeded|code|rc|state|result";
+  static final String STATUS = "status|outcome|ok|success|succeeded|code|rc|state|sqlstate|result";
   static final String DURATION = "latency|lat|duration|dur|elapsed|took|rtt";
-  static final String DESCRIPTIVE =
-      "node|host|hostname|server|replica|peer|endpoint|region|zone|level|logger"
-          + "|attempts?|retries|trace|span|debug|"
-          + DURATION;
 
-  /** What programs write into the field of an error if there is none. */
-  private static final Set<String> NO_ERRORS =
-      Set.of("null", "<nil>", "", "-", "0", "false", "f", "none", "no", "ok", "n/a", "[]", "{}");
+  /** The words for where an operation was sent. */
+  static final String PLACE = "node|host|hostname|server|replica|peer|endpoint|region|zone";
+
+  static final String DESCRIPTIVE =
+      PLACE + "|level|logger|attempts?|retries|trace|span|debug|" + DURATION;
 
   private static final Pattern CAPITAL = Pattern.compile("([a-z0-9])([A-Z])");
   private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]+");
+  private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
 
   private Words() {}
 
@@ -81,21 +80,34 @@ final class Words {
         .replaceAll(" ");
   }
 
-  /** Returns whether a name has one of the words, which are the alternatives of a pattern. */
+  private static Pattern pattern(String words) {
+    return PATTERNS.computeIfAbsent(
+        words, any -> Pattern.compile("(?<![^ ])(" + words + ")(?![^ ])"));
+  }
+
+  /**
+   * Returns whether a name has one of the words, which are the alternatives of a pattern. Of a
+   * nested field, the whole path counts.
+   */
   static boolean has(String name, String words) {
-    return spaced(name).matches("(.* )?(" + words + ")( .*)?");
+    return pattern(words).matcher(spaced(name)).find();
   }
 
-  static boolean isError(@Nullable Object value) {
-    return value != null && !NO_ERRORS.contains(value.toString().strip().toLowerCase(Locale.ROOT));
+  /** Returns the last name in the path of a nested field. */
+  static String last(String path) {
+    return path.substring(path.lastIndexOf('.') + 1);
   }
 
-  static boolean isFunction(@Nullable Object value, Signatures signatures) {
-    return value instanceof String f
-        && (signatures.of(f).isPresent() || has(f, "read|write|get|put|set|cas"));
+  static boolean isFunction(String text) {
+    return has(text, "read|write|get|put|set|cas|add");
   }
 
   static boolean isDelete(String f) {
     return has(f, "delete|del|remove");
+  }
+
+  /** Returns whether a field only describes an operation, as a rule. */
+  static boolean isDescriptive(String path) {
+    return has(path, DESCRIPTIVE) && !has(last(path), "key|value");
   }
 }

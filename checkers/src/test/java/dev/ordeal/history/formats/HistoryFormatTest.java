@@ -64,8 +64,9 @@ class HistoryFormatTest {
         "`INFO jepsen.core - x\nINFO  jepsen.util - 0\t:invoke\t:read\tnil` | JEPSEN_LOG",
       })
   void a_format_is_told_by_how_a_text_begins(String head, HistoryFormat format) {
-    assertThat(FormatGuess.of(head, ImportOptions.standard())).contains(format);
-    assertThat(FormatGuess.of("\ufeff \n" + head, ImportOptions.standard())).contains(format);
+    assertThat(new FormatGuess(head, ImportOptions.standard()).format()).contains(format);
+    assertThat(new FormatGuess("\ufeff \n" + head, ImportOptions.standard()).format())
+        .contains(format);
   }
 
   @Test

@@ -6,12 +6,14 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Imported;
+import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +47,8 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     History history = History.builder().build();
     Verdict verdict;
     try (var progress = ProgressLine.onTerminal(err())) {
-      Optional<Imported> imported =
-          runner.reading(() -> read(progress, choice.signatures(checker)));
+      Optional<Mapping.Result> imported =
+          runner.reading(() -> read(progress, checker.vocabulary().signatures(), choice.traits()));
       if (imported.isEmpty()) {
         verdict =
             Verdict.unknown(
@@ -69,20 +71,18 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     return ExitCode.of(Optional.of(conclusion));
   }
 
-  /**
-   * A violation must not rest on the order of lines with equal times, which a merge may have made.
-   */
-  private Verdict check(Checker checker, Imported imported) {
+  /** A violation that rests on an assumption of the import is inconclusive. */
+  private Verdict check(Checker checker, Mapping.Result imported) {
     Verdict verdict = runner.by(checker, imported.history());
-    if (verdict.validity() != Validity.INVALID
-        || imported.orderedByLines().isEmpty()
-        || runner.by(checker, imported.withTies()).validity() == Validity.INVALID) {
-      return verdict;
+    for (Assumption assumption :
+        verdict.validity() == Validity.INVALID ? imported.assumptions() : List.<Assumption>of()) {
+      if (assumption
+          .otherwise()
+          .get()
+          .noneMatch(other -> runner.by(checker, other).validity() == Validity.INVALID)) {
+        return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, assumption.question());
+      }
     }
-    return Verdict.unknown(
-        Gap.Cause.CHECK_UNDECIDED,
-        "the history is invalid only if lines with equal times are in the order of their events. If"
-            + " one program wrote them in that order, use --order lines; if the file was merged or"
-            + " sorted, --order times");
+    return verdict;
   }
 }

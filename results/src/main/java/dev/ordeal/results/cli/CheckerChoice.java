@@ -14,14 +14,14 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
-import dev.ordeal.history.formats.Signatures;
+import dev.ordeal.history.formats.Mapping.Trait;
 import dev.ordeal.results.run.Wording;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -118,7 +118,7 @@ final class CheckerChoice {
   }
 
   private boolean isValidFromZero(Checker checker, History history) {
-    return signatures(checker).lacksInitial()
+    return hasDefaultInitial()
         && new Reads(checker.vocabulary(), history).showZeroButNoNil()
         && Models.holding(String.valueOf(modelName), 0L)
             .map(
@@ -131,35 +131,26 @@ final class CheckerChoice {
             .orElse(false);
   }
 
-  /** Returns what the checker expects of a history's functions. */
-  Signatures signatures(Checker checker) {
-    Signatures functions = checker.vocabulary().signatures();
-    return new Signatures() {
-      @Override
-      public Optional<Signature> of(String f) {
-        return functions.of(f);
-      }
+  /** Returns what the import must know about the selected check. */
+  Set<Trait> traits() {
+    var traits = EnumSet.noneOf(Trait.class);
+    String name =
+        modelName != null ? modelName : String.valueOf(checkerName).replace(LINEARIZABLE, "");
+    if ((checkerName + " " + isolation).matches("(?i).*(session|causal|sequential).*")) {
+      traits.addAll(Set.of(Trait.SESSIONS, Trait.PROCESSES));
+    } else if (Models.named(name)
+        .map(model -> !model.isAnonymous())
+        .orElse(name.startsWith("lock"))) {
+      traits.add(Trait.PROCESSES);
+    }
+    if (hasDefaultInitial()) {
+      traits.add(Trait.DEFAULT_INITIAL);
+    }
+    return traits;
+  }
 
-      @Override
-      public boolean hasSessions() {
-        return (checkerName + " " + isolation).matches("(?i).*(session|causal|sequential).*");
-      }
-
-      @Override
-      public boolean needsProcesses() {
-        String name =
-            modelName != null ? modelName : String.valueOf(checkerName).replace(LINEARIZABLE, "");
-        return hasSessions()
-            || Models.named(name)
-                .map(model -> !model.isAnonymous())
-                .orElse(name.startsWith("lock"));
-      }
-
-      @Override
-      public boolean lacksInitial() {
-        return initial == null && modelName != null && Models.holding(modelName, null).isPresent();
-      }
-    };
+  private boolean hasDefaultInitial() {
+    return initial == null && modelName != null && Models.holding(modelName, null).isPresent();
   }
 
   private Map<String, String> renamed() {
@@ -198,9 +189,7 @@ final class CheckerChoice {
         && new Reads(checker.vocabulary(), history).areMissing()) {
       notes.add("No read succeeded, so this history cannot show a lost or stale value.");
     }
-    if ((modelName == null
-            ? initial == null && hasRegisterTransactions()
-            : signatures(checker).lacksInitial())
+    if ((modelName == null ? initial == null && hasRegisterTransactions() : hasDefaultInitial())
         && verdict.counts().containsKey("thin-air-read")) {
       notes.add("If registers start with a value other than nil, specify it with --initial.");
     }

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
     protectFrom(output);
     History history;
     try (var progress = ProgressLine.onTerminal(err())) {
-      history = read(progress, Signatures.NONE).history();
+      history = read(progress, Signatures.NONE, Set.of()).history();
     }
     try {
       if (output == null) {

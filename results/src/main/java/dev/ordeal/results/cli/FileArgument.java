@@ -5,7 +5,7 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.ImportOptions.Order;
-import dev.ordeal.history.formats.Imported;
+import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.results.report.ValueText;
 import java.io.FileInputStream;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -85,8 +86,8 @@ abstract class FileArgument {
       names = "--type",
       paramLabel = "WORD=TYPE",
       description =
-          "Read WORD in a type, error or result as invoke, ok, fail or info, as in timeout=info."
-              + " May be repeated.")
+          "Read WORD in a type, error or result as invoke, ok, fail or info, as in timeout=info,"
+              + " or as nil: ok with the result nil. May be repeated.")
   private List<String> types = List.of();
 
   @Option(
@@ -98,36 +99,43 @@ abstract class FileArgument {
       names = "--save-mapping",
       paramLabel = "OUT",
       description = "Write the options that say how to read FILE to OUT. Reuse them with @OUT.")
-  private @Nullable Path mapping;
+  private @Nullable Path mappingFile;
 
   private List<String> notes = List.of();
   private List<String> preview = List.of();
 
   /** Reads the history from the file. */
-  Imported read(ProgressLine progress, Signatures signatures) {
-    protectFrom(mapping);
+  Mapping.Result read(ProgressLine progress, Signatures signatures, Set<Mapping.Trait> traits) {
+    protectFrom(mappingFile);
     if (!isStandardInput() && !Files.exists(file)) {
       throw wrong("no such file: " + file);
     }
     if (!isStandardInput() && Files.isDirectory(file)) {
       throw wrong(file + " is a directory, not a regular file: specify the history file in it");
     }
-    ImportOptions options = options().withSignatures(signatures);
+    var mapping = new Mapping(options(), Set.of(), signatures, traits);
+    for (var type : pairs("--type", types).entrySet()) {
+      mapping =
+          type.getValue().equals("nil")
+              ? mapping.withNil(type.getKey())
+              : mapping.with(mapping.options().withType(type.getKey(), type(type.getValue())));
+    }
     Object source = isStandardInput() ? name() : file;
     try (var raw = isStandardInput() ? System.in : new FileInputStream(file.toFile())) {
       var in = progress.reading(raw, isStandardInput() ? 0 : Files.size(file));
-      Imported imported =
-          formatName == null
-              ? HistoryFormat.readAny(in, options)
-              : format(formatName, format -> true).read(in, options);
+      Mapping.Result imported =
+          mapping.read(in, formatName == null ? null : format(formatName, any -> true));
       notes = imported.notes();
       preview = showsPreview ? imported.preview() : preview;
-      if (mapping != null) {
-        MappingFile.write(mapping, spec().commandLine().getParseResult());
+      if (mappingFile != null) {
+        MappingFile.write(mappingFile, spec().commandLine().getParseResult());
       }
       return imported;
     } catch (MalformedHistoryException e) {
-      throw new MalformedHistoryException(source + " cannot be read: " + e.getMessage(), e);
+      String unsaved =
+          mappingFile == null ? "" : "\nThe mapping is saved only once the file can be read.";
+      throw new MalformedHistoryException(
+          source + " cannot be read: " + e.getMessage() + unsaved, e);
     } catch (IOException e) {
       throw new UncheckedIOException(source + " cannot be read: " + e.getMessage(), e);
     }
@@ -159,9 +167,7 @@ abstract class FileArgument {
       }
       options = options.ignoringField(name);
     }
-    for (var type : pairs("--type", types).entrySet()) {
-      options = options.withType(type.getKey(), type(type.getValue()));
-    }
+
     if (order == null) {
       return options;
     }
@@ -190,7 +196,8 @@ abstract class FileArgument {
     try {
       return Op.Type.valueOf(word.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw wrong("--type must translate to invoke, ok, fail or info, but was \"" + word + "\"");
+      throw wrong(
+          "--type must translate to invoke, ok, nil, fail or info, but was \"" + word + "\"");
     }
   }
 

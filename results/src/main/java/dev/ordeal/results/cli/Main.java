@@ -8,6 +8,7 @@ import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.run.BrokenChecker;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.Environment;
+import java.io.File;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,21 @@ public final class Main implements Runnable {
     line.setParameterExceptionHandler(
         (e, argv) -> {
           String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-          err.println(message(e) + "; see: " + help);
+          // Picocli takes a missing argument file for an ordinary argument.
+          String text =
+              Stream.of(argv)
+                  .filter(
+                      one ->
+                          one.startsWith("@")
+                              && e instanceof CommandLine.UnmatchedArgumentException
+                              && !new File(one.substring(1)).exists())
+                  .map(
+                      one ->
+                          "ordeal: no such file of options: "
+                              + ValueText.escape(one.substring(1), MESSAGE_WIDTH))
+                  .findFirst()
+                  .orElse(message(e));
+          err.println(text + "; see: " + help);
           return ExitCode.USAGE;
         });
     try {

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.Signatures;
+import dev.ordeal.history.formats.Signatures.Role;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,20 +15,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The successful reads of an imported history, without which a verdict shows little. */
-record Reads(Vocabulary vocabulary, History history) {
+record Reads(Vocabulary vocabulary, History history, Signatures functions) {
   /** Fewer different results may all be garbage by chance. */
   private static final int MANY = 10;
 
+  Reads(Vocabulary vocabulary, History history) {
+    this(vocabulary, history, vocabulary.signatures());
+  }
+
+  private boolean isRead(String f) {
+    return functions.role(f) == Role.READ;
+  }
+
   /** Returns whether the checker can read, and no read or transaction with one has succeeded. */
   boolean areMissing() {
-    Signatures functions = vocabulary.signatures();
-    return vocabulary.functions().stream().anyMatch(f -> f.equals("txn") || functions.isRead(f))
+    return vocabulary.functions().stream().anyMatch(f -> f.equals("txn") || isRead(f))
         && history.stream()
             .filter(op -> op.type() == Op.Type.OK)
-            .noneMatch(
-                op ->
-                    functions.isRead(op.f())
-                        || (functions.name(op.f()).equals("txn") && hasRead(op.value())));
+            .noneMatch(op -> isRead(op.f()) || hasRead(op.value()));
   }
 
   private static boolean hasRead(@Nullable Object steps) {
@@ -42,26 +47,24 @@ record Reads(Vocabulary vocabulary, History history) {
 
   /** Returns whether the reads have many results, none of which any operation has as its input. */
   boolean areUnrelated() {
-    Signatures functions = vocabulary.signatures();
     var results = new HashSet<Object>();
     var inputs = new HashSet<Object>();
     for (Op op : history) {
-      boolean isRead = functions.isRead(op.f());
+      boolean isRead = isRead(op.f());
       if (op.type() == (isRead ? Op.Type.OK : Op.Type.INVOKE)) {
         last(op.value()).ifPresent(isRead ? results::add : inputs::add);
       }
     }
-    return !Collections.disjoint(vocabulary.functions(), List.of("write", "put"))
+    return vocabulary.functions().stream().anyMatch(f -> functions.role(f) == Role.WRITE)
         && results.size() >= MANY
         && Collections.disjoint(results, inputs);
   }
 
   /** Returns whether some read returned 0, and none returned nil. */
   boolean showZeroButNoNil() {
-    Signatures functions = vocabulary.signatures();
     var results =
         history.stream()
-            .filter(op -> op.type() == Op.Type.OK && functions.isRead(op.f()))
+            .filter(op -> op.type() == Op.Type.OK && isRead(op.f()))
             .map(op -> last(op.value()))
             .collect(Collectors.toSet());
     return results.contains(Optional.of("0")) && !results.contains(Optional.empty());

@@ -91,7 +91,7 @@ class MappingTest {
           client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 \
           / 2,read,1,,5,6 | 'ERR not leader=info' | 0
           client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found \
-          | '*not found*=ok' | 1
+          | '*not found*=nil' | 1
           {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} \
           / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} \
           | --field input=body --field output=response | 1
@@ -131,7 +131,19 @@ class MappingTest {
           """
           op,start,end / acquire,1,2 / release,3,4 | owner-aware-mutex | `` | 4
           client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 \
-          | register | --rename delete=write | 1
+          | register | --rename delete=write | 4
+          client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 \
+          | register | --rename delete=write --field delete.input= | 1
+          client,op,value,start,end,cache / 1,write,1,1,2,hit / 1,read,1,3,4,miss \
+          | register | --field type=cache --type hit=ok --type miss=ok | 0
+          client,op,value,start,end,code / 1,write,1,1,2,200 / 1,read,1,3,4,404 \
+          | register | --field type=code --type 200=ok --type 404=nil | 1
+          client,op,input,output,start,end / 1,increment,1,1,1,2 / 2,increment,1,1,3,4 \
+          / 1,read,,2,5,6 | counter | `` | 4
+          client,op,input,output,start,end / 1,increment,1,1,1,2 / 2,increment,1,1,3,4 \
+          / 1,read,,2,5,6 | counter | --field increment.output= | 0
+          client,op,key,output,start,end / 1,increment,a,1,1,2 / 2,increment,b,1,3,4 \
+          / 1,read,a,1,5,6 / 1,read,b,1,7,8 | counter | `` | 0
           client,op,value,start,end / 1,write,1,23:59:58,23:59:59 \
           / 2,read,1,00:00:01,00:00:02 | register | --order times | 4
           {"client":1,"op":"CAS","args":["k",1,2],"start":1,"end":2} | cas-register-store \
@@ -164,6 +176,37 @@ class MappingTest {
     }
     assertThat(check(file(wrapped.toString()), "register", "")).isEqualTo(ExitCode.UNKNOWN);
     assertThat(out.toString()).contains("--preview");
+  }
+
+  @Test
+  void a_violation_is_inconclusive_if_a_field_that_names_a_place_could_be_the_key()
+      throws IOException {
+    String log =
+        "client,op,node,value,start,end / 1,write,a,1,1,2 / 1,write,b,2,3,4 / 2,read,a,%d,5,6";
+    assertThat(check(file(log.formatted(1)), "register", "")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(out.toString()).contains("key=node");
+    assertThat(check(file(log.formatted(1)), "register", "--field key=node")).isZero();
+    assertThat(check(file(log.formatted(1)), "register", "--ignore-field node"))
+        .isEqualTo(ExitCode.INVALID);
+    assertThat(check(file(log.formatted(3)), "register", "")).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void what_the_records_do_not_decide_is_listed() throws IOException {
+    String log =
+        "client,op,key_a,key_b,value,start,end,status / 1,write,a,b,1,1,2,ok"
+            + " / 1,bump,c,d,2,3,4,gremlin / 1,read,a,b,1,5,6,ok";
+    assertThat(check(file(log), "register", "--save-mapping '" + temp.resolve("out") + "'"))
+        .isEqualTo(ExitCode.CORRUPT);
+    assertThat(out.toString())
+        .contains(
+            "--field key=key_a or --field key=key_b",
+            "--type gremlin=TYPE",
+            "--rename bump=FUNCTION",
+            "saved only once");
+    assertThat(check(file(log), "register", "'@" + temp.resolve("out") + "'"))
+        .isEqualTo(ExitCode.USAGE);
+    assertThat(out.toString()).contains("no such file of options");
   }
 
   @ParameterizedTest

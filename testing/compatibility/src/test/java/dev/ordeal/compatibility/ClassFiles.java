@@ -47,14 +47,15 @@ record ClassFiles(SortedMap<String, byte[]> byName) {
     if (!byName.containsKey(name)) {
       return true;
     }
-    var type = new ClassNode();
-    new ClassReader(byName.get(name)).accept(type, ClassReader.SKIP_CODE);
+    ClassNode type = type(name);
     return (type.access & Opcodes.ACC_FINAL) != 0
         || type.permittedSubclasses != null
             && type.permittedSubclasses.stream().allMatch(this::isClosed);
   }
 
-  /** Writes the classes as a jar, and returns its path. */
+  ClassNode type(String name) { var type = new ClassNode(); new ClassReader(byName.get(name)).accept(type, ClassReader.SKIP_CODE); return type; }
+
+/** Writes the classes as a jar, and returns its path. */
   Path writeJar(Path jar) throws IOException {
     try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
       out.setLevel(0);

@@ -1,5 +1,6 @@
 package dev.ordeal.compatibility;
 
+import org.objectweb.asm.tree.ClassNode;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -71,7 +72,9 @@ final class Incompatibilities {
     if (type.getNewClass().isPresent() && newer.isClosed(path) && !older.isClosed(path)) {
       found.add(name + ": " + JApiCompatibilityChangeType.CLASS_NOW_NOT_EXTENDABLE);
     }
-    add(name, type, found);
+    // Nor that a record has gained a component, which breaks record patterns.
+if (newer.byName().containsKey(path) && hasNewComponents(older.type(path), newer.type(path))) { found.add(name + ": RECORD_COMPONENTS_CHANGED"); }
+add(name, type, found);
     add(name, type.getSuperclass(), found);
     type.getInterfaces()
         .forEach(i -> add(name + " implements " + i.getFullyQualifiedName(), i, found));
@@ -95,7 +98,11 @@ final class Incompatibilities {
     return found;
   }
 
-  private static void addBehavior(String name, JApiBehavior behavior, List<String> found) {
+  private static boolean hasNewComponents(ClassNode older, ClassNode newer) {
+return newer.recordComponents != null && "java/lang/Record".equals(older.superName) && newer.recordComponents.stream().anyMatch(component -> older.methods.stream().noneMatch(method -> method.name.equals(component.name)));
+}
+
+private static void addBehavior(String name, JApiBehavior behavior, List<String> found) {
     add(name, behavior, found);
     behavior.getGenericTemplates().forEach(template -> add(name, template, found));
     behavior.getParameters().forEach(parameter -> add(name, parameter, found));

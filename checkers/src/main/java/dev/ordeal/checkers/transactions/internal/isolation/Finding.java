@@ -58,9 +58,8 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
   private static String name(
       Transactions txns, Rule rule, Order order, List<DependencyCycle> cycles) {
     if (order != Order.NONE) {
-      String timed = timed(rule, cycles);
       // The session order of a client needs no clock.
-      return order == Order.TIME ? timed : timed.replace("realtime-", "session-");
+      return timed(order == Order.TIME ? "realtime-" : "session-", rule, cycles);
     }
     return switch (rule) {
       case WRITES -> "dirty-write";
@@ -74,17 +73,17 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
     };
   }
 
-  private static String timed(Rule rule, List<DependencyCycle> cycles) {
+  private static String timed(String prefix, Rule rule, List<DependencyCycle> cycles) {
     long missed = cycles.stream().mapToLong(cycle -> cycle.count(Dependency.RW)).min().orElse(0);
     if (missed == 1 && cycles.size() == 1 && isLate(cycles.get(0))) {
       return "stale-read";
     }
     if (missed > 0) {
-      return missed > 1 ? "realtime-write-skew" : "realtime-read-skew";
+      return prefix + (missed > 1 ? "write-skew" : "read-skew");
     }
     // For registers, real time determines which write was last.
     boolean isOfWrites = rule == Rule.WRITES || cycles.stream().anyMatch(Finding::isOfWrites);
-    return isOfWrites ? "realtime-dirty-write" : "realtime-circular-information-flow";
+    return prefix + (isOfWrites ? "dirty-write" : "circular-information-flow");
   }
 
   private static boolean isOfWrites(DependencyCycle cycle) {

@@ -1,0 +1,51 @@
+package dev.ordeal.history.formats;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.BitSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Something that an import assumed, and on which a violation must not rest.
+ *
+ * @param otherwise the histories that the file would mean without it
+ * @param question what the user must decide if none of those has a violation
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public record Assumption(Supplier<Stream<History>> otherwise, String question) {
+  /** Assumes that the ops at these positions follow the previous one, which had the same time. */
+  static Assumption ofLineOrder(History history, BitSet positions) {
+    return new Assumption(
+        () -> {
+          var tied = History.builder();
+          long time = 0;
+          for (Op op : history) {
+            time = positions.get(op.index()) ? time : op.time();
+            tied.add(op.withTime(time));
+          }
+          return Stream.of(tied.build());
+        },
+        "the history is invalid only if lines with equal times are in the order of their events. If"
+            + " one program wrote them in that order, use --order lines; if the file was merged or"
+            + " sorted, --order times");
+  }
+
+  /** Assumes that a field is no key. Each invocation has the number of its value of that field. */
+  static Assumption ofNoKey(History history, String field, Supplier<int[]> numbers) {
+    return new Assumption(
+        () -> {
+          int[] keys = numbers.get();
+          return history
+              .invocations()
+              .map(at -> keys[at])
+              .distinct()
+              .mapToObj(key -> history.filter(op -> keys[op.index()] == key));
+        },
+        ("the history is invalid only if all values of %1$s refer to the same object. If they do,"
+                + " use --ignore-field %1$s, and otherwise --field key=%1$s")
+            .formatted(FieldMapping.quoted(RecordedOp.shown(field))));
+  }
+}
