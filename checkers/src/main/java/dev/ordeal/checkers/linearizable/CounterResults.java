@@ -7,6 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class CounterResults {
   private final LongStream.Builder numbers = LongStream.builder();
+
+  /** The results that equal their input, and may only repeat it. */
+  private final LongSummaryStatistics echoes = new LongSummaryStatistics();
+
   private int lastRead = -1;
   private int unread;
   private boolean isGrowing = true;
@@ -81,13 +86,17 @@ final class CounterResults {
         && !number.equals(unkeyed(history.value(history.partner(at))))) {
       numbers.add(number);
       unread += at > lastRead ? 1 : 0;
+    } else if (value instanceof Long echo) {
+      echoes.accept(echo);
     }
   }
 
   /** Returns the numbers that several updates returned, unless all did, as with a status. */
   private LongStream repeated() {
     long[] sorted = isGrowing ? numbers.build().sorted().toArray() : new long[0];
-    return sorted.length == 0 || sorted[0] == sorted[sorted.length - 1]
+    return sorted.length == 0
+            || Math.min(sorted[0], echoes.getMin())
+                == Math.max(sorted[sorted.length - 1], echoes.getMax())
         ? LongStream.empty()
         : IntStream.range(1, sorted.length)
             .filter(i -> sorted[i] == sorted[i - 1])

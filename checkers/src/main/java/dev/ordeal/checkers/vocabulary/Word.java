@@ -100,9 +100,8 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
    * history repeats the result of a read in its invocation, as some do.
    */
   boolean isNamed(Utterance said) {
-    boolean isRead = answer.holds() != Holds.NOTHING;
     return input == Shapes.NAME
-        && (!isRead || said.seen() && !Objects.equals(said.input(), said.output()));
+        && (isAcknowledged() || said.seen() && !Objects.equals(said.input(), said.output()));
   }
 
   /** Returns whether the result only acknowledges the operation, so that checkers ignore it. */

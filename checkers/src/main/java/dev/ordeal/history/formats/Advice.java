@@ -39,7 +39,7 @@ record Advice(Sample sample, Proposal proposal) {
       var outcomes = new OutcomeAdvice(proposal);
       times(outcomes.hasEvents);
       process(outcomes.hasEvents);
-      proposal.choose(Meaning.KEY, proposal.free(Meaning.KEY).filter(this::couldBeKey));
+      proposal.choose(Meaning.KEY, proposal.free(Meaning.KEY).filter(this::couldBeKey), "key");
       outcomes.chooseFields();
       new ValueAdvice(proposal, outcomes).map();
       outcomes.ignoreRedundant();
@@ -138,7 +138,7 @@ record Advice(Sample sample, Proposal proposal) {
     String first = start.isEmpty() ? other : start;
     String last = end.isEmpty() ? other : end;
     boolean isPair = !first.isEmpty() && !last.isEmpty() && !first.equals(last);
-    String duration = Proposal.only(proposal.free().toList(), Words.DURATION);
+    String duration = Proposal.only(proposal.free().toList(), Words.DURATION, "duration|elapsed");
     boolean hasUnit = Durations.hasUnit(duration, proposal.rows.values(duration));
     if (hasBoth || duration.isEmpty() || (isPair && !hasUnit)) {
       if (isPair && follows(first, last)) {

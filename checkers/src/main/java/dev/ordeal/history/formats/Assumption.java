@@ -48,4 +48,24 @@ public record Assumption(Supplier<Stream<History>> otherwise, String question) {
                 + " use --ignore-field %1$s, and otherwise --field key=%1$s")
             .formatted(FieldMapping.quoted(RecordedOp.shown(field))));
   }
+
+  /** Assumes that the line of the op at a position is whole, so that its outcome is known. */
+  static Assumption ofWholeLine(History history, int position) {
+    return new Assumption(
+        () -> {
+          var cut = History.builder();
+          int process = history.stream().mapToInt(Op::process).max().orElse(0) + 1;
+          int invocation = history.type(position).completes() ? history.partner(position) : -1;
+          for (Op op : history) {
+            if (op.index() == invocation && !op.isNemesis()) {
+              cut.add(op.withProcess(process));
+            } else if (op.index() != position || invocation < 0) {
+              cut.add(op);
+            }
+          }
+          return Stream.of(cut.build());
+        },
+        "the history is invalid only because of its last line, which has no line ending. If that is"
+            + " truncated, remove it, and otherwise end it");
+  }
 }

@@ -4,9 +4,9 @@ import dev.ordeal.history.MalformedHistoryException;
 
 /**
  * Converts the timestamps of an imported history to nanoseconds. Whole numbers are read as
- * nanoseconds, as in Jepsen. If any timestamp has a fraction, all are read as seconds. Absolute
- * timestamps (dates, or Unix times in any unit) and negative ones are made relative to the earliest
- * one in the file.
+ * nanoseconds, as in Jepsen. If any timestamp has a fraction, all are read as seconds. A unit in
+ * the name of the field overrides both. Absolute timestamps (dates, or Unix times in any unit) and
+ * negative ones are made relative to the earliest one in the file.
  */
 final class Clock {
   private static final long NONE = RecordedOp.NONE;
@@ -37,9 +37,10 @@ final class Clock {
    * Converts the times of these ops, and returns whether they were dates.
    *
    * @param areNanoseconds whether whole numbers are known to be nanoseconds
+   * @param named the nanoseconds of the unit that the name of the field has, or 0
    */
-  static boolean convert(RecordedOps ops, boolean areNanoseconds) {
-    boolean hasFractions = ops.hasDecimalTimes() && makeWhole(ops);
+  static boolean convert(RecordedOps ops, boolean areNanoseconds, long named) {
+    boolean hasFractions = ops.hasDecimalTimes() && makeWhole(ops, named > 0 ? named : SECOND);
     long earliest = Long.MAX_VALUE;
     long latest = Long.MIN_VALUE;
     for (int at = 0; at < ops.size(); at++) {
@@ -59,14 +60,21 @@ final class Clock {
     long unit =
         hasFractions || areNanoseconds ? 1 : unit(earliest, (latest - earliest) / ops.size());
     boolean areDates = unit > 1 || earliest >= LONGEST;
-    for (int at = 0; (areDates || earliest < 0) && at < ops.size(); at++) {
-      ops.setTime(at, ops.time(at) == NONE ? NONE : (ops.time(at) - earliest) * unit);
+    if (!areDates
+        && !hasFractions
+        && named > 1
+        && latest - Math.min(0, earliest) < LONGEST / named) {
+      unit = named;
+    }
+    long origin = areDates || earliest < 0 ? earliest : 0;
+    for (int at = 0; (origin != 0 || unit > 1) && at < ops.size(); at++) {
+      ops.setTime(at, ops.time(at) == NONE ? NONE : (ops.time(at) - origin) * unit);
     }
     return areDates;
   }
 
   /** Converts decimal times to whole numbers, and returns whether any had a fraction. */
-  private static boolean makeWhole(RecordedOps ops) {
+  private static boolean makeWhole(RecordedOps ops, double unit) {
     boolean hasFractions = false;
     double largest = 0;
     for (int at = 0; at < ops.size(); at++) {
@@ -75,7 +83,7 @@ final class Clock {
       hasFractions |= isDecimal && time != Math.rint(time);
       largest = Math.max(largest, Math.abs(time));
     }
-    double fractionUnit = hasFractions ? SECOND : 0;
+    double fractionUnit = hasFractions ? unit : 0;
     while (fractionUnit > 1 && largest * fractionUnit > MOST_SECONDS * SECOND) {
       fractionUnit /= 1000;
     }

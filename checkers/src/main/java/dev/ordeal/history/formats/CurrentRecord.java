@@ -153,8 +153,8 @@ final class CurrentRecord {
     int value = fields.at(Meaning.VALUE);
     if (op.type != Type.OK) {
       return tape.isNil(value) && invocation != NO_INVOCATION ? output : value;
-    } else if (outcomes.isResultNil()) {
-      return ABSENT;
+    } else if (outcomes.result() != Outcomes.OWN) {
+      return outcomes.result();
     } else if (role == Role.INCREMENT
         && tape.kind(output) == Tape.LONG
         && incrementResults.size() < 2) {

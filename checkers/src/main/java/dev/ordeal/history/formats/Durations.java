@@ -33,6 +33,11 @@ final class Durations {
         .reduce(-1, Math::max);
   }
 
+  /** Returns the nanoseconds of the unit in a name, or 0. */
+  static long nanosPerUnit(String name) {
+    return (long) Math.pow(1000, unit(name));
+  }
+
   static boolean hasUnit(String name, List<Object> values) {
     return unit(name) >= 0
         || values.stream().allMatch(value -> WITH_UNIT.matcher(value.toString()).matches());

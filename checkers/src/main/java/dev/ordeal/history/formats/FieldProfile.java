@@ -29,11 +29,15 @@ final class FieldProfile {
   /** Whether each client may count its own operations in it. */
   private final boolean isCounter;
 
+  private final boolean isLevel;
   private final boolean isError;
   private final boolean isStatus;
 
   /** Whether it says that an operation failed which counts as successful. */
   boolean reportsFailure;
+
+  /** Whether it says that a read found nothing which counts as failed or indeterminate. */
+  boolean reportsMissing;
 
   private final Set<Long> words = new HashSet<>();
 
@@ -70,6 +74,7 @@ final class FieldProfile {
     isStatus = Words.has(name, Words.STATUS);
     isDescriptive = !isError && Words.isDescriptive(name);
     places = isDescriptive && Words.has(name, Words.PLACE) ? new LongColumn() : null;
+    isLevel = Words.has(name, "level");
     isCounter = Words.has(name, "seq|sequence");
     isIdentifying = isCounter || Words.has(name, "id|uuid|row|line|column|unnamed");
   }
@@ -78,13 +83,19 @@ final class FieldProfile {
    * Records a value that is not nil.
    *
    * @param isWhole whether the record has no separate invocation
+   * @param isTyped whether it has a type. If not, only the lack of an error makes it a success
    */
-  void add(Tape tape, int at, RecordedOp op, int row, boolean isWhole) {
+  void add(Tape tape, int at, RecordedOp op, int row, boolean isWhole, boolean isTyped) {
     long hash = tape.hash(at);
     first = count++ == 0 ? hash : first;
     varies |= hash != first;
     isScalar &= tape.kind(at) < Tape.LIST;
     isOfFailures &= op.type == Type.FAIL || op.type == Type.INFO;
+    if (!isTyped && op.type == Type.OK) {
+      reportsFailure |=
+          (isLevel && words.size() < 2 && words.add(hash) && words.size() > 1)
+              || (tape.kind(at) == Tape.MAP && hasError(tape, at));
+    }
     if (places != null) {
       places.add((long) row << 32 | hash >>> 32);
       long before = invoked.put(op.process, hash);
@@ -129,6 +140,22 @@ final class FieldProfile {
     }
   }
 
+  private static boolean hasError(Tape tape, int map) {
+    for (int key = map + 1; key < tape.next(map); key = tape.next(key + 1)) {
+      if (Words.has(tape.text(key), Words.ERROR)
+          ? Outcomes.isError(tape.object(key + 1))
+          : tape.kind(key + 1) == Tape.MAP && hasError(tape, key + 1)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Records that a read that does not count as successful has this value. */
+  void addOfFailedRead(@Nullable Object value) {
+    reportsMissing = reportsMissing || Outcome.of(value) == Outcome.MISSING;
+  }
+
   private void addTime(@Nullable Object value, int process) {
     Number time = Timestamps.of(value);
     if (time == null) {
@@ -170,7 +197,10 @@ final class FieldProfile {
 
   /** Returns whether it names a place, and does not merely say where each client is connected. */
   boolean couldBeKeyDespiteName() {
-    return variesInProcess && isScalar;
+    return places != null
+        && varies
+        && isScalar
+        && (variesInProcess || !name.matches("(?i)" + Words.PLACE));
   }
 
   /**

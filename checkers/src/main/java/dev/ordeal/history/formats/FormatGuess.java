@@ -100,7 +100,9 @@ record FormatGuess(String head, ImportOptions options) {
       return Optional.of(ofData(rest));
     } else if (Logs.COMMENT.matcher(line).lookingAt()) {
       return Optional.empty();
-    } else if (TableHeader.of(line, number).filter(one -> one.hasMeaning(options)).isPresent()) {
+    } else if (TableHeader.of(line, number)
+        .filter(one -> one.hasMeaning(options) || isRuled(rest))
+        .isPresent()) {
       return Optional.of(HistoryFormat.CSV);
     } else if (NotationLines.isOp(line) || NotationLines.isNamedInvocation(line)) {
       return Optional.of(HistoryFormat.NOTATION);
@@ -108,6 +110,14 @@ record FormatGuess(String head, ImportOptions options) {
     return Logs.LOG.matcher(line).lookingAt() || LogLine.isOp(line)
         ? Optional.of(HistoryFormat.JEPSEN_LOG)
         : Optional.empty();
+  }
+
+  /** Returns whether a rule follows the first line, as SQL clients print one below a header. */
+  private static boolean isRuled(String text) {
+    return text.lines()
+        .skip(1)
+        .limit(1)
+        .anyMatch(line -> line.contains("--") && Table.FRAME.matcher(line).matches());
   }
 
   private static HistoryFormat ofData(String text) {

@@ -43,6 +43,8 @@ final class Importer {
   private final ByProcess aliases = new ByProcess(UNCHANGED);
   private final List<String> notes = new ArrayList<>();
   private long jitter;
+  private long unit;
+  private boolean mayBeTruncated;
   private int fresh;
   private long step = MILLISECOND;
   private boolean isOwn;
@@ -72,6 +74,16 @@ final class Importer {
   /** Lets times decrease by up to this many nanoseconds without reordering the lines. */
   void allowJitter(long nanoseconds) {
     jitter = nanoseconds;
+  }
+
+  /** Sets the nanoseconds of the unit in which relative times are given; 0 if it is unknown. */
+  void assumeUnit(long nanoseconds) {
+    unit = nanoseconds;
+  }
+
+  /** Notes whether the file may have been cut off in its last line. */
+  void endsWith(Lines lines) {
+    mayBeTruncated = lines.mayBeTruncated();
   }
 
   /** Declares one of Ordeal's own formats: times are nanoseconds, and equal ones simultaneous. */
@@ -124,6 +136,8 @@ final class Importer {
         Math.min(ops.size(), records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1));
     int[] positions = new int[possibleKeys.isEmpty() ? shownRows : ops.size()];
     var byLines = new BitSet();
+    int lastRow = ops.size() - 1;
+    int lastOp = 0;
     if (hasFaultsOfClients) {
       nameNemesis();
     }
@@ -147,6 +161,7 @@ final class Importer {
             && !ops.isTied(at)) {
           byLines.set(last);
         }
+        lastOp = ops.row(at) == lastRow ? last : lastOp;
         if (ops.row(at) < positions.length) {
           positions[ops.row(at)] = last;
         }
@@ -175,6 +190,9 @@ final class Importer {
     var assumptions = new ArrayList<Assumption>();
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
+    }
+    if (mayBeTruncated && all.size() > 0) {
+      assumptions.add(Assumption.ofWholeLine(all, lastOp));
     }
     for (FieldProfile field : possibleKeys) {
       assumptions.add(
@@ -215,7 +233,7 @@ final class Importer {
 
   private void order() {
     Order asked = options.order();
-    var order = new LineOrder(ops, Clock.convert(ops, isOwn), jitter);
+    var order = new LineOrder(ops, Clock.convert(ops, isOwn, unit), jitter);
     Optional<LineOrder.By> by =
         hasSpans ? Optional.of(order.settleSpans(asked)) : order.settle(asked);
     by.ifPresent(criterion -> notes.add(criterion.note()));

@@ -58,6 +58,7 @@ public final class JepsenLog {
         isBlank = false;
       }
     }
+    records.importer().endsWith(lines);
     if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
       records.importer().allowJitter(JITTER);
     }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class Lines {
   private static final Pattern COLOUR = Pattern.compile("\u001b(?:\\[[ -?]*+[@-~]?)?");
 
+  /** Programs write files in blocks, so a smaller one was not cut off by their end. */
+  private static final int PAGE = 4096;
+
   private final InputStream in;
   private final int lineBytes;
   private final byte[] block = new byte[1 << 13];
@@ -27,6 +30,8 @@ final class Lines {
   private int end;
   private boolean isAfterReturn;
   private int number;
+  private long size;
+  private boolean isEnded;
 
   Lines(InputStream in, Limits limits) {
     this.in = in;
@@ -57,6 +62,7 @@ final class Lines {
       return null;
     }
     number++;
+    isEnded = false;
     var line = new ByteArrayOutputStream();
     while (hasMore()) {
       int from = at;
@@ -70,6 +76,7 @@ final class Lines {
       }
       if (at < end) {
         isAfterReturn = block[at++] == '\r';
+        isEnded = true;
         break;
       }
     }
@@ -81,10 +88,16 @@ final class Lines {
     }
   }
 
+  /** Returns whether the last line has no ending, and may have been written only in part. */
+  boolean mayBeTruncated() {
+    return !isEnded && size >= PAGE;
+  }
+
   private boolean hasMore() throws IOException {
     if (at == end) {
       at = 0;
       end = Math.max(0, in.read(block));
+      size += end;
     }
     return at < end;
   }

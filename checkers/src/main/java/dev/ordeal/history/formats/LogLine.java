@@ -204,12 +204,14 @@ final class LogLine {
   }
 
   /**
-   * Parses the pairs {@code name=value} of a line. The thread and the words before them are fields
-   * too.
+   * Parses the pairs {@code name=value} of a line. The thread and the other words are fields too.
    */
   private int pairs(int number, String text) throws IOException {
     var pairs = new LinkedHashMap<String, String>();
-    for (Matcher pair = PAIR.matcher(text); pair.find(); ) {
+    var rest = new StringBuilder();
+    int end = -1;
+    for (Matcher pair = PAIR.matcher(text); pair.find(); end = pair.end()) {
+      rest.append(text, end < 0 ? pair.start() : end, pair.start());
       if (pairs.isEmpty()) {
         String before =
             text.substring(0, pair.start())
@@ -227,6 +229,11 @@ final class LogLine {
               : pair.group(3).replaceFirst("[,;]$", ""));
     }
     pairs.remove("text", "");
+    String words =
+        rest.append(text, end < 0 ? text.length() : end, text.length()).toString().strip();
+    if (words.chars().anyMatch(Character::isLetter)) {
+      pairs.putIfAbsent("rest", words);
+    }
     return pairs.size() < FEWEST_PAIRS ? Tape.ABSENT : cells.add(pairs, number);
   }
 

@@ -4,8 +4,10 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that decides how a file is read: the user's options, and what the check expects.
  *
- * @param nilWords those words of {@link ImportOptions#types} that also make the result nil
+ * @param results the result, nil or a boolean, that some words of {@link ImportOptions#types} mean
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public record Mapping(
-    ImportOptions options, Set<String> nilWords, Signatures signatures, Set<Trait> traits) {
+    ImportOptions options,
+    Map<String, Optional<Boolean>> results,
+    Signatures signatures,
+    Set<Trait> traits) {
   /** A property of the check that matters to the import. */
   public enum Trait {
     /** The session of a client continues after an indeterminate operation. */
@@ -26,7 +31,9 @@ public record Mapping(
     /** The verdict depends on which client ran an operation. */
     PROCESSES,
     /** The model has registers, which start at nil only because no other value was specified. */
-    DEFAULT_INITIAL
+    DEFAULT_INITIAL,
+    /** The user has specified the initial value. */
+    GIVEN_INITIAL
   }
 
   /**
@@ -39,19 +46,31 @@ public record Mapping(
 
   /** Creates a mapping for no particular check. */
   Mapping(ImportOptions options) {
-    this(options, Set.of(), Signatures.NONE, Set.of());
+    this(options, Map.of(), Signatures.NONE, Set.of());
   }
 
-  /** Returns a copy with other options. */
-  public Mapping with(ImportOptions others) {
-    return new Mapping(others, nilWords, signatures, traits);
+  Mapping with(ImportOptions others) {
+    return new Mapping(others, results, signatures, traits);
   }
 
-  /** Returns a copy in which a word means that an operation succeeded with the result nil. */
-  public Mapping withNil(String word) {
-    var all = new HashSet<>(nilWords);
-    all.add(word);
-    return new Mapping(options.withType(word, Type.OK), all, signatures, traits);
+  /**
+   * Returns a copy in which a word means a type, or else success with the result nil, true or
+   * false.
+   *
+   * @throws IllegalArgumentException if it means anything else
+   */
+  public Mapping translating(String word, String meaning) {
+    var all = new HashMap<>(results);
+    Type type = Outcomes.standard(meaning);
+    if (type == null && !meaning.matches("nil|true|false")) {
+      throw new IllegalArgumentException(
+          "--type must translate to invoke, ok, fail, info, nil, true or false, but was \"%s\""
+              .formatted(meaning));
+    } else if (type == null) {
+      all.put(word, meaning.equals("nil") ? Optional.empty() : Optional.of(meaning.equals("true")));
+    }
+    return new Mapping(
+        options.withType(word, type == null ? Type.OK : type), all, signatures, traits);
   }
 
   /** Reads a file in a format, or else in the detected one. Does not close the stream. */

@@ -171,6 +171,12 @@ final class OpRecords {
     op.begin(line, process(line, type, f), type, f);
     int invocation = (int) pending.get(op.process);
     if (type != Type.INVOKE
+        && invocation != NO_INVOCATION
+        && fields.at(Meaning.F) == fields.at(Meaning.TYPE)) {
+      // One text, such as "acquire end", is both the function and the type.
+      op.f = ops.f(invocation);
+    }
+    if (type != Type.INVOKE
         && (fields.isDeclared(Meaning.DURATION) || !tape.isNil(fields.at(Meaning.START)))
         && !continues(invocation)) {
       addWhole(role, logged);
@@ -394,6 +400,10 @@ final class OpRecords {
       }
       durations.finish(ops, fields.has(Meaning.START));
       importer.note("each duration is extended by the resolution of the times");
+    } else {
+      importer.assumeUnit(
+          Durations.nanosPerUnit(
+              fields.nameOf(fields.has(Meaning.START) ? Meaning.START : Meaning.TIME)));
     }
     if (skipped > 0) {
       importer.note(

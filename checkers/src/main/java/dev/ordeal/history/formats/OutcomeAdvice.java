@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of the {@link Advice} that concerns types, errors and status words. */
 final class OutcomeAdvice {
-  private static final String ANSWERS = "--failed-cas-answers";
-
   /** The part by which to match a message that also names a key or a time. */
   private static final Pattern GIST =
       Pattern.compile(
@@ -42,12 +40,18 @@ final class OutcomeAdvice {
         name -> {
           var words = ops.values(name).stream().filter(OutcomeAdvice::isInvocation).toList();
           int count = ops.having(name).where(row -> words.contains(row.get(name))).size();
-          return 3 * count >= ops.size() && proposal.rows.values(name).size() > 1;
+          return 3 * count >= ops.size()
+              && !proposal.rows.values(name).stream().allMatch(OutcomeAdvice::isInvocation);
         };
     proposal.choose(
         Meaning.TYPE,
         proposal.free(Meaning.TYPE).filter(hasInvocations),
         "event|ev|phase|type|kind|dir");
+    if (!proposal.has(Meaning.TYPE)
+        && ops.mostly(proposal.field(Meaning.F), f -> ("" + f).contains(" "))) {
+      // A message such as "acquire begin" is both the function and the type.
+      proposal.choose(Meaning.TYPE, Stream.of(proposal.field(Meaning.F)).filter(hasInvocations));
+    }
     hasEvents = hasInvocations.test(proposal.field(Meaning.TYPE));
     for (Object word : proposal.rows.values(proposal.field(Meaning.TYPE))) {
       if (hasEvents && isInvocation(word) && Outcomes.standard("" + word) == null) {
@@ -113,7 +117,17 @@ final class OutcomeAdvice {
         proposal.free(Meaning.TYPE, Meaning.OUTPUT).filter(name -> isStatus(name, responses));
     proposal.choose(meaning, statuses, "status|outcome", "result|code|rc|state", "ok|success");
     String status = proposal.field(meaning);
-    var errors = proposal.free(Meaning.ERROR).filter(name -> Words.has(name, Words.ERROR)).toList();
+    Rows successes = responses.where(row -> Outcome.of(row.get(status)) == Outcome.SUCCESS);
+    var errors =
+        proposal
+            .free(Meaning.ERROR)
+            .filter(
+                name ->
+                    Words.has(name, Words.ERROR)
+                        || (successes.size() > 0
+                            && successes.having(name).size() == 0
+                            && responses.mostly(name, Outcome::isNegative)))
+            .toList();
     Rows failed = responses.where(row -> errors.stream().map(row::get).anyMatch(Outcomes::isError));
     proposal.choose(
         Meaning.ERROR,
@@ -138,8 +152,8 @@ final class OutcomeAdvice {
         error,
         (f, word) ->
             error.equals(status) ? meaningOf(f, word, error) : meaningOfError(f, word, hasNil));
-    Rows successes = responses.where(row -> Outcomes.standard("" + row.get(type)) == Type.OK);
-    if (successes.values(error).stream().anyMatch(Outcomes::isError)) {
+    Rows oks = responses.where(row -> Outcomes.standard("" + row.get(type)) == Type.OK);
+    if (oks.values(error).stream().anyMatch(Outcomes::isError)) {
       proposal.declare(Meaning.ERROR.word(), error);
     }
   }
@@ -159,13 +173,19 @@ final class OutcomeAdvice {
         && responses.having(name).size() >= responses.size() * 0.9;
   }
 
-  /** Returns the translation of an error, or null if it is indeterminate as any error is. */
+  /** Returns the translation of an error, or null if it needs none. */
   private @Nullable String meaningOfError(String f, Object word, boolean hasNil) {
     if (!Outcomes.isError(word)) {
       return hasNil && (word instanceof Map || word instanceof List) ? "info" : null;
     }
-    String meant = meaningOf(f, word, proposal.field(Meaning.ERROR));
-    return meant.equals("fail") || meant.equals("nil") ? meant : null;
+    String error = proposal.field(Meaning.ERROR);
+    String meant = meaningOf(f, word, error);
+    // An error makes a success indeterminate anyway, but not a failure.
+    Rows having = responses(f::equals).where(row -> word.equals(row.get(error)));
+    boolean isFailure =
+        having.values(proposal.field(Meaning.TYPE)).stream()
+            .anyMatch(type -> Outcomes.standard("" + type) == Type.FAIL);
+    return meant.matches("fail|false|nil") || (isFailure && meant.equals("info")) ? meant : null;
   }
 
   /**
@@ -183,17 +203,13 @@ final class OutcomeAdvice {
         ("" + word).matches("(?i)0|f|false|fail|failed")
             && outcome == Outcome.FAILURE
             && !responses(one -> !proposal.role(one).isConditional()).values(field).contains(word);
-    if (isDenial
-        && role == Role.COMPARE
-        && !("" + word).startsWith("fail")
-        && !proposal.arguments.contains(ANSWERS)
-        && !proposal.mapping.options().isFailedCasAnswer()) {
-      proposal.arguments.add(ANSWERS);
-    }
+    String denial =
+        role == Role.COMPARE && !("" + word).matches("(?i)fail(ed)?") ? "false" : "fail";
     return switch (Objects.requireNonNullElse(outcome, Outcome.INVOCATION)) {
       case MISSING -> missing(f, role);
+      case MISMATCH -> denial;
       case NO_EFFECT -> "fail";
-      case FAILURE -> isDenial ? "fail" : "info";
+      case FAILURE -> isDenial ? denial : "info";
       case SUCCESS -> "ok";
       case INVOCATION -> "";
     };

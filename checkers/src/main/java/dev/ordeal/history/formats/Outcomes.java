@@ -30,6 +30,9 @@ final class Outcomes {
           "(?i)\\W?(err|error|fail|failed|failure|info|timeout|timed out|unknown|success"
               + "|not.?found)(?![a-z0-9])");
 
+  /** In place of the position of a result: the record has its own. */
+  static final int OWN = -2;
+
   private final Tape tape;
   private final FieldMapping fields;
   private final Mapping mapping;
@@ -38,8 +41,10 @@ final class Outcomes {
   /** The translated words that have a star, the longest first. */
   private final Map<String, Pattern> patterns = new LinkedHashMap<>();
 
-  private boolean isResultNil;
-  private boolean hasNilError;
+  /** The position of the result that the current record has by a translation, or {@link #OWN}. */
+  private int result = OWN;
+
+  private boolean hasNoError;
   private boolean hasEmptyError;
   private int errors;
   private String firstError = "";
@@ -97,7 +102,10 @@ final class Outcomes {
         word = pattern.getKey();
       }
     }
-    isResultNil |= mapping.nilWords().contains(word);
+    if (mapping.results().containsKey(word)) {
+      result = tape.size();
+      tape.add(mapping.results().get(word).orElse(null));
+    }
     return translations.get(word);
   }
 
@@ -122,7 +130,7 @@ final class Outcomes {
 
   /** Returns the type of the current record. */
   Type type(String f, Role role) {
-    isResultNil = false;
+    result = OWN;
     int word = fields.at(Meaning.TYPE);
     Type given = word == ABSENT ? untyped(f) : named(word, f);
     if (given == Type.INVOKE) {
@@ -130,19 +138,22 @@ final class Outcomes {
     }
     boolean isStandard = tape.kind(word) == Tape.STRING && standard(tape.text(word)) == given;
     int error = fields.at(tape.isNil(fields.at(Meaning.ERROR)) ? Meaning.CAUSE : Meaning.ERROR);
-    hasNilError |= !isStandard && tape.isNil(error);
+    hasNoError |=
+        !isStandard
+            && tape.kind(error) < Tape.LIST
+            && (tape.isNil(error) || !isError(tape.object(error)));
     Type type = tape.isNil(error) ? given : byError(given, isStandard, error, f, role);
-    if (hasNilError && hasEmptyError) {
+    if (hasNoError && hasEmptyError) {
       throw new Unmapped(
-          "some errors are nil and others an empty collection: translate that, as in --type"
+          "some records have no error and others an empty collection: translate that, as in --type"
               + " '{}=info'");
     }
-    return type == Type.OK ? byResult(isStandard, f, role) : type;
+    return type == Type.FAIL ? type : byResult(type, isStandard, f, role);
   }
 
-  /** Returns whether the record whose type was decided last has a status in place of a result. */
-  boolean isResultNil() {
-    return isResultNil;
+  /** Returns the position of the result that a translation gave the record, or {@link #OWN}. */
+  int result() {
+    return result;
   }
 
   private Type untyped(String f) {
@@ -165,11 +176,12 @@ final class Outcomes {
   private Type byError(Type given, boolean isStandard, int error, String f, Role role) {
     Object text = tape.object(error);
     boolean isDeclared = fields.isDeclared(Meaning.ERROR);
+    int before = result;
     Type translated =
         translated(error, f, !"".equals(text) && (isDeclared || tape.kind(error) >= Tape.STRING));
     if (translated == Type.FAIL || translated == Type.INFO) {
       return translated;
-    } else if (isResultNil || (translated == Type.OK && given == Type.OK)) {
+    } else if (result != before || (translated == Type.OK && given == Type.OK)) {
       return Type.OK;
     } else if (!isError(text)) {
       hasEmptyError |= !isStandard && tape.kind(error) >= Tape.LIST;
@@ -194,16 +206,20 @@ final class Outcomes {
     return Type.INFO;
   }
 
-  private Type byResult(boolean isStandard, String f, Role role) {
+  private Type byResult(Type given, boolean isStandard, String f, Role role) {
     int output = fields.at(Meaning.OUTPUT);
-    int result = tape.isNil(output) && role == Role.READ ? fields.at(Meaning.VALUE) : output;
-    boolean isText = tape.kind(result) == Tape.STRING;
+    int at = tape.isNil(output) && role == Role.READ ? fields.at(Meaning.VALUE) : output;
+    boolean isText = tape.kind(at) == Tape.STRING;
     Type translated =
-        tape.isNil(result) ? null : translated(result, f, isText && !tape.text(result).isEmpty());
-    if (translated != null && translated != Type.INVOKE) {
-      isResultNil = true;
+        tape.isNil(at) || result != OWN
+            ? null
+            : translated(at, f, isText && !tape.text(at).isEmpty());
+    if (given == Type.INFO) {
+      return translated == Type.FAIL ? translated : given;
+    } else if (translated != null && translated != Type.INVOKE) {
+      result = result == OWN ? ABSENT : result;
       return translated;
-    } else if (isStandard || isResultNil || tape.isNil(output)) {
+    } else if (isStandard || result != OWN || tape.isNil(output)) {
       return Type.OK;
     } else if (isText
         && !fields.isDeclared(Meaning.OUTPUT)

@@ -1,6 +1,5 @@
 package dev.ordeal.history.formats;
 
-import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.Signatures.Role;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -147,17 +146,13 @@ final class Proposal {
     }
   }
 
-  /** Translates a word to the name of a type, or to nil. Asks if the translation is empty. */
+  /** Translates a word to a type or a result. Asks if the translation is empty. */
   void translate(String word, String to) {
     if (mapping.options().types().containsKey(word) || word.indexOf('=') >= 0) {
       return;
     }
     // A word that is still open must not hide what else is.
-    Type type = Objects.requireNonNullElse(Outcomes.standard(to), Type.INFO);
-    mapping =
-        to.equals("nil")
-            ? mapping.withNil(word)
-            : mapping.with(mapping.options().withType(word, type));
+    mapping = mapping.translating(word, to.isEmpty() ? "info" : to);
     if (to.isEmpty()) {
       questions.add(
           "--type " + FieldMapping.quoted(word + "=TYPE") + ", with ok, nil, fail or info");

@@ -45,6 +45,7 @@ final class Table {
     if (at.line() > 1) {
       records.importer().note("skipped the lines above the header in line " + at.line());
     }
+    var lines = new Lines(in, limits);
     var stripping =
         new FieldModifier() {
           @Override
@@ -62,7 +63,7 @@ final class Table {
               .maxBufferSize(limits.lineBytes())
               .build(
                   CsvRecordHandler.of(handler -> handler.fieldModifier(stripping)),
-                  new Body(new Lines(in, limits), at.line()))) {
+                  new Body(lines, at.line()))) {
         int line = (int) row.getStartingLineNumber();
         try {
           table.add(line, row.getFields());
@@ -79,6 +80,7 @@ final class Table {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new MalformedHistoryException("the table is malformed: " + cause.getMessage(), e);
     }
+    records.importer().endsWith(lines);
   }
 
   /** The text of a table, in which the lines above the header are blank. */

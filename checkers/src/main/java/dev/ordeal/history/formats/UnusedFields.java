@@ -60,7 +60,16 @@ final class UnusedFields {
       Field field = unused.get(i);
       if (!tape.isNil(field.at)) {
         var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
-        profile.add(tape, field.at, op, ops.size(), isWhole);
+        int type = mapping.at(Meaning.TYPE);
+        boolean isTyped =
+            tape.kind(type) == Tape.STRING && Outcomes.standard(tape.text(type)) != null;
+        profile.add(tape, field.at, op, ops.size(), isWhole, type != Tape.ABSENT);
+        if (!isTyped
+            && op.type != Type.OK
+            && op.type != Type.INVOKE
+            && signatures.role(op.f) == Role.READ) {
+          profile.addOfFailedRead(tape.object(field.at));
+        }
         hasDoubtfulField |= !profile.isDescriptive;
       }
     }
@@ -166,7 +175,9 @@ final class UnusedFields {
   /** Returns the missing meanings that a field could have, the likeliest first. */
   private List<Meaning> meanings(FieldProfile field) {
     var possible = new ArrayList<Meaning>();
-    if (field.isOfFailures) {
+    if (field.reportsMissing && !mapping.has(Meaning.ERROR)) {
+      return List.of(Meaning.ERROR);
+    } else if (field.isOfFailures) {
       return possible;
     }
     boolean isPlain = field.varies && field.isScalar;

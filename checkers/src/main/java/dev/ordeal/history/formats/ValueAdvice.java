@@ -131,7 +131,7 @@ record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
       proposal.declare(f + ".output", answer);
     }
     if (responses.values(answer).contains(1L)) {
-      proposal.translate(f + ".0", "fail");
+      proposal.translate(f + ".0", proposal.role(f) == Role.COMPARE ? "false" : "fail");
       proposal.translate(f + ".1", "ok");
     }
   }
@@ -143,12 +143,14 @@ record ValueAdvice(Proposal proposal, OutcomeAdvice outcomes) {
     boolean isRegister =
         outcomes.functions().stream().anyMatch(f -> proposal.role(f) == Role.WRITE);
     boolean deletes = outcomes.functions().stream().anyMatch(this::isDeletion);
+    boolean hasInitial = proposal.mapping.traits().contains(Mapping.Trait.GIVEN_INITIAL);
     List<Object> numbers = List.of(0L, -1L);
     outcomes.translate(
         output,
         (f, word) -> {
           Role role = proposal.role(f);
-          if (written.contains(word)) {
+          if (written.contains(word)
+              || (role == Role.READ && hasInitial && Outcome.of(word) == Outcome.MISSING)) {
             return null;
           } else if (role == Role.READ
               && isRegister

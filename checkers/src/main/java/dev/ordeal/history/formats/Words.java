@@ -17,10 +17,9 @@ final class Words {
   enum Outcome {
     MISSING(
         "not found|notfound|no such|nonode|enoent|does not exist|miss|missing|absent"
-            + "|nil|null|none|empty|^(http )?404|no rows|no key"),
-    NO_EFFECT(
-        "mismatch|conflict|precondition|rejected|refused|econnrefused|denied"
-            + "|cas fail\\w*|busy|not applied|^(http )?(409|412)|rolled back"),
+            + "|(nil|null|none|empty) ?$|^(http )?404|no rows|no key|key error"),
+    MISMATCH("mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|^(http )?412"),
+    NO_EFFECT("conflict|rejected|refused|econnrefused|denied|busy|^(http )?409|rolled back"),
     FAILURE(
         "errors?|err|fail\\w*|timeout|timed out|timedout|etimedout|deadline|unavailable"
             + "|unknown|exception|abort\\w*|indeterminate|econnreset|reset|cancel\\w*|false|f"

@@ -55,9 +55,11 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
                 Gap.Cause.CHECK_GAVE_UP,
                 "the time ended before the file was read: allow more time with --within");
       } else {
-        history = imported.get().history();
+        history = choice.withInitial(imported.get().history(), checker);
         progress.checking(history.size());
-        verdict = check(checker, imported.get()).withEvidence(EvidenceOf.recorded(history));
+        verdict =
+            check(checker, history, imported.get().assumptions())
+                .withEvidence(EvidenceOf.recorded(history));
       }
     }
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
@@ -72,13 +74,23 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
   }
 
   /** A violation that rests on an assumption of the import is inconclusive. */
-  private Verdict check(Checker checker, Mapping.Result imported) {
-    Verdict verdict = runner.by(checker, imported.history());
-    for (Assumption assumption :
-        verdict.validity() == Validity.INVALID ? imported.assumptions() : List.<Assumption>of()) {
+  private Verdict check(Checker checker, History history, List<Assumption> assumptions) {
+    Verdict verdict = runner.by(checker, history);
+    if (verdict.validity() != Validity.INVALID) {
+      return verdict;
+    }
+    if (verdict.counts().containsKey("thin-air-read")
+        && new Reads(checker.vocabulary(), history).areUnrelated()) {
+      return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
+          "no read returned any value that was written, so the results are in another form or"
+              + " field: compare them with --preview");
+    }
+    for (Assumption assumption : assumptions) {
       if (assumption
           .otherwise()
           .get()
+          .map(other -> choice.withInitial(other, checker))
           .noneMatch(other -> runner.by(checker, other).validity() == Validity.INVALID)) {
         return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, assumption.question());
       }

@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
 
 /** The options of the {@code check} command that select and configure the checker. */
 final class CheckerChoice {
+  private static final String COUNTER = "counter";
   private static final String LISTS = "list-append";
   private static final String REGISTERS = "multi-register";
   private static final String LINEARIZABLE = "linearizable-";
@@ -48,7 +49,8 @@ final class CheckerChoice {
       names = "--initial",
       paramLabel = "VALUE",
       description =
-          "The initial value of each register, also in transactions, in EDN (default: nil).")
+          "The initial value of each register, also in transactions, in EDN (default: nil), or"
+              + " of each counter (default: 0).")
   private @Nullable String initial;
 
   @Option(
@@ -93,13 +95,6 @@ final class CheckerChoice {
       @Override
       public Verdict check(History history) {
         Verdict verdict = CheckerRunner.returned(checker.check(history));
-        if (verdict.counts().containsKey("thin-air-read")
-            && new Reads(checker.vocabulary(), history).areUnrelated()) {
-          return Verdict.unknown(
-              Gap.Cause.UNREADABLE_HISTORY,
-              "no read returned any value that was written, so the results are in another form or"
-                  + " field: compare them with --preview");
-        }
         if (verdict.validity() == Validity.INVALID && isValidFromZero(checker, history)) {
           return Verdict.unknown(
               Gap.Cause.CHECK_UNDECIDED,
@@ -145,6 +140,8 @@ final class CheckerChoice {
     }
     if (hasDefaultInitial()) {
       traits.add(Trait.DEFAULT_INITIAL);
+    } else if (initial != null) {
+      traits.add(Trait.GIVEN_INITIAL);
     }
     return traits;
   }
@@ -193,6 +190,11 @@ final class CheckerChoice {
         && verdict.counts().containsKey("thin-air-read")) {
       notes.add("If registers start with a value other than nil, specify it with --initial.");
     }
+    if (COUNTER.equals(modelName)
+        && initial == null
+        && verdict.counts().containsKey("thin-air-read")) {
+      notes.add("If the counter does not start at 0, specify its value with --initial.");
+    }
     return notes;
   }
 
@@ -228,8 +230,19 @@ final class CheckerChoice {
             + ")");
   }
 
+  /** Returns a history that begins with the initial value, if its model cannot hold that itself. */
+  History withInitial(History history, Checker checker) {
+    if (initial == null || !COUNTER.equals(modelName)) {
+      return history;
+    } else if (!(value(initial) instanceof Long count)) {
+      throw wrong("--initial of a counter must be a whole number, but was " + initial);
+    } else {
+      return count == 0 ? history : InitialCount.prepend(count, history, checker.vocabulary());
+    }
+  }
+
   private Checker linearizable(String model) {
-    if (initial == null) {
+    if (initial == null || COUNTER.equals(modelName)) {
       return Models.named(model)
           .<Checker>map(Linearizable::of)
           .orElseThrow(() -> unknown("model", model, Models.names()));

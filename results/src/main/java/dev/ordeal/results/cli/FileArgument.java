@@ -1,7 +1,6 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.ImportOptions.Order;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -87,7 +85,7 @@ abstract class FileArgument {
       paramLabel = "WORD=TYPE",
       description =
           "Read WORD in a type, error or result as invoke, ok, fail or info, as in timeout=info,"
-              + " or as nil: ok with the result nil. May be repeated.")
+              + " or as ok with the result nil, true or false. May be repeated.")
   private List<String> types = List.of();
 
   @Option(
@@ -113,12 +111,13 @@ abstract class FileArgument {
     if (!isStandardInput() && Files.isDirectory(file)) {
       throw wrong(file + " is a directory, not a regular file: specify the history file in it");
     }
-    var mapping = new Mapping(options(), Set.of(), signatures, traits);
+    var mapping = new Mapping(options(), Map.of(), signatures, traits);
     for (var type : pairs("--type", types).entrySet()) {
-      mapping =
-          type.getValue().equals("nil")
-              ? mapping.withNil(type.getKey())
-              : mapping.with(mapping.options().withType(type.getKey(), type(type.getValue())));
+      try {
+        mapping = mapping.translating(type.getKey(), type.getValue());
+      } catch (IllegalArgumentException e) {
+        throw wrong(String.valueOf(e.getMessage()));
+      }
     }
     Object source = isStandardInput() ? name() : file;
     try (var raw = isStandardInput() ? System.in : new FileInputStream(file.toFile())) {
@@ -190,15 +189,6 @@ abstract class FileArgument {
       }
     }
     return pairs;
-  }
-
-  private Op.Type type(String word) {
-    try {
-      return Op.Type.valueOf(word.toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException e) {
-      throw wrong(
-          "--type must translate to invoke, ok, nil, fail or info, but was \"" + word + "\"");
-    }
   }
 
   /** Prints the importer's notes on where it reinterpreted the file. */

@@ -98,6 +98,16 @@ class MappingTest {
           {"msg":"op start","client":1,"op":"read"} \
           / {"msg":"op done","client":1,"op":"read"} / {"msg":"workload finished"} \
           | 'op done=ok' | 0
+          client,op,value,start,end,status,detail / 0,write,1,1,2,ok, \
+          / 1,read,,5,6,error,key not found | 'key not found=nil' | 1
+          client,op,value,start,end,error / 0,write,1,1,2, / 1,read,,5,6,KeyError \
+          | KeyError=nil | 1
+          client,op,value,start,end,status,error / 0,write,1,1,2,ok, \
+          / 0,write,2,3,4,fail,timeout / 1,read,2,5,6,ok, | timeout=info | 0
+          {"req":"req-1","msg":"start","client":1,"op":"write","value":1} \
+          / {"req":"req-1","msg":"done","client":1,"op":"write"} | start=invoke | 0
+          `who | kind | val | t0 | t1 / ---+---+---+---+--- / 1 | write | 5 | 1 | 2 \
+          / 1 | read | 5 | 3 | 4 / (2 rows)` | --field f=kind | 0
           """)
   void the_records_decide_what_is_suggested(String log, String suggested, int verdict)
       throws IOException {
@@ -132,6 +142,31 @@ class MappingTest {
           op,start,end / acquire,1,2 / release,3,4 | owner-aware-mutex | `` | 4
           client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 \
           | register | --rename delete=write | 4
+          client,op,value,start,end,error / 0,write,1,1,2, / 1,read,,5,6,NullPointerException \
+          / 1,read,1,7,8, | register | `` | 0
+          client,op,old,value,start,end,status / 0,write,,1,1,2,ok / 0,cas,1,2,3,4,mismatch \
+          | cas-register | --field type=status --field cas.input=old,value \
+          --type mismatch=false | 1
+          client,op,input,output,start,end / 0,add,a,1,1,2 / 0,contains,a,0,3,4 | set \
+          | --type add.1=true --type contains.0=false | 1
+          client,event,op,arg,result / 0,invoke,add,2, / 0,error,add,2,unavailable \
+          / 1,invoke,read,, / 1,ok,read,,[2] | grow-only-set \
+          | --field type=event --type error=info --type unavailable=fail | 1
+          client,op,input,output,start,end / 0,increment,1,1,1,2 / 0,increment,1,2,3,4 \
+          / 1,increment,1,2,5,6 / 1,read,,3,7,8 | counter | `` | 2
+          client,op,key,value,start,end / 0,add,a,2,1,2 / 0,read,a,9,3,4 / 0,read,b,7,5,6 \
+          | counter | --initial 7 | 0
+          client,op,value,start,end / 0,add,2,1,2 / 0,read,2,3,4 | counter | --initial 7 | 1
+          client,op,value,start,end,level / 0,write,1,1,2,INFO / 0,write,2,5,6,ERROR \
+          / 1,read,1,7,8,INFO | register | `` | 4
+          {"client":0,"op":"write","value":2,"start":5,"end":6,"trace":{"error":"timeout"}} \
+          | register | `` | 4
+          op=write client=0 value=2 start=5 end=6 FAILED: timeout \
+          / op=read client=1 start=7 end=8 | register | `` | 4
+          client,op,value,start,end,shard_node / 0,write,1,1,2,a / 1,write,2,3,4,b \
+          / 0,read,1,5,6,a | register | `` | 2
+          client,op,value,start,end / 1,add,2,1,2 / 1,read,2,3,4 / 1,add,2,5,6 / 1,read,4,7,8 \
+          | counter | `` | 0
           client,op,value,start,end / 1,write,1,1,2 / 1,delete,1,3,4 / 1,read,1,5,6 \
           | register | --rename delete=write --field delete.input= | 1
           client,op,value,start,end,cache / 1,write,1,1,2,hit / 1,read,1,3,4,miss \
@@ -189,6 +224,56 @@ class MappingTest {
     assertThat(check(file(log.formatted(1)), "register", "--ignore-field node"))
         .isEqualTo(ExitCode.INVALID);
     assertThat(check(file(log.formatted(3)), "register", "")).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void a_violation_in_a_last_line_that_may_be_truncated_is_inconclusive() throws IOException {
+    var log = new StringBuilder("client,op,start,end,value");
+    for (int i = 1; i < 400; i++) {
+      log.append(" / 1,write,%1$d1,%1$d2,%1$d".formatted(i));
+    }
+    log.append(" / 2,read,9000,9001,39");
+    assertThat(check(file(log.toString()), "register", "")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(check(file(log + " / "), "register", "")).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void one_message_may_be_both_the_function_and_the_type() throws IOException {
+    String log =
+        "msg=\"acquire begin\" client=a lock=x / msg=\"acquire end\" client=a lock=x"
+            + " / msg=\"acquire begin\" client=b lock=x / msg=\"acquire end\" client=b lock=x";
+    assertThat(check(file(log), "mutex", "")).isEqualTo(ExitCode.CORRUPT);
+    assertThat(check(file(log), "mutex", advice())).as("%s", out).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void a_read_that_lacks_one_of_many_elements_is_stale() throws IOException {
+    var log = new StringBuilder("client,op,value,start,end");
+    var read = new StringBuilder();
+    for (int i = 1; i < 200; i++) {
+      log.append(" / %d,add,%d,%d,%d".formatted(i % 4, i, 10 * i, 10 * i + 35));
+      read.append(i == 50 ? "" : " " + i);
+    }
+    assertThat(check(file(log + " / 9,read,[" + read + "],9000,9001 / "), "grow-only-set", ""))
+        .isEqualTo(ExitCode.INVALID);
+    assertThat(out.toString()).contains("stale-read", "add 50").doesNotContain("thin-air");
+  }
+
+  @Test
+  void the_unit_in_the_name_of_a_time_applies() throws IOException {
+    String options = "--field start=start_us --field end=end_us --preview";
+    assertThat(check(file("op,start_us,end_us / read,2000,3000"), "register", options)).isZero();
+    assertThat(out.toString()).contains("0.002s p0 invoke read");
+  }
+
+  @Test
+  void a_replica_that_only_serves_reads_is_no_key() throws IOException {
+    var log = new StringBuilder("client,op,node,value,start,end");
+    for (int i = 1; i < 13; i++) {
+      log.append(" / 1,write,a,%1$d,%1$d1,%1$d2 / 1,read,b,%1$d,%1$d3,%1$d4".formatted(i));
+    }
+    assertThat(check(file(log + " / 1,read,b,1,900,901"), "register", ""))
+        .isEqualTo(ExitCode.INVALID);
   }
 
   @Test

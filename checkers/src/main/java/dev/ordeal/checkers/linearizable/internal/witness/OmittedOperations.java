@@ -60,7 +60,17 @@ final class OmittedOperations<S> {
     return explain(problem, model, witness, deadline, steps -> {});
   }
 
-  /** Returns the same, and reports the number of steps that it took. */
+  /**
+   * Returns whether the budget does not suffice to decide if omitted operations explain a witness.
+   */
+  static <S> boolean areUndecided(
+      Problem problem, Model<S> model, int[] witness, Deadline deadline) {
+    long[] steps = new long[1];
+    return !explain(problem, model, witness, deadline, cost -> steps[0] = cost)
+        && steps[0] >= BUDGET_STEPS;
+  }
+
+  /** Returns whether omitted operations explain a witness, and reports the steps that this took. */
   static <S> boolean explain(
       Problem problem, Model<S> model, int[] witness, Deadline deadline, LongConsumer cost) {
     int[] required = IntStream.of(witness).filter(one -> !problem.isOptional(one)).toArray();

@@ -26,6 +26,14 @@ public final class ProvenWitness {
   public static <S> Decision of(
       Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
     Decision small = new MinimalWitness<>(problem, model, found, isChosen, deadline).find();
+    // Without its context, an operation may seem to show another anomaly than the algorithm found.
+    if (isChosen
+        && small instanceof Refuted less
+        && less.operations().length < found.operations().length
+        && !less.name().equals(found.name())
+        && OmittedOperations.areUndecided(problem, model, less.operations(), deadline)) {
+      return found;
+    }
     if (found.isLaw() || !isExplained(problem, model, small, deadline)) {
       return small;
     }

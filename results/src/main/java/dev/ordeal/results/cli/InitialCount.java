@@ -1,0 +1,36 @@
+package dev.ordeal.results.cli;
+
+import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.Op.Type;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** Gives the counters of a history an initial value, because the model starts at 0. */
+final class InitialCount {
+  private InitialCount() {}
+
+  /** Returns a history in which a new client first adds a count to each counter. */
+  static History prepend(long count, History history, Vocabulary vocabulary) {
+    var inputs = new LinkedHashSet<Object>();
+    for (Op op : vocabulary.read(history).plain()) {
+      if (op.type() == Type.INVOKE && !op.isNemesis()) {
+        inputs.add(
+            op.value() instanceof List<?> pair && pair.size() == 2
+                ? Arrays.asList(pair.get(0), count)
+                : count);
+      }
+    }
+    int process = history.stream().mapToInt(Op::process).max().orElse(0) + 1;
+    var all = History.builder();
+    for (Object input : inputs) {
+      Op add = Op.invoke("add", input).withProcess(process).withTime(0);
+      all.add(add);
+      all.add(add.ok().withTime(0));
+    }
+    history.forEach(op -> all.add(op.withTime(op.time() + 1)));
+    return all.build();
+  }
+}
