@@ -1,2 +1,2 @@
-/** Benchmarks that are run manually. Their results are in docs/performance.md. */
+/** Benchmarks that are run manually. Their results are in docs/project/performance.md. */
 package dev.ordeal.bench;

@@ -143,7 +143,7 @@ class PlanTextTest {
 
   @Test
   void the_texts_of_the_manual_are_plans() throws IOException {
-    var page = Files.readString(Path.of("..", "docs", "faults.md"));
+    var page = Files.readString(Path.of("..", "docs", "reference", "faults.md"));
     var texts =
         Pattern.compile("\\| `([^`]+)` \\|$", Pattern.MULTILINE)
             .matcher(page.substring(page.indexOf("## Plans"), page.indexOf("## Links in use")))

@@ -128,7 +128,7 @@ class ApiStatusTest {
       }
     }
     assertThat(unreachable)
-        .as("name these in docs/api.md, or mark them with @API(status = INTERNAL) and @hidden")
+        .as("name these in reference/api.md, or mark them @API(status = INTERNAL) and @hidden")
         .isEmpty();
   }
 

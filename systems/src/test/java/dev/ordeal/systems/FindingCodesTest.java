@@ -32,7 +32,7 @@ class FindingCodesTest {
             .sorted()
             .toList();
     assertThat(rows).hasSize(Cause.values().length - 1);
-    Path page = ROOT.resolve("docs/troubleshooting.md");
+    Path page = ROOT.resolve("docs/running/troubleshooting.md");
     String text = Files.readString(page);
     int from = text.indexOf(HEADER) + HEADER.length();
     String expected =
@@ -56,7 +56,7 @@ class FindingCodesTest {
 
   @Test
   void the_page_of_verdict_rules_has_at_most_a_thousand_words() throws IOException {
-    assertThat(Files.readString(ROOT.resolve("docs/verdicts.md")).split("\\s+").length)
+    assertThat(Files.readString(ROOT.resolve("docs/running/verdicts.md")).split("\\s+").length)
         .isLessThanOrEqualTo(1000);
   }
 }

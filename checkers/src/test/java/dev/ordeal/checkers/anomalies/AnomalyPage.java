@@ -2,7 +2,7 @@ package dev.ordeal.checkers.anomalies;
 
 import java.util.List;
 
-/** Renders {@link AnomalyTable} as the manual's page docs/anomalies.md. */
+/** Renders {@link AnomalyTable} as the manual's page docs/reference/anomalies.md. */
 final class AnomalyPage {
   private static final String HEAD =
       """

@@ -25,11 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that {@link AnomalyTable} lists every anomaly name that a checker reports, and that
- * docs/anomalies.md matches the table.
+ * docs/reference/anomalies.md matches the table.
  */
 class AnomalyTableTest {
   private static final int SEEDS = 300;
-  private static final Path PAGE = Path.of("..", "docs", "anomalies.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference", "anomalies.md");
 
   /** Matches the calls that create or name an anomaly; their first argument is the name. */
   private static final Pattern NAMED =

@@ -4,7 +4,7 @@
  * <p>It supports all of Toxiproxy's toxics, in both directions and in chains, with the same paths,
  * status codes and error texts. Toxics can be changed on live connections without losing or
  * reordering bytes. Ordeal's extensions are under {@code /ordeal/} and are listed in {@code
- * docs/toxiproxy.md}.
+ * docs/reference/toxiproxy.md}.
  *
  * <p>The intentional differences from Toxiproxy are:
  *

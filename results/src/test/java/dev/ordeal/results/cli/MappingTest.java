@@ -322,7 +322,7 @@ class MappingTest {
   @EnabledIf("hasJq")
   void the_recipe_of_the_manual_writes_the_canonical_format()
       throws IOException, InterruptedException {
-    String manual = Files.readString(Path.of("../docs/histories.md"));
+    String manual = Files.readString(Path.of("../docs/reference/histories.md"));
     var recipe = Pattern.compile("(?s)```json\\R(.*?)```.*?jq -c '(.*?)'").matcher(manual);
     assertThat(recipe.find()).isTrue();
     Path converted = temp.resolve("history.jsonl");
@@ -331,7 +331,7 @@ class MappingTest {
 
     assertThat(check(converted, "register", "")).as("%s", out).isEqualTo(ExitCode.INVALID);
     var schema =
-        JsonParser.parseString(Files.readString(Path.of("../docs/history.schema.json")))
+        JsonParser.parseString(Files.readString(Path.of("../docs/reference/history.schema.json")))
             .getAsJsonObject();
     var required =
         schema.getAsJsonArray("required").asList().stream().map(JsonElement::getAsString).toList();

@@ -103,7 +103,7 @@ class ReadmeTest {
 
   @Test
   void the_tutorial_shows_the_pom_of_the_counter_example() {
-    assertThat(read(ROOT.resolve("docs/first-trial.md")))
+    assertThat(read(ROOT.resolve("docs/start/first-trial.md")))
         .containsIgnoringWhitespaces(read(ROOT.resolve("examples/counter/pom.xml")));
   }
 
