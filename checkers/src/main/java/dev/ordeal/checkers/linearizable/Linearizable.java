@@ -22,6 +22,7 @@ import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Parallel;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -35,7 +36,6 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,7 +157,10 @@ public final class Linearizable<S> implements Checker {
 
   private Verdict judge(History history) {
     var whole = Problem.of(history, model);
-    List<ObjectDecision> parts = withoutTies(whole).orElseGet(() -> apart(whole));
+    // A model that knows its callers may rely on the order of their calls.
+    Optional<List<ObjectDecision>> tied =
+        whole.isTied() && model.isAnonymous() ? withTies(whole) : Optional.empty();
+    List<ObjectDecision> parts = tied.isPresent() ? tied.get() : apart(whole);
     Optional<String> objection = objection(history, parts);
     if (objection.isPresent() && whole.isTied() && parts.size() > 1) {
       parts = together(whole);
@@ -196,39 +199,39 @@ public final class Linearizable<S> implements Checker {
   }
 
   /**
-   * Decides a history with coarse times as if a process's touching operations were concurrent,
-   * which is much easier. A violation is then certain, and linearizations can mostly be repaired.
+   * Decides a history in which a process begins an operation at the instant at which its previous
+   * one ends. A linearization under the line order of the history is a true one. A violation is
+   * certain if it remains when such operations count as concurrent. Both can be checked per key.
+   * Between the two, a local search looks for a linearization of all keys together.
    */
-  private Optional<List<ObjectDecision>> withoutTies(Problem whole) {
-    // A model that knows its callers may rely on the order of their calls.
-    if (!whole.isTied() || !model.isAnonymous()) {
-      return Optional.empty();
+  private Optional<List<ObjectDecision>> withTies(Problem whole) {
+    long most = Math.min(budgetSteps, UNTIED_STEPS * whole.size());
+    var search = new MinConflicts(budgetSteps, deadline);
+    List<ObjectDecision> untied = List.of();
+    for (long steps = Math.min(most, FIRST_BUDGET_STEPS); ; steps = most) {
+      var limited = new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
+      var byLines = limited.apart(whole.byLines());
+      if (isOrdered(byLines)) {
+        return Optional.of(byLines);
+      }
+      boolean isFirst = untied.isEmpty();
+      if (!isFirst && isOrdered(untied)) {
+        return Optional.empty();
+      }
+      untied = limited.apart(whole.untied());
+      if (isRefuted(untied)) {
+        // A witness is minimal under the true order.
+        return Optional.of(ObjectDecision.in(untied, whole, model));
+      }
+      // A second local search differs from the first only if it has a linearization to start from.
+      Optional<List<ObjectDecision>> found =
+          isFirst || isOrdered(untied)
+              ? ObjectDecision.withTies(untied, whole, model, search)
+              : Optional.empty();
+      if (found.isPresent() || steps == most) {
+        return found;
+      }
     }
-    long steps = Math.min(budgetSteps, UNTIED_STEPS * whole.size());
-    var limited = new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
-    var parts = limited.apart(whole.untied());
-    if (parts.stream().anyMatch(part -> part.decision() instanceof Refuted)) {
-      // A witness is minimal under the true order.
-      var keys = Keys.of(whole, model);
-      return Optional.of(
-          IntStream.range(0, parts.size())
-              .mapToObj(i -> parts.get(i).in(() -> keys.map(all -> all.part(i)).orElse(whole)))
-              .toList());
-    }
-    if (!isOrdered(parts)) {
-      return Optional.empty();
-    }
-    return ObjectDecision.repaired(parts, whole, model, deadline)
-        .or(() -> limited.repaired(Interleaving.of(whole.history())))
-        .or(() -> Optional.of(limited.apart(whole.byLines())).filter(Linearizable::isOrdered));
-  }
-
-  private Optional<List<ObjectDecision>> repaired(Interleaving likelier) {
-    var whole = Problem.of(likelier.history(), model);
-    return Optional.of(apart(whole.untied()))
-        .filter(Linearizable::isOrdered)
-        .flatMap(parts -> ObjectDecision.repaired(parts, whole, model, deadline))
-        .map(parts -> parts.stream().map(likelier::original).toList());
   }
 
   private List<ObjectDecision> apart(Problem whole) {
@@ -262,6 +265,10 @@ public final class Linearizable<S> implements Checker {
     return parts.stream().allMatch(part -> part.decision() instanceof Ordered);
   }
 
+  private static boolean isRefuted(List<ObjectDecision> parts) {
+    return parts.stream().anyMatch(part -> part.decision() instanceof Refuted);
+  }
+
   private static String algorithms(List<ObjectDecision> parts) {
     return parts.stream()
         .map(ObjectDecision::algorithm)
@@ -277,8 +284,7 @@ public final class Linearizable<S> implements Checker {
     long first = Math.min(budgetSteps, FIRST_BUDGET_STEPS);
     List<ObjectDecision> parts =
         each(keys, i -> decide(keys.names().get(i), () -> keys.part(i), first));
-    boolean isDecided = parts.stream().anyMatch(part -> part.decision() instanceof Refuted);
-    if (isDecided || first == budgetSteps) {
+    if (isRefuted(parts) || first == budgetSteps) {
       return parts;
     }
     long memory = Budget.memory(deadline);
@@ -295,7 +301,7 @@ public final class Linearizable<S> implements Checker {
                     ? search(
                         parts.get(i).key(), parts.get(i).problem(), budgetSteps, memory / sharing)
                     : parts.get(i));
-    if (sharing == 1 || searched.stream().anyMatch(part -> part.decision() instanceof Refuted)) {
+    if (sharing == 1 || isRefuted(searched)) {
       return searched;
     }
     return searched.stream()

@@ -1,11 +1,11 @@
 package dev.ordeal.checkers.linearizable;
 
-import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
+import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
-import dev.ordeal.checkers.linearizable.internal.search.TieRepair;
+import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -37,32 +37,42 @@ record ObjectDecision(
     return new ObjectDecision(key, source, algorithm, new Ordered(positions, found.steps()));
   }
 
-  /** Returns a copy for the same operations in another problem. */
-  ObjectDecision in(Supplier<Problem> other) {
+  /** Returns copies of the results of all keys for the same operations in another problem. */
+  static List<ObjectDecision> in(List<ObjectDecision> parts, Problem whole, Model<?> model) {
+    var keys = Keys.of(whole, model);
+    return IntStream.range(0, parts.size())
+        .mapToObj(i -> parts.get(i).in(() -> keys.map(all -> all.part(i)).orElse(whole)))
+        .toList();
+  }
+
+  private ObjectDecision in(Supplier<Problem> other) {
     return new ObjectDecision(key, other, algorithm, decision);
   }
 
-  /** Makes the linearizations of all keys respect the ties of a problem, if that succeeds. */
-  static Optional<List<ObjectDecision>> repaired(
-      List<ObjectDecision> parts, Problem whole, Model<?> model, Deadline deadline) {
-    int[][] orders =
+  /**
+   * Searches for linearizations of all keys that respect the ties of a problem.
+   *
+   * @param parts the results without ties, of which none is a refutation
+   */
+  static Optional<List<ObjectDecision>> withTies(
+      List<ObjectDecision> parts, Problem whole, Model<?> model, MinConflicts search) {
+    int[][] hints =
         parts.stream()
-            .map(
-                part ->
-                    Arrays.stream(((Ordered) part.decision).order())
-                        .map(whole::operationAt)
-                        .toArray())
+            .map(ObjectDecision::decision)
+            .filter(Ordered.class::isInstance)
+            .map(one -> Arrays.stream(((Ordered) one).order()).map(whole::operationAt).toArray())
             .toArray(int[][]::new);
-    if (!TieRepair.repair(whole, model, orders, deadline)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        IntStream.range(0, orders.length)
-            .mapToObj(i -> parts.get(i).reordered(whole, orders[i]))
-            .toList());
+    return search
+        .find(whole, model, hints)
+        .map(
+            found ->
+                IntStream.range(0, parts.size())
+                    .mapToObj(i -> parts.get(i).reordered(whole, found.get(i)))
+                    .toList());
   }
 
-  private ObjectDecision reordered(Problem whole, int[] order) {
-    return of(key, problem, whole, algorithm, new Ordered(order, decision.steps()));
+  private ObjectDecision reordered(Problem whole, Ordered found) {
+    String name = found.steps() == 0 ? algorithm : MinConflicts.NAME;
+    return of(key, problem, whole, name, found.withMoreSteps(decision.steps()));
   }
 }

@@ -3,12 +3,18 @@ package dev.ordeal.checkers.linearizable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.bench.OrdinaryLog;
+import dev.ordeal.bench.histories.Shape;
+import dev.ordeal.bench.histories.Subject;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests histories in which most operations begin in the tick in which their client's last ended.
@@ -33,13 +39,49 @@ class CoarseClockTest {
     "10, 1, 0, 0.05",
     "10, 1, 5, 0",
     "10, 1, 5, 0.05",
-    "1, 1, 5, 0.05"
+    "1, 1, 5, 0.05",
+    "1, 1, 5, 0",
+    "10, 5, 5, 0.05",
+    "10, 10, 5, 0.05",
+    "10, 20, 5, 0.05",
+    "10, 10, 5, 0",
+    "10, 10, 0, 0.05",
+    "10, 20, 0, 0.05"
   })
   void an_ordinary_log_is_decided(int keys, int tickMillis, int values, double timeouts) {
     var log = new OrdinaryLog(1_000, 16, keys, tickMillis * MILLISECOND, values, timeouts);
     for (long seed = 1; seed <= 2; seed++) {
       assertThat(check(log.history(seed, false))).as("seed %d", seed).isEqualTo(Validity.VALID);
       assertThat(check(log.history(seed, true))).as("seed %d", seed).isEqualTo(Validity.INVALID);
+    }
+  }
+
+  /** Some of these histories need an indeterminate write and then an indeterminate cas. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 50})
+  void a_long_log_with_ticks_of_ten_operations_is_valid(int values) {
+    var log = new OrdinaryLog(10_000, 16, 10, 10 * MILLISECOND, values, 0.05);
+    var checker = Linearizable.of(Independent.casRegisters());
+    for (long seed = 1; seed <= 10; seed++) {
+      var verdict = checker.check(log.history(seed, false));
+      assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.VALID);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"counter", "priority-queue", "mutex"})
+  void other_models_are_decided_if_each_tick_is_logged_client_by_client(String name) {
+    var subject = Subject.named(name);
+    for (long seed = 1; seed <= 3; seed++) {
+      var shape = new Shape(seed, 500, 16, 1, 0, -1, false, false, true, MILLISECOND);
+      var original = subject.history(shape);
+      var history = History.builder();
+      IntStream.range(0, original.size())
+          .mapToObj(original::get)
+          .sorted(Comparator.comparingLong(Op::time).thenComparingInt(Op::process))
+          .forEachOrdered(history::add);
+      var verdict = Linearizable.of(subject.model()).check(history.build());
+      assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.VALID);
     }
   }
 

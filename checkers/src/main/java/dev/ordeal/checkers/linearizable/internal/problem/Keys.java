@@ -61,7 +61,12 @@ public final class Keys {
 
   /** Builds the subproblem of the object with the given index in {@link #names}. */
   public Problem part(int object) {
-    return whole.part(Arrays.copyOfRange(operations, start[object], start[object + 1]), accesses);
+    return whole.part(members(object), accesses);
+  }
+
+  /** Returns the operations of the object with the given index, in ascending order. */
+  public int[] members(int object) {
+    return Arrays.copyOfRange(operations, start[object], start[object + 1]);
   }
 
   /**

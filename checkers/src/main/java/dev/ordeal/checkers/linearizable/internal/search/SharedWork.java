@@ -43,6 +43,11 @@ public final class SharedWork {
     return deadline;
   }
 
+  /** Returns the remaining units. */
+  long left() {
+    return left;
+  }
+
   public boolean isSpent() {
     return left <= 0;
   }
