@@ -63,11 +63,7 @@ public record MinConflicts(long budgetSteps, Deadline deadline) {
     } else if (Arrays.stream(hints).allMatch(order -> ascends(order, merged))) {
       return Optional.of(ordered(hints, 0));
     }
-    // The more ties there are, the less an order that ignores them resembles a solution.
-    long tied = IntStream.range(0, keyOf.length).filter(one -> problem.touching(one) >= 0).count();
-    return 2 * tied > keyOf.length
-        ? from.apply(start.spread()).or(() -> from.apply(merged))
-        : from.apply(merged).or(() -> from.apply(start.spread()));
+    return from.apply(merged).or(() -> from.apply(start.spread()));
   }
 
   private static int[] keyOf(Problem problem, Model<?> model) {
