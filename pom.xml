@@ -317,20 +317,6 @@
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
-          <executions>
-            <!-- Maven's default execution would run first in its phase, before the sources and Javadoc are packaged. -->
-            <execution>
-              <id>default-install</id>
-              <phase>none</phase>
-            </execution>
-            <execution>
-              <id>all-artifacts</id>
-              <phase>install</phase>
-              <goals>
-                <goal>install</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
@@ -419,7 +405,6 @@
           <executions>
             <execution>
               <id>sources</id>
-              <phase>install</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -440,7 +425,6 @@
           <executions>
             <execution>
               <id>javadoc</id>
-              <phase>install</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -589,16 +573,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <!-- In the phase install, in this order, so that verify does not wait for them. -->
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-install-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -615,7 +589,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- Reports the errors that would otherwise fail Javadoc generation in the install phase. -->
+                <!-- Reports the errors that would otherwise fail the Javadoc of a release. -->
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -681,6 +655,16 @@
         <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
         <altDeploymentRepository>release::file:${release.directory}</altDeploymentRepository>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Ordeal in projects as users have them: mvn verify -Pprojects -Dprojects=boot-3.2.12 -->
@@ -739,6 +723,16 @@
       </activation>
       <properties>
         <ordeal.waive>link-unmeasured</ordeal.waive>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Windows does not list a process's connections to Ordeal at all. -->
+      <id>windows</id>
+      <activation>
+        <os><family>windows</family></os>
+      </activation>
+      <properties>
+        <ordeal.waive>link-unmeasured,link-unverified</ordeal.waive>
       </properties>
     </profile>
     <profile>
