@@ -1,6 +1,6 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ public interface PlanReader {
 
   /** Returns the value of {@code -Dordeal.plan}, if it is set. It overrides a trial's own plan. */
   static Optional<String> fromProperty() {
-    return Settings.find(PROPERTY);
+    return Setting.PLAN.find();
   }
 
   /**

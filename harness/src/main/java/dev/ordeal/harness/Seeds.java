@@ -1,7 +1,7 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,11 +80,12 @@ public final class Seeds {
    */
   public static Seeds configured(int defaultCount) {
     String text =
-        Settings.find(PROPERTY)
-            .or(() -> Settings.find(Trial.SEED_PROPERTY).map(one -> one + "-" + one))
+        Setting.SEEDS
+            .find()
+            .or(() -> Setting.SEED.find().map(one -> one + "-" + one))
             .orElse(Integer.toString(defaultCount));
-    Seeds all = of(text, Settings.find(FIRST).map(Seeds::parseFirst).orElse(1L));
-    return Settings.find(SHARD).map(all::shard).orElse(all);
+    Seeds all = of(text, Setting.SEEDS_FIRST.find().map(Seeds::parseFirst).orElse(1L));
+    return Setting.SHARD.find().map(all::shard).orElse(all);
   }
 
   /**
@@ -123,7 +124,7 @@ public final class Seeds {
 
   /** Returns the position of this machine's shard, counted from 0. */
   static int shardIndex() {
-    return Settings.find(SHARD).map(text -> parseShard(text)[0] - 1).orElse(0);
+    return Setting.SHARD.find().map(text -> parseShard(text)[0] - 1).orElse(0);
   }
 
   /** Returns the index and the count of a shard. */

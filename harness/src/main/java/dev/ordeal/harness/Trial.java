@@ -6,7 +6,6 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
-import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
@@ -14,7 +13,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -507,7 +506,9 @@ public final class Trial {
     var settings = new LinkedHashMap<String, String>();
     settings.put(SEED_PROPERTY, Long.toString(seed));
     said.ifPresent(plan -> settings.put(PlanReader.PROPERTY, plan));
-    Settings.find(AccessMode.SETTING).ifPresent(mode -> settings.put(AccessMode.SETTING, mode));
+    Setting.CONTAINERS_DIRECT
+        .find()
+        .ifPresent(mode -> settings.put(Setting.CONTAINERS_DIRECT.property(), mode));
     return again.apply(settings);
   }
 
@@ -535,7 +536,7 @@ public final class Trial {
   }
 
   private static Optional<Long> seedFromProperty() {
-    return Settings.find(SEED_PROPERTY).map(Trial::parseSeed);
+    return Setting.SEED.find().map(Trial::parseSeed);
   }
 
   private static long parseSeed(String text) {

@@ -1,5 +1,6 @@
 package dev.ordeal.results;
 
+import dev.ordeal.results.internal.shared.Setting;
 import dev.ordeal.results.run.BoundedFiles;
 import dev.ordeal.results.run.RunSummary;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class RunStore {
    * results/runs} under the working directory.
    */
   public static RunStore standard() {
-    return at(Path.of(Settings.find("ordeal.results").orElse("results/runs")));
+    return at(Path.of(Setting.RESULTS.find().orElse("results/runs")));
   }
 
   /** Returns the store in the given directory, which is created with the first run. */

@@ -7,9 +7,6 @@ public enum AccessMode {
   /** Through the gateway's tunnel. */
   INDIRECT;
 
-  /** The setting whose value {@code false} selects {@link #INDIRECT}. */
-  public static final String SETTING = "ordeal.containers.direct";
-
   /** Returns the mode's name for the description of a cluster. */
   public String describe() {
     return this == DIRECT ? "direct mode" : "indirect mode";

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal;
 
+import dev.ordeal.results.internal.shared.Setting;
 import java.nio.file.Path;
 
 /** The folder for generated files that later runs can reuse. */
@@ -12,7 +13,7 @@ public final class CacheFolder {
    * names.
    */
   public static Path path() {
-    var set = System.getProperty("ordeal.cache");
+    var set = Setting.CACHE.find().orElse(null);
     return (set != null ? Path.of(set) : Path.of(System.getProperty("user.home"), ".cache"))
         .resolve("ordeal")
         .toAbsolutePath();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.results.internal.shared.Setting;
 import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,15 +12,12 @@ import java.util.StringJoiner;
 /** The build tool that runs the tests in this JVM. Creates the command that reruns one test. */
 interface Build {
 
-  /** The system property that overrides the command: the text before {@code Class#method}. */
-  String SAID = "ordeal.again";
-
   /** Returns a shell command that reruns a test with the given system properties. */
   String again(TestName test, Map<String, String> settings);
 
   /** Detects the build tool that runs the tests in this JVM. */
   static Build here() {
-    String said = System.getProperty(SAID, "");
+    String said = Setting.AGAIN.find().orElse("");
     return said.isEmpty() ? of(System.getProperties(), System.getenv()) : said(said);
   }
 

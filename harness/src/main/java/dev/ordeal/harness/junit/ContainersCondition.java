@@ -1,6 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.results.internal.shared.Setting;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -10,15 +11,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The condition behind {@link RequiresContainers}. */
 final class ContainersCondition implements ExecutionCondition {
-  private static final String SETTING = "ordeal.containers";
+  private static final String SETTING = Setting.CONTAINERS.property();
   private static final AtomicBoolean SAID = new AtomicBoolean();
 
   ContainersCondition() {}
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    var wish =
-        context.getConfigurationParameter(SETTING).orElseGet(() -> System.getProperty(SETTING, ""));
+    var wish = context.getConfigurationParameter(SETTING).or(Setting.CONTAINERS::find).orElse("");
     return decide(wish, ContainerEngine::problem);
   }
 

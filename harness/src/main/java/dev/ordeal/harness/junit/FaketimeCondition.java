@@ -2,6 +2,7 @@ package dev.ordeal.harness.junit;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.clock.Faketime;
+import dev.ordeal.results.internal.shared.Setting;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -13,8 +14,9 @@ final class FaketimeCondition implements ExecutionCondition {
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     var wish =
         context
-            .getConfigurationParameter("ordeal.clocks")
-            .orElseGet(() -> System.getProperty("ordeal.clocks", "auto"));
+            .getConfigurationParameter(Setting.CLOCKS.property())
+            .or(Setting.CLOCKS::find)
+            .orElse("auto");
     if (wish.equals("required")) {
       return ConditionEvaluationResult.enabled("ordeal.clocks is required");
     }

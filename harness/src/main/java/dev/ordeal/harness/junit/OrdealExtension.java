@@ -3,7 +3,7 @@ package dev.ordeal.harness.junit;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -164,7 +164,7 @@ public final class OrdealExtension
    */
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    var asked = Settings.find(TestName.INVOCATION).orElse("");
+    var asked = Setting.INVOCATION.find().orElse("");
     var own = context.getTestMethod().map(method -> TestName.invocation(context)).orElse("");
     return asked.isEmpty() || own.isEmpty() || (asked + ".").startsWith(own + ".")
         ? ConditionEvaluationResult.enabled("this invocation is selected")

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.results.internal.shared.Setting;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 record TestName(Class<?> type, String method, String invocation) {
   /** The system property that picks one invocation of a parameterized or repeated test. */
-  static final String INVOCATION = "ordeal.invocation";
+  static final String INVOCATION = Setting.INVOCATION.property();
 
   private static final Pattern INVOCATIONS = Pattern.compile("-template-invocation:#(\\d+)]");
 

@@ -7,7 +7,7 @@ import dev.ordeal.harness.TrialAccess;
 import dev.ordeal.harness.UnstoredRuns;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints;
 import dev.ordeal.nemesis.internal.text.TimeText;
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -148,7 +148,8 @@ public final class Exploration {
     var runner = new Runner(variants, Exploration::reproducing, failsOnCrash);
     var report = new Report(runner, TrialAccess.isQuiet(trial));
     ExplorationResult result =
-        Settings.find(Scenario.PROPERTY)
+        Setting.SCENARIO
+            .find()
             .map(Scenario::parse)
             .map(report::replayed)
             .orElseGet(() -> search(runner, report, budget));

@@ -6,6 +6,7 @@ import dev.ordeal.harness.generator.Load;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Timeline;
 import dev.ordeal.nemesis.internal.text.TimeText;
+import dev.ordeal.results.internal.shared.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ record Scenario(
     long seed, int clients, Load load, Duration time, List<Integer> options, Timeline plan) {
 
   /** The system property that makes an exploration run only one scenario. */
-  static final String PROPERTY = "ordeal.scenario";
+  static final String PROPERTY = Setting.SCENARIO.property();
 
   private static final Pattern TEXT =
       Pattern.compile(

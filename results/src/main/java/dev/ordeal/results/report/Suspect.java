@@ -5,6 +5,7 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.FirstStartReport;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.shared.Setting;
 import dev.ordeal.results.internal.shared.ShellSyntax;
 import dev.ordeal.results.run.RunInfo.ServiceInfo;
 import java.util.List;
@@ -107,6 +108,6 @@ record Suspect(String text, boolean isCulprit, Optional<String> plan, List<Appli
   /** Returns the option that injects only this fault, unless that is what the run did. */
   Optional<String> confirmation() {
     return plan.filter(any -> !isCulprit)
-        .map(text -> ShellSyntax.local().property("ordeal.plan", text));
+        .map(text -> ShellSyntax.local().property(Setting.PLAN.property(), text));
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Privilege;
+import dev.ordeal.results.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -15,7 +16,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class PacketSupport {
   /** The system property that selects a user namespace even for root. */
-  static final String USER_NAMESPACE = "ordeal.packets.userns";
+  static final String USER_NAMESPACE = Setting.PACKETS_USERNS.property();
 
   private static final String CONTAINERS =
       "use ContainerBackend, whose packets() needs only a container engine";
@@ -62,7 +63,7 @@ public final class PacketSupport {
   private boolean isPrivileged() {
     return platform.has(Privilege.SYS_ADMIN)
         && platform.has(Privilege.NET_ADMIN)
-        && !Boolean.getBoolean(USER_NAMESPACE);
+        && !Boolean.parseBoolean(Setting.PACKETS_USERNS.find().orElse(""));
   }
 
   /** Returns the fix for a failed attempt to create the network. */

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
+import dev.ordeal.results.internal.shared.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -59,7 +60,7 @@ public final class Faketime {
               + platform.os()
               + ", use the simulated backend");
     }
-    var told = System.getProperty("ordeal.faketime");
+    var told = Setting.FAKETIME.find().orElse(null);
     if (told != null) {
       var library = Path.of(told).toAbsolutePath();
       if (Files.isReadable(library)) {
@@ -83,7 +84,7 @@ public final class Faketime {
       return true;
     } catch (SetupFailure missing) {
       // A wrong path must be reported.
-      return System.getProperty("ordeal.faketime") != null;
+      return Setting.FAKETIME.find().isPresent();
     }
   }
 

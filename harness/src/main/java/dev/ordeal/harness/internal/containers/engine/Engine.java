@@ -3,12 +3,11 @@ package dev.ordeal.harness.internal.containers.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Proc;
-import dev.ordeal.results.Settings;
 import dev.ordeal.results.internal.shared.Daemons;
+import dev.ordeal.results.internal.shared.Setting;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -123,8 +122,10 @@ public final class Engine {
     var transport = factory.getTransportConfig();
     var client = DockerClientProviderStrategy.getClientForConfig(transport);
     var api = new EngineApi(transport.getDockerHost(), transport.getSslConfig());
-    boolean hostKnown = EngineHost.settle(client, api.host(), environment);
     var early = new Engine(client, api, "");
+    // An engine for Windows containers counts as none, so that container tests are skipped.
+    early.architecture();
+    boolean hostKnown = EngineHost.settle(client, api.host(), environment);
     new EnginePreparation(new Images(early), environment, hostKnown).prepare();
     return new Engine(factory.client(), api, factory.dockerHostIpAddress());
   }
@@ -216,7 +217,7 @@ public final class Engine {
    * id. Its address is not unique: a remote or rootless engine may use the same one.
    */
   public boolean isAttachedTo(String network) {
-    if (Settings.find(AccessMode.SETTING).filter("false"::equals).isPresent()) {
+    if (Setting.CONTAINERS_DIRECT.find().filter("false"::equals).isPresent()) {
       return false;
     }
     try {

@@ -7,6 +7,7 @@ import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.results.internal.shared.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import java.util.regex.Pattern;
  */
 public record SidecarImage(String dockerfile, SortedMap<String, Path> files) {
   /** The system property that names a ready-made image. */
-  public static final String SETTING = "ordeal.packets.image";
+  public static final String SETTING = Setting.PACKETS_IMAGE.property();
 
   private static final String BASE = "alpine:3.22";
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
@@ -44,7 +45,7 @@ public record SidecarImage(String dockerfile, SortedMap<String, Path> files) {
   /** Returns the name of an image on the engine, which is pulled or built if necessary. */
   static synchronized String on(Engine engine) {
     var images = new Images(engine);
-    var chosen = System.getProperty(SETTING, "");
+    var chosen = Setting.PACKETS_IMAGE.find().orElse("");
     if (!chosen.isBlank()) {
       return images.require(chosen);
     }

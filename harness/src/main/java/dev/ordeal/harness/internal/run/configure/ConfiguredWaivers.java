@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.run.configure;
 
 import dev.ordeal.checkers.verdict.internal.shared.Waivers;
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Setting;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +16,7 @@ public final class ConfiguredWaivers {
    */
   public static List<String> addedTo(List<String> own) {
     var configured =
-        Settings.find("ordeal.waive").stream()
+        Setting.WAIVE.find().stream()
             .flatMap(codes -> Stream.of(codes.split(",", -1)))
             .map(String::strip)
             .toList();
