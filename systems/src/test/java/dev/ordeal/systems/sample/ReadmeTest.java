@@ -50,7 +50,10 @@ class ReadmeTest {
             below(ROOT.resolve("docs"), ".md"),
             inside(ROOT.resolve("examples")).map(example -> example.resolve("README.md")),
             inside(ROOT).map(module -> module.resolve("README.md")),
-            inside(ROOT.resolve("harness")).map(module -> module.resolve("README.md")))
+            Stream.of(ROOT.resolve("CONTRIBUTING.md")),
+            Stream.of("harness", "systems", "testing")
+                .flatMap(parent -> inside(ROOT.resolve(parent)))
+                .map(module -> module.resolve("README.md")))
         .flatMap(pages -> pages)
         .filter(Files::exists)
         .sorted()
@@ -90,6 +93,19 @@ class ReadmeTest {
         .as("links in %s", page)
         .extracting(MatchResult::group)
         .allMatch(link -> leadsSomewhere(page, link));
+  }
+
+  @Test
+  void the_manual_is_short() {
+    assertThat(words("")).isLessThanOrEqualTo(50_000);
+    assertThat(words("start") + words("writing") + words("running")).isLessThanOrEqualTo(15_000);
+    assertThat(words("running/verdicts.md")).isLessThanOrEqualTo(1_000);
+  }
+
+  private static int words(String part) {
+    return below(ROOT.resolve("docs").resolve(part), ".md")
+        .mapToInt(page -> read(page).strip().split("\\s+").length)
+        .sum();
   }
 
   /** The example copies the service, which this module also runs in simulation and mutates. */
