@@ -42,11 +42,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the verdict on nodes that crash without being killed by the nemesis. */
 @Timeout(180)
 @Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class CrashTest {
   private static final String WORK = "work";
   private static final String FINISH = "finish";

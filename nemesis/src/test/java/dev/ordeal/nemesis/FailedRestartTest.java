@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the verdict on nodes that fail to restart. Also tests the trial's setup hook. */
 @Timeout(180)
 @Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class FailedRestartTest {
   private static final String CAUSE = "bad checksum in " + "a/very/long/path/".repeat(10) + "wal";
   private static final Plan KILL_N2 = once(Fault.kill(Targets.named("n2")));

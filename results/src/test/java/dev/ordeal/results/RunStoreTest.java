@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunStoreTest {
@@ -149,6 +151,7 @@ class RunStoreTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void a_link_that_leads_out_of_the_store_or_in_a_circle_is_not_followed() throws IOException {
     Path outside = Files.createDirectories(temp.resolve("outside/lock/2026-11-21T10.22.31.123Z"));
     Files.writeString(outside.resolve("run.json"), "{}");

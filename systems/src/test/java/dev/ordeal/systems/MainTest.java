@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +106,7 @@ class MainTest {
 
   @Test
   @Timeout(120)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs ulimit")
   void without_file_descriptors_a_node_rests_and_serves_again_when_there_are_some()
       throws Exception {
     Process child = node(List.of("sh", "-c", "ulimit -n 150; exec \"$@\"", "sh"));

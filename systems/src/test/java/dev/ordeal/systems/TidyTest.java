@@ -122,6 +122,18 @@ class TidyTest {
   }
 
   @Test
+  void a_unit_test_that_needs_posix_declares_its_platforms() throws IOException {
+    var posix = Pattern.compile("\"/(bin|proc)/|\"sh\", \"-c\"|Files\\.createSymbolicLink");
+    var declared = Pattern.compile("OnOs\\(|\n@Tag\\(|assume[A-Z]");
+    for (Path file : sources("src/test/java")) {
+      String text = Files.readString(file);
+      if (file.toString().endsWith("Test.java") && posix.matcher(text).find()) {
+        assertThat(declared.matcher(text).find()).as("%s needs @DisabledOnOs", file).isTrue();
+      }
+    }
+  }
+
+  @Test
   void every_package_says_what_lives_there() throws IOException {
     var offences = new ArrayList<Path>();
     for (Path file : sources("src/main/java")) {

@@ -38,9 +38,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the outcome of a trial whose child processes or link proxies fail. */
 @Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class ProcessFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);
 

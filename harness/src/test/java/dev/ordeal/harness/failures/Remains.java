@@ -1,5 +1,6 @@
 package dev.ordeal.harness.failures;
 
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,9 @@ record Remains(Set<String> all) {
         .filter(thread -> thread.getName().startsWith("ordeal-"))
         .filter(thread -> !thread.getName().startsWith("ordeal-rpc"))
         .forEach(thread -> all.add("thread " + thread.getId() + " " + thread.getName()));
+    if (!Platform.current().isLinux()) {
+      return new Remains(all);
+    }
     addPorts(all);
     try (var mounts = Files.lines(Path.of("/proc/self/mountinfo"))) {
       mounts

@@ -20,8 +20,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the outcome of a trial whose run store is unwritable, full, or deleted during the run. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes open files, and creates symbolic links")
 class StoreFailuresTest extends Matrix {
 
   /** Enough space for the run's description, the verdict, and four disk pages of history. */
@@ -86,10 +89,13 @@ class StoreFailuresTest extends Matrix {
             "make it writable",
             "-Dordeal.results=DIR"),
         Failure.of(
-            "the store cannot be written",
+            "the store cannot be created",
             SETUP_FAILURE,
-            (sound, bench) -> sound.store(RunStore.at(Path.of("/proc/ordeal"))),
-            "cannot create a run directory in /proc/ordeal",
+            (sound, bench) -> {
+              var file = Files.createFile(bench.store().resolveSibling("file"));
+              return sound.store(RunStore.at(file.resolve("runs")));
+            },
+            "cannot create a run directory in",
             "-Dordeal.results=DIR"),
         Failure.of(
             "the journal cannot be made",
@@ -148,7 +154,7 @@ class StoreFailuresTest extends Matrix {
 
   /** Puts a dangling symbolic link where the history file will be created. */
   private static void block(Path run) throws IOException {
-    Files.createSymbolicLink(run.resolve("history.jsonl"), Path.of("/proc/ordeal"));
+    Files.createSymbolicLink(run.resolve("history.jsonl"), run.resolve("missing/file"));
   }
 
   private static void delete(Path folder) {

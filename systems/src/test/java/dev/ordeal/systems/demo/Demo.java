@@ -7,6 +7,7 @@ import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
@@ -72,10 +73,16 @@ public final class Demo {
 
   /** Runs the demo, and exits with status 1 if a verdict is not the expected one. */
   public static void main(String[] arguments) {
-    System.out.println(
-        "Each system runs as five processes. Its buggy version must be INVALID, and its correct"
-            + " version VALID.");
-    System.exit(new Demo(Clusters::processes, System.out).run(SCENARIOS) ? 0 : 1);
+    // Windows cannot pause a process.
+    boolean isReal = Platform.current().isPosix();
+    System.out.printf(
+        "Each system runs as five %s. Its buggy version must be INVALID, and its correct"
+            + " version VALID.%n",
+        isReal ? "processes" : "simulated nodes");
+    System.exit(
+        new Demo(isReal ? Clusters::processes : Clusters::simulated, System.out).run(SCENARIOS)
+            ? 0
+            : 1);
   }
 
   /** Runs the scenarios, and returns whether every verdict was the expected one. */

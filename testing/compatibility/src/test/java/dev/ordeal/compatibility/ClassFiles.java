@@ -53,9 +53,13 @@ record ClassFiles(SortedMap<String, byte[]> byName) {
             && type.permittedSubclasses.stream().allMatch(this::isClosed);
   }
 
-  ClassNode type(String name) { var type = new ClassNode(); new ClassReader(byName.get(name)).accept(type, ClassReader.SKIP_CODE); return type; }
+  ClassNode type(String name) {
+    var type = new ClassNode();
+    new ClassReader(byName.get(name)).accept(type, ClassReader.SKIP_CODE);
+    return type;
+  }
 
-/** Writes the classes as a jar, and returns its path. */
+  /** Writes the classes as a jar, and returns its path. */
   Path writeJar(Path jar) throws IOException {
     try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
       out.setLevel(0);

@@ -77,7 +77,7 @@ class CompatibilityTest {
                 .forEach(m -> m.exceptions.add("java/io/IOException")));
     change(changed, "harness/cluster/Storage", t -> t.visitPermittedSubclass("dev/ordeal/Only"));
     change(changed, "history/Op", t -> t.visitRecordComponent("added", "I", null));
-changed.byName().remove("dev/ordeal/results/report/Shell");
+    changed.byName().remove("dev/ordeal/results/report/Shell");
 
     var older = BaselineReader.read(Files.readAllLines(BASELINES.resolve("44d2ffe2.txt")));
     assertThat(Incompatibilities.between(older, changed, scratch))
@@ -86,7 +86,8 @@ changed.byName().remove("dev/ordeal/results/report/Shell");
             "dev.ordeal.harness.cluster.Clocks.added(): METHOD_ADDED_TO_INTERFACE",
             "dev.ordeal.workloads.Counters.exact(): METHOD_NOW_THROWS_CHECKED_EXCEPTION",
             "dev.ordeal.harness.cluster.Storage: CLASS_NOW_NOT_EXTENDABLE",
-            "dev.ordeal.history.Op: RECORD_COMPONENTS_CHANGED", "dev.ordeal.results.report.Shell: CLASS_REMOVED");
+            "dev.ordeal.history.Op: RECORD_COMPONENTS_CHANGED",
+            "dev.ordeal.results.report.Shell: CLASS_REMOVED");
   }
 
   @Test

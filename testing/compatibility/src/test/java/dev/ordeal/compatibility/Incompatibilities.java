@@ -1,6 +1,5 @@
 package dev.ordeal.compatibility;
 
-import org.objectweb.asm.tree.ClassNode;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Lists the changes that japicmp considers source or binary incompatible. */
 final class Incompatibilities {
@@ -73,8 +73,10 @@ final class Incompatibilities {
       found.add(name + ": " + JApiCompatibilityChangeType.CLASS_NOW_NOT_EXTENDABLE);
     }
     // Nor that a record has gained a component, which breaks record patterns.
-if (newer.byName().containsKey(path) && hasNewComponents(older.type(path), newer.type(path))) { found.add(name + ": RECORD_COMPONENTS_CHANGED"); }
-add(name, type, found);
+    if (newer.byName().containsKey(path) && hasNewComponents(older.type(path), newer.type(path))) {
+      found.add(name + ": RECORD_COMPONENTS_CHANGED");
+    }
+    add(name, type, found);
     add(name, type.getSuperclass(), found);
     type.getInterfaces()
         .forEach(i -> add(name + " implements " + i.getFullyQualifiedName(), i, found));
@@ -99,10 +101,15 @@ add(name, type, found);
   }
 
   private static boolean hasNewComponents(ClassNode older, ClassNode newer) {
-return newer.recordComponents != null && "java/lang/Record".equals(older.superName) && newer.recordComponents.stream().anyMatch(component -> older.methods.stream().noneMatch(method -> method.name.equals(component.name)));
-}
+    return newer.recordComponents != null
+        && "java/lang/Record".equals(older.superName)
+        && newer.recordComponents.stream()
+            .anyMatch(
+                component ->
+                    older.methods.stream().noneMatch(method -> method.name.equals(component.name)));
+  }
 
-private static void addBehavior(String name, JApiBehavior behavior, List<String> found) {
+  private static void addBehavior(String name, JApiBehavior behavior, List<String> found) {
     add(name, behavior, found);
     behavior.getGenericTemplates().forEach(template -> add(name, template, found));
     behavior.getParameters().forEach(parameter -> add(name, parameter, found));

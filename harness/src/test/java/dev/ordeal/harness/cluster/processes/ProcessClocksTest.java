@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the clock conformance tests on the process backend. */
@@ -33,6 +35,7 @@ class ProcessClocksTest extends ClockConformance {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
   void a_silent_node_that_hangs_is_reported_with_a_hint(@TempDir Path logs) {
     var silent =
         ProcessBackend.of(1, place -> List.of("/bin/sh", "-c", "exec sleep 60"))

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how nodes get the agent, and what remains of it when the harness ends. */
@@ -36,6 +38,7 @@ class AgentLaunchTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
   void a_jvm_that_a_script_starts_has_the_agent_and_another_program_has_an_obstacle()
       throws IOException {
     // Like any program that is not a JVM, the second node does not read the variable.
