@@ -66,7 +66,8 @@ public final class RunStore {
 
   /**
    * Creates the directory for a new run of a trial, named after its start time. If that name is
-   * taken, the next free millisecond is used.
+   * taken, the next free millisecond is used. In the trial's name, a dash replaces each sequence of
+   * characters other than ASCII letters, digits, dots, dashes and underscores.
    *
    * @throws UncheckedIOException if the directory cannot be created
    */
@@ -135,6 +136,11 @@ public final class RunStore {
    * machines that each ran a trial with different seeds. Runs are found at any depth below the
    * other store's root. A run that is already present is skipped, an unfinished copy is replaced by
    * a more complete one, and two copies that contradict each other are both kept.
+   *
+   * <p>The other root may also be the directory of one trial or one run. Corrupt runs are copied
+   * too, so that they appear in listings. A run cannot be copied if its files cannot be read, if it
+   * lies behind a symbolic link, or if it has neither a readable {@code run.json} nor a path {@code
+   * <trial>/<time>}.
    *
    * @return the number of runs copied
    * @throws UncheckedIOException if a run cannot be copied; all other runs are copied first

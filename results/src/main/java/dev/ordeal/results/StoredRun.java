@@ -28,6 +28,11 @@ import java.util.function.Function;
 /**
  * Reads a stored run, finished or not. Nothing is cached: each method reads the files that it
  * needs.
+ *
+ * <p>Unknown JSON fields are ignored. A file is rejected if it has a duplicate field or is too
+ * large: the limits are 4 MiB for {@code run.json}, 64 MiB for {@code verdict.json} and 16 MiB for
+ * one line of the history. To stay within its limit, a very large verdict keeps only its first 100
+ * anomalies, and states that.
  */
 public final class StoredRun {
   private final Path directory;
@@ -154,6 +159,13 @@ public final class StoredRun {
    * Returns the measurements that the nodes reported in their logs: how long the phases of their
    * work took, and other metrics.
    *
+   * <p>A log line reports a timing if it ends like {@code phase prepare took 12.345ms}, and another
+   * metric if it ends like {@code figure queue was 17} or {@code figure votes was 3 of 5 nodes}. A
+   * name has at most 40 letters, digits and characters of {@code _./:+-}. Only the first 64 phases
+   * and the first 64 other metrics are kept. Only lines of up to 1,000 bytes in the first 256 MiB
+   * of each log are read. The median and p99 of a phase are accurate to 1 %, and its count and
+   * maximum are exact.
+   *
    * @throws CorruptRunException if run.json cannot be read
    */
   public NodeWork work() {
@@ -208,6 +220,26 @@ public final class StoredRun {
   /**
    * Renders the run as a self-contained HTML report.
    *
+   * <p>Of a run with more than 20,000 operations, the report contains those nearest to the anomaly,
+   * and shows only the density of the others. {@link #pages} renders other time ranges.
+   *
+   * <p>The checker's model computes the column {@code value after} from an order of the operations
+   * that is consistent with their results. A result that fits no such order is marked, and leaves
+   * the value unchanged. If too many orders are possible, the value is {@code unknown}. For
+   * transactions, the column shows the values that they read and wrote, in order of completion. In
+   * a run with more than 20,000 operations, values are computed only for the keys of its anomalies,
+   * and not for transactions.
+   *
+   * <p>The sequence diagram of a simulated run considers only messages that happened before an
+   * operation of the witness, in Lamport's sense. It shows at most 8 operations with 60 rows of
+   * their messages, and the 6 faults, 8 node events and 40 rows of other messages that are nearest
+   * to them. The traffic of other operations appears only if it was lost or late. An arrow is
+   * labelled with the message's field {@code type}, or else with its field names. It runs down
+   * beside a lane if the receiver handled the message only after the rows that it passes. Messages
+   * are folded as similar if they repeat the link, type, field names, boolean values and fate (on
+   * time, late or lost) of an earlier one. A simulation keeps only its latest 200,000 messages, and
+   * their bodies up to about a million values. If the anomaly is older, run a shorter trial.
+   *
    * @throws CorruptRunException if a file cannot be read
    */
   public String page() {
@@ -232,6 +264,35 @@ public final class StoredRun {
 
   /**
    * Returns the verdict text, or a summary of the run if it has no verdict.
+   *
+   * <p>To fit the screen, the text omits some operations, long values and general notes. Errors,
+   * reasons and log lines are complete, except for the middle of a line of more than 2,000
+   * characters or of a message of more than 60 lines. The witness of a data loss includes the first
+   * kill, power loss or disk loss after the lost write, or else the first other fault after it.
+   *
+   * <p>Passwords in options, URLs, JAAS settings and {@code Authorization} headers are redacted, as
+   * they are in messages and in the HTML report. The value of a variable such as {@code
+   * DB_PASSWORD} is replaced wherever it occurs, unless it has fewer than 6 characters, is a word
+   * of at most 8 letters, or equals the value of an ordinary variable.
+   *
+   * <p>The faults of one step of a plan, and up to four faults that overlap, are blamed together.
+   * The first rule that applies chooses the {@code suspect}:
+   *
+   * <ol>
+   *   <li>If the load had met no fault, and the default plan had crashed the first start: no fault,
+   *       and less likely that crash.
+   *   <li>If a check of the recovery never passed, and the anomaly is neither a data loss nor an
+   *       older outage: the fault or step before that check.
+   *   <li>If a node cannot start: its first crash since it last served a client.
+   *   <li>For {@code no-progress}, or if no operation of the witness succeeded: the first fault
+   *       since the failing function last succeeded that was not followed by a period without
+   *       errors.
+   *   <li>If an element is lost: the first fault after the element was last read. If that is a
+   *       crash or a fault at a point, it must also follow the addition of the youngest element
+   *       that disappeared with it.
+   *   <li>If an invariant lists the ids of operations: the fault during or after the first of them.
+   *   <li>Otherwise: the fault during which the witness began, or else the next, or else the last.
+   * </ol>
    *
    * @throws CorruptRunException if a file cannot be read
    * @throws UncheckedIOException if a file is deleted while it is being read

@@ -162,6 +162,23 @@ public enum HistoryFormat {
   /**
    * Writes a history in this format as UTF-8. Does not close the stream.
    *
+   * <p>An export adapts the history so that the other tool interprets it as Ordeal does:
+   *
+   * <ul>
+   *   <li>In {@link #EDN}, the completion of a failed operation, and of a successful {@code write},
+   *       {@code cas}, {@code add} or {@code enqueue}, repeats the input. An {@code ok} {@code cas}
+   *       that returned false becomes a {@code fail}.
+   *   <li>In {@link #PORCUPINE_KV}, failed operations and indeterminate reads get an additional
+   *       field, so that Porcupine skips them. A {@code get} that returned nil returns an empty
+   *       string. Faults are omitted.
+   *   <li>Among ops with equal times, invocations precede completions, because Jepsen, Knossos,
+   *       Elle and Porcupine use only the order of the lines.
+   * </ul>
+   *
+   * <p>Importing an EDN export restores the original history from two extra fields: {@code :tied
+   * true} marks ops with equal times, and {@code :ordeal} holds the original value of each field
+   * that the export changed.
+   *
    * @throws IllegalArgumentException if this format is read-only, or cannot represent the history
    */
   public void write(History history, OutputStream out) throws IOException {
