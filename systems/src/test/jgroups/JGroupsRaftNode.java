@@ -19,7 +19,7 @@ import org.jgroups.raft.StateMachine;
 /**
  * One node of jgroups-raft that takes the same writes over the same lines as the systems of this
  * module, so that {@code WritesBench} can measure it. No part of the build: see
- * docs/project/performance.md.
+ * systems/README.md.
  *
  * <p>Arguments: its name (A, B or C), the port for clients, the folder for logs, and the
  * configuration, which is beside this file.

@@ -11,7 +11,9 @@ import java.util.concurrent.CountDownLatch;
  * Runs one node of a system under test until the process is killed.
  *
  * <p>The node prints {@code n1 ready on 127.0.0.1:4001} once it accepts requests. The exit code is
- * 2 if the arguments are invalid, and 1 if the node could not start or its disk failed.
+ * 2 if the arguments are invalid, and 1 if the node could not start or its disk failed. With {@code
+ * --until-stdin-ends}, the node exits when its standard input is closed, so that it cannot outlive
+ * its parent process.
  */
 public final class Main {
   private static final int MISUSE = 2;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures the quality of the failure detectors under the same faults, and prints the metrics that
- * the manual quotes.
+ * {@code systems/README.md} quotes.
  */
 @Tag("long")
 class DetectorQualityTrial {
