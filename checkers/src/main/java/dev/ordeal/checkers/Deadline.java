@@ -19,6 +19,10 @@ import java.util.function.BooleanSupplier;
  * composed checker. A checker that may take long calls {@link #current} when it begins. Without a
  * deadline, searches are limited by a number of steps and to 160 MiB, so that the verdict is
  * deterministic. With a deadline, they may use a quarter of the maximum heap.
+ *
+ * <p>Searches, witness minimisation and the transaction checkers poll the deadline. The command
+ * line abandons any checker that is still running 3 s plus a tenth of the time limit after the
+ * deadline, and the verdict is then inconclusive.
  */
 public final class Deadline {
   /** The deadline that never expires. */

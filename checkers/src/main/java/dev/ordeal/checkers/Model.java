@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * declare properties of the behaviour that {@code step} defines, mostly to speed up checking. If in
  * doubt, keep their defaults.
  *
+ * <p>If {@code step} contradicts what one of these methods declares, the verdict is unknown and
+ * reports the contradiction, or the checker throws an exception. The checker does not verify {@link
+ * #key}, and does not verify {@link #isPure} for indeterminate calls.
+ *
  * @param <S> the type of the state, which must be immutable and have value equality
  */
 public interface Model<S> {

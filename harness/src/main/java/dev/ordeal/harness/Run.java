@@ -266,6 +266,16 @@ public final class Run {
    * injected disk, memory or membership fault explains it. A failed start of a node that was then
    * retried does not count either.
    *
+   * <p>These faults on a node explain its crash:
+   *
+   * <ul>
+   *   <li>{@code full-disk}, {@code slow-sync}, {@code exhaust-heap}, {@code starve-memory}, {@code
+   *       starve-files}, {@code fail-call}, {@code leave} and {@code replace}, while they are
+   *       active and for 2 s after their heal;
+   *   <li>{@code flip-bytes}, {@code torn-write}, {@code fail-sync} and {@code join}, at any later
+   *       time.
+   * </ul>
+   *
    * @throws ViolationError if a node crashed, or the run is invalid
    * @throws InconclusiveError if the run is inconclusive, or the backend cannot detect crashes
    */

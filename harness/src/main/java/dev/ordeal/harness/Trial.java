@@ -213,6 +213,10 @@ public final class Trial {
    * runs once per run, when all nodes are ready and before clients and faults start. It is not
    * retried. If it throws or exceeds {@link #stepTimeout(Duration)}, the run ends with a {@link
    * dev.ordeal.harness.cluster.SetupFailure}.
+   *
+   * <p>Hooks do not run again when a node restarts. Trials that share a cluster each run their own
+   * hooks. A stack lists its nodes in the order of their start, so use {@code
+   * nodes.get(0).direct("app")} to reach a service by name.
    */
   public Trial setup(SetupHook hook) {
     return with(trial -> trial.hooks = Stream.concat(hooks.stream(), Stream.of(hook)).toList());

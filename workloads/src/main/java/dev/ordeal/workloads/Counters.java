@@ -88,7 +88,13 @@ public final class Counters {
     return new Counters(connector, isGrowing, true);
   }
 
-  /** Returns a workload that checks, at every read, that no update was lost or applied twice. */
+  /**
+   * Returns a workload that checks, at every read, that no update was lost or applied twice.
+   *
+   * <p>The run is inconclusive if too many updates are indeterminate to decide linearizability. A
+   * count that goes back is always found, as it is by {@link #withinBounds}. The numbers that
+   * updates return are not checked.
+   */
   public Workload exact() {
     return workload("counter-exact", ServiceCheckers.exactCounter());
   }
@@ -104,6 +110,10 @@ public final class Counters {
   /**
    * Returns a counter workload that checks that no update was lost or applied twice. Only the reads
    * of the final phase, after all faults are healed, are checked.
+   *
+   * <p>The run is inconclusive if an earlier read was out of bounds, and indeterminate updates may
+   * hide the same error in the final reads. If the system has stale reads even without faults, only
+   * a read above all increments of a growing counter counts as such an error.
    */
   public Workload durable() {
     return workload("counter-durable", ServiceCheckers.durableCounter());

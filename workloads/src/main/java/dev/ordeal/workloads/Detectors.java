@@ -30,6 +30,21 @@ import java.time.Duration;
  * live node (accuracy). Detection time and false suspicions are reported as metrics.
  *
  * <p>The fault plan must kill nodes for longer than the time bound.
+ *
+ * <p>A restart may be slow, so for a restarted node the time bound is counted from its first
+ * response. If a fault delays or repeats messages to a node, its bound is counted from when the
+ * last of them can arrive. The final phase waits until every node responds, and then polls for the
+ * time bound plus one second. The trial's recovery time must be long enough for both.
+ *
+ * <p>The metrics are those of Chen, Toueg and Aguilera, as means over all pairs of nodes.
+ * Suspecting a paused or partitioned node counts as a mistake.
+ *
+ * <ul>
+ *   <li>{@code detection-time-ms}: from the crash of a node until another node suspects it
+ *       permanently.
+ *   <li>{@code mistake-recurrence-time-ms}: from a false suspicion of a live node to the next one.
+ *   <li>{@code mistake-duration-ms}: from a false suspicion to its withdrawal.
+ * </ul>
  */
 public final class Detectors {
   private static final Duration POLL = Duration.ofMillis(50);

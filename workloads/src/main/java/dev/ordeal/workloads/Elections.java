@@ -31,6 +31,15 @@ import java.time.Duration;
  * must check the term.
  *
  * <p>After the final heal, the nodes must agree on a leader.
+ *
+ * <p>Some node must lead within the time bound, but a follower that is still restarting has the
+ * whole recovery time to respond. The final phase ends early once the nodes have agreed for the
+ * stability period. A run in which no fault hit a leader is inconclusive.
+ *
+ * <p>It does not prove a split brain if two nodes each report themselves as leader once, because
+ * the first may have stepped down before the second took over. Two nodes led at once if node A
+ * reports itself as leader both before and after node B does. Both of A's reports must have the
+ * same term or, in a system without terms, lie within half a second of each other.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);

@@ -14,6 +14,30 @@ import org.jspecify.annotations.Nullable;
  * Generators for the final phase of a custom workload, which reads the system's state after all
  * faults are healed. Like the ready-made workloads, they poll every node until its responses
  * contain all expected data and have stopped changing, or until the recovery time is over.
+ *
+ * <p>With a correct system, the final phase ends after the stability period. If the system has lost
+ * data, the phase lasts for the whole recovery time. Improvements of the state extend the default
+ * recovery time only if this generator is the whole final generator.
+ *
+ * <p>The checkers of the ready-made workloads use the <em>deciding reads</em>: the last successful
+ * read of an object on each node. There are two special cases:
+ *
+ * <ul>
+ *   <li>One address, such as that of a load balancer, may lead to several replicas, so a read may
+ *       lack updates that an earlier read returned. Such an incomplete read is the deciding one if
+ *       it falls into the last stability period of the recovery time.
+ *   <li>Imported histories, older stored runs and trials with fewer clients than nodes do not
+ *       record which node served a read. The deciding reads of an object are then its very last
+ *       read, and the last read by each process that was still reading during the second half of
+ *       the object's final reads.
+ * </ul>
+ *
+ * <p>After the final reads, the ready-made workloads send a write to each node. They retry it until
+ * it succeeds, and do not read the value back. The retries get at least half of the recovery time,
+ * even if the reads have used all of it, for example at a standby that rejects them. In that case,
+ * only the nodes that served a final read get the write. Lock and rate-limit workloads instead
+ * retry until a request succeeds. Election, failure detector and routing workloads poll for as long
+ * as the time bound of their guarantee.
  */
 public final class FinalPolls {
   private FinalPolls() {}

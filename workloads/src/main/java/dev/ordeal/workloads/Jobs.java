@@ -40,6 +40,15 @@ import java.util.function.Function;
  * exactly once. {@link #atLeastOnce} requires that every job is redelivered until it is
  * acknowledged, and never afterwards; to test this, one job in eight is left unacknowledged until
  * the final phase. {@link #durable} requires that every job is delivered, and allows duplicates.
+ *
+ * <p>A job is reported as lost only if the final phase drained the queue on every active node. A
+ * node is active if it served dequeues concurrently with other nodes, so a standby need not be
+ * drained. If an active node returns only errors in the final phase, the missing jobs may still be
+ * on that node, and the verdict is inconclusive.
+ *
+ * <p>With {@link #once} or {@code Clients.jobs(queue)}, each indeterminate dequeue may have removed
+ * one job, and so can hide a loss. The obligation {@code check undelivered jobs} then gives the
+ * number of these dequeues. With {@link #durable}, workers are slow, so that jobs queue up.
  */
 public final class Jobs {
   private static final Duration PACE = Duration.ofMillis(10);

@@ -62,6 +62,17 @@ import java.util.stream.IntStream;
  *
  * <p>After the final heal, every client must acquire the lock, unless its node is a standby or the
  * lock is still changing hands when the recovery time is over.
+ *
+ * <p>Each client first releases any lock that it still holds, and then retries {@code acquire}, so
+ * the recovery time must be longer than the lease. A client that never acquires the lock is
+ * reported as {@code no-progress}. A node counts as a standby or a deposed leader if it responds
+ * with rejections or errors, it never granted the lock concurrently with other nodes, and another
+ * node grants the lock. A lock no longer counts as changing hands once it has been neither granted
+ * nor released for twice the longest interval between two grants in the final phase. That threshold
+ * is at least a quarter and at most half of the phase.
+ *
+ * <p>If no lease is specified, the verdict reports the longest time for which faults paused or cut
+ * off a lock holder.
  */
 public final class Locks {
   private static final Duration RETRY = Duration.ofMillis(30);
@@ -90,6 +101,26 @@ public final class Locks {
    * not expire, because the workload cleans up after an acquire or release whose outcome is
    * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
    * later sends another release on behalf of the process that performed that operation.
+   *
+   * <p>The clean-up on the same client consists of up to three releases, which the history does not
+   * show. The later release passes the old process's number as {@code op.process()}. Whether a
+   * correct lock that never expires can stay orphaned, which makes the run inconclusive, depends on
+   * how it identifies its holder:
+   *
+   * <ul>
+   *   <li>By {@code op.process()}: it never stays orphaned, provided that the new process can reach
+   *       the lock.
+   *   <li>By the client, its connection or its thread: it stays orphaned if none of the clean-up
+   *       releases reaches the lock, or if a delayed acquire takes effect after them.
+   *   <li>By a key or token that {@code acquire} returns: it stays orphaned if the response that
+   *       contains the key is lost. With {@code Clients.lock(taking, releasing)}, the previous
+   *       cases apply too.
+   * </ul>
+   *
+   * <p>A duplicate follows every successful release after 30 ms, and is marked {@code non-holder}
+   * in the history. The client receives it as an ordinary release. {@code Clients.lock(taking,
+   * releasing)} does not forward it, because {@code releasing} needs the holder's key; to test
+   * duplicate releases, write the client with {@code Client.on}.
    */
   public static Workload exclusive(Client.Connector connector) {
     return exclusively(
@@ -175,6 +206,23 @@ public final class Locks {
    * releases, and also reads while it waits for the lock. To simulate a delayed message, it sends
    * one more write 80 ms after the release. After one release in four, the client sends a duplicate
    * release instead.
+   *
+   * <p>Before the first write, {@code read} must return null, or token 0 with the value null or 0.
+   * A client gives up a release after 10 rejections, because its lease may have expired.
+   *
+   * <p>If a duplicate release wrongly frees the lock, the history shows an <em>early grant</em>: a
+   * client acquires the lock before the holder has released it. One early grant proves nothing,
+   * because the holder's lease may have expired. The checker reports {@code release-by-non-owner}
+   * only if all of these conditions hold:
+   *
+   * <ul>
+   *   <li>At least three early grants directly follow a successful release with an old token.
+   *   <li>They are at least three times as frequent as releases with an old token that leave the
+   *       lock held.
+   *   <li>Other holders kept the lock at least twice as long as those that lost it early, which
+   *       rules out a short lease. Only a rejected {@code acquire} shows that the lock was still
+   *       held, so a blocking {@code acquire} gives no such evidence.
+   * </ul>
    */
   public static Workload fenced(Client.Connector connector) {
     Generator turn = acquire().whenOk(held -> sequence(use(held), releaseOrLose(held)));

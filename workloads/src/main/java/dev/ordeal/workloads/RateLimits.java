@@ -36,6 +36,15 @@ import java.time.Duration;
  * <p>A fixed-window limiter can admit twice its limit around the boundary between two windows; to
  * allow this, specify twice the limit. For a token bucket, specify the bucket size plus the refill
  * during one window.
+ *
+ * <p>A run can be valid only if it tested the limit: within some window, the admitted and the
+ * rejected requests together must outnumber the limit. A failed request counts as rejected only if
+ * its cause is {@code REJECTED}, as for HTTP 429 or {@code op.fail("limited")}. Refused
+ * connections, timeouts and 5xx responses do not count. If the limiter responds with 503, use
+ * {@code .ok(503).complete(op, it -> it.status() == 503 ? op.fail("limited") : op.ok())}. The run
+ * is also inconclusive if the limiter admits no request at all, or none after the final heal.
+ *
+ * <p>The checker shortens the window by 2 ms plus 0.1 %, to allow for clock rounding and drift.
  */
 public final class RateLimits {
   /** A burst takes a third of a window. */

@@ -32,6 +32,18 @@ import java.util.Map;
  *
  * <p>The workload adds the source node to each completion as {@code from}. All node names are those
  * of the cluster.
+ *
+ * <p>The checker reports {@code unreachable} if at least three consecutive attempts fail, for
+ * longer than the time bound, while the topology is stable and some path is intact. If attempts
+ * also fail at random, it does so only if the probability that the failures are random is below one
+ * in a million. A few such failures make the run inconclusive. The verdict counts the unreachable
+ * pairs of nodes, and the distinct paths with a loop.
+ *
+ * <p>The checker learns from the injected faults when each link was intact. Cut one link for longer
+ * than the time bound, or the run is inconclusive. On real nodes, add a few seconds, because a
+ * fault counts as active only after a probe has confirmed it. Reachability is not required while
+ * links are slow, or while nodes have faults other than a crash or a pause. A restarted node counts
+ * as recovered when it accepts connections.
  */
 public final class Routes {
   private static final Duration PACE = Duration.ofMillis(5);

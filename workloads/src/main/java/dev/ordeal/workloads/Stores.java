@@ -53,6 +53,11 @@ import java.util.stream.Stream;
  * key. {@link #durable} requires only that no acknowledged write is missing after the final heal,
  * which an eventually consistent store can guarantee. {@link #onRing} adds checks of key placement
  * and replica contents for a consistent-hash ring.
+ *
+ * <p>Some hot keys are mostly read because frequent writes would overwrite a partly replicated
+ * value before two reads could observe the difference. The final phase reads every written key on
+ * every node at least twice. A missing write is reported as {@code lost-write} if the key has no
+ * value, and as {@code lost-update} if it has an older one.
  */
 public final class Stores {
   private static final Duration PLACEMENT_GAP = Duration.ofMillis(200);
@@ -96,6 +101,9 @@ public final class Stores {
    * The default is 0. Every second hot key is mostly read: for those keys, the fraction is divided
    * by 8. If {@code share} is positive, a third of all operations also go to a single key, to
    * create contention.
+   *
+   * <p>Most updates of that key are compare-and-set operations that expect the last observed value.
+   * If several of them expect the same value, only one may succeed.
    *
    * @throws IllegalArgumentException if {@code share} is not between 0 and 1
    */

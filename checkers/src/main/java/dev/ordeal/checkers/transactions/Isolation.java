@@ -115,6 +115,12 @@ public enum Isolation {
    * Returns the level with the given name, ignoring case, or empty if there is none. The name may
    * be a level such as {@code snapshot-isolation}, {@code SI} or {@code PL-2}, or a product
    * followed by its own name for a level: {@code PostgreSQL repeatable read} is {@link #SNAPSHOT}.
+   *
+   * <p>{@code TiDB repeatable read} is {@link #READ_COMMITTED_ONLY}, as MySQL's repeatable read is,
+   * because in TiDB's default <a
+   * href="https://docs.pingcap.com/tidb/v8.4/pessimistic-transaction">pessimistic mode</a> a write
+   * reads the latest committed version. {@code TiDB optimistic repeatable read} is {@link
+   * #SNAPSHOT}.
    */
   public static Optional<Isolation> named(String name) {
     String plain = name.strip().toLowerCase(Locale.ROOT).replaceAll("[\\s_]+", "-");

@@ -14,6 +14,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checkers for a given isolation level. They report only anomalies that the level forbids, and show
  * each kind with a minimal set of transactions.
+ *
+ * <p>An anomaly is named after its dependency cycle, unless the history shows a more specific
+ * cause:
+ *
+ * <ul>
+ *   <li>{@code fractured-commit}: one write of a transaction is read, and another never appears.
+ *   <li>{@code lost-append}: the last read of a list misses an earlier append. It is a {@code
+ *       dirty-read} if the append is indeterminate and was read.
+ *   <li>{@code future-read}: a read returns a value before its writer began.
+ * </ul>
+ *
+ * <p>The statistic {@code other-names} lists the name of the cycle and, at strict serializability,
+ * the names that fit other reads of the invalid history. An anomaly that there was no time to
+ * classify is named {@code nonlinearizable}. Repeated writes of one value are shown as {@code 5
+ * (write 1)} and {@code 5 (write 2)}.
+ *
+ * <p>The durability check uses the last read of each key on each node after the final heal. A
+ * transaction counts as committed if it was acknowledged. For lists and registers above read
+ * uncommitted, an indeterminate transaction also counts if another one read one of its writes, and
+ * its loss is reported as {@code dirty-read}. A write that only some nodes have is reported as
+ * {@code divergent-replicas}, and a transaction that survives in part also as {@code
+ * fractured-commit}. The witness includes the crash or power loss between the write and its loss.
+ * If the history has no final {@code heal} operation, last reads that miss committed writes make
+ * the verdict inconclusive.
  */
 public final class IsolationCheckers {
   private static final String TXN = "txn";
@@ -28,6 +52,8 @@ public final class IsolationCheckers {
   /**
    * Returns a checker for list-append transactions that checks the given isolation level and
    * durability.
+   *
+   * <p>The reported number of lost appends is exact.
    */
   public static Checker appends(Isolation level) {
     return Durability.ofKeys(isolatedAppends(level), level);
@@ -36,6 +62,13 @@ public final class IsolationCheckers {
   /**
    * Returns a checker for register transactions that checks the given isolation level and
    * durability.
+   *
+   * <p>The last read must show a value that no committed write has overwritten. A write overwrites
+   * the value that its transaction read from the register, and any value that was committed before
+   * that transaction began. The reported number of losses is a lower bound, because a later write
+   * hides the loss of an earlier one, and a stale read between the two proves nothing. At parallel
+   * snapshot isolation and above, the loss is still detected if the later transaction read the
+   * register first. A workload that moves on to new keys overwrites no old key's last value.
    */
   public static Checker registers(Isolation level) {
     return Durability.ofKeys(isolatedRegisters(level), level);
@@ -45,6 +78,16 @@ public final class IsolationCheckers {
    * Returns a checker for transfers between bank accounts, which checks the given isolation level
    * and durability. Every read of all accounts must return the initial total and no negative
    * balance.
+   *
+   * <p>Wrong final balances are reported as {@code lost-transfer} if the loss of a single transfer,
+   * or of the last transfers before each crash, explains them. The reported number is exact if the
+   * transfers were lost in crashes. The anomaly is {@code lost-write} if all accounts are gone, and
+   * otherwise {@code wrong-balances} or {@code wrong-total}.
+   *
+   * <p>If more than 36 transfers are indeterminate, some combination of them explains almost any
+   * final balances, which can hide a loss. The verdict is then valid, with a note, only if the
+   * checker finds such a combination. It is inconclusive if the search gives up, or if the opening
+   * balances are unknown.
    *
    * @throws IllegalArgumentException if the level allows lost updates, which change the total
    */

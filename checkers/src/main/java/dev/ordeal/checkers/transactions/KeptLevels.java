@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * The isolation levels that a history satisfies and violates, named by {@link Isolation#word}. A
  * verdict carries them in its {@link Verdict#stats}.
  *
+ * <p>The requested level is decided first. The others share a small, fixed amount of work and never
+ * run past the deadline; a level that stays undecided is not named. For more than 50,000
+ * transactions, the verdict normally covers only the requested level.
+ *
  * @param strongest the satisfied levels that no other satisfied level implies
  * @param weakest the violated levels that imply no other violated level
  */

@@ -21,6 +21,17 @@ import java.util.function.Function;
  * doubt.
  *
  * <p>Lists and registers are checked exactly as by {@link IsolationCheckers} at that level.
+ *
+ * <p>A client need not be served if its node is a standby. If a node's last response to {@code
+ * doubts} still lists a transaction, the checker measures how long the node has listed it without
+ * interruption since the final heal. It reports {@code in-doubt-for-ever} in two cases, and is
+ * otherwise inconclusive:
+ *
+ * <ul>
+ *   <li>That duration is at least 1 s, and at least half of the time from the final heal to the end
+ *       of the run.
+ *   <li>The recovery time is over, and that duration is at least the stability period.
+ * </ul>
  */
 public final class TransactionCheckers {
 
@@ -32,6 +43,9 @@ public final class TransactionCheckers {
    * Returns the checker named {@code bank}, which checks a bank for strict serializability. The
    * history must open the accounts once, and then consist of transfers between them and reads of
    * all accounts ({@link Bank}).
+   *
+   * <p>The verdict is valid only if a serial order was found. If the history has no {@code open},
+   * the initial balances are derived from a read that no transfer overlaps.
    */
   public static Checker bank() {
     return Durability.ofBank(strictBank(), Isolation.STRICT_SERIALIZABLE);

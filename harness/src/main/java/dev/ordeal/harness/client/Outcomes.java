@@ -247,6 +247,9 @@ public final class Outcomes {
    * the retries do not succeed either, the client is closed and the release is recorded as
    * indeterminate. After an indeterminate {@code acquire} or {@code release}, the client stays
    * open, but is used only for further releases.
+   *
+   * <p>Such a release is retried three times. A release that was never sent is recorded as {@code
+   * fail}, and the client stays open.
    */
   public Client.Connector connector(Client.Connector connector) {
     Client.Connector opening =

@@ -43,6 +43,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * cluster as their test. If a {@code @BeforeAll} method declares a {@link Cluster} parameter, all
  * trials of the class share that cluster, and it is closed after the last test. If several
  * extensions are registered, the innermost one applies, so a nested class can have its own backend.
+ *
+ * <p>A trial's name is, for example, {@code LockTest.Paused.survives} in a nested class, or {@code
+ * LockTest.survives-2} for the second invocation. Constructor parameters are rejected. A test fails
+ * if it never runs its injected trial. Runs in {@code @AfterEach} are asserted too. A failed JUnit
+ * assumption skips the test as usual, unless the test has already made an invalid run and called no
+ * assertion on it.
  */
 public final class OrdealExtension
     implements ParameterResolver,

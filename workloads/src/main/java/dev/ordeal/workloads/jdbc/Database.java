@@ -25,6 +25,10 @@ import javax.sql.DataSource;
  * a lost connection (08), a server shutdown (57P01) or a timeout, is indeterminate ({@code info}),
  * unless the transaction was read-only. Each process has its own connection, and opens a new one if
  * that breaks.
+ *
+ * <p>If a read finds the table missing (42P01, 42S02) on a server that had it, the read is {@code
+ * ok} with no rows, so that the checker reports the lost data. The table is not dropped after the
+ * run.
  */
 public final class Database implements RunConnector {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -102,6 +106,9 @@ public final class Database implements RunConnector {
   /**
    * Returns a copy with the given timeout for a whole operation, from obtaining a connection to the
    * commit. The default is 2 seconds. When an operation times out, its connection is aborted.
+   *
+   * <p>The timeout applies whichever JDBC call blocks. A commit that was not yet sent by then is
+   * never sent.
    */
   public Database timeout(Duration timeout) {
     return new Database(settings.withTimeout(timeout));

@@ -6,6 +6,9 @@ package dev.ordeal.workloads.jdbc;
  * and a text column {@code v}. The placeholders {@code {key}} and {@code {value}} stand for the
  * data to write. If a statement changes no row, a plain insert follows.
  *
+ * <p>The dialects for Oracle and SQL Server follow their manuals, and are tested only on H2. The
+ * standard dialect stores a row's text in a {@code varchar(16000)}.
+ *
  * @param text the column type for a text of several thousand characters
  * @param write the statement that sets the text of a row
  * @param append the statement that appends to the text of a row

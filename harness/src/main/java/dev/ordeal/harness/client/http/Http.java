@@ -49,6 +49,16 @@ import java.util.function.Function;
  * <p>By default, the clients use HTTP/1.1 with persistent connections and ignore the system's proxy
  * settings. They follow redirects only with {@link #following}. Without {@link #retrying}, only
  * read-only requests may be repeated.
+ *
+ * <p>A key is not part of the path, so a successful {@code PUT /kv/7} or {@code POST /kv} confirms
+ * the path of {@code GET /kv/8}. Before the first write, a 404 means missing data for any path that
+ * contains a key. Any other read that gets a 404 fails with the hint "check the path". If a client
+ * throws on a 404 or 410 response, or never inspects it, the read is recorded as {@code fail}, with
+ * an error that explains this.
+ *
+ * <p>If an earlier request of an operation may have taken effect, a later failure of that operation
+ * is recorded as {@code info}. This also applies to the client's own {@code op.fail(...)}, which
+ * can describe only the last response. Requests from a background task belong to no operation.
  */
 public final class Http {
   private final HttpSettings settings;

@@ -57,7 +57,12 @@ public final class HttpCall {
     settings.headers().forEach(request::setHeader);
   }
 
-  /** Sets the request body to a plain value, encoded as JSON. */
+  /**
+   * Sets the request body to a plain value, encoded as JSON.
+   *
+   * <p>An integer beyond 64 bits is decoded as its decimal text. To send it back without quotes,
+   * use {@link #body}.
+   */
   public HttpCall json(@Nullable Object value) {
     return body(PlainJson.write(value), "application/json");
   }
