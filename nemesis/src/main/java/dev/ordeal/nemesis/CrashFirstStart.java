@@ -16,6 +16,19 @@ import java.util.stream.Stream;
  *
  * <p>The crashes precede the load, wherever this plan stands among others.
  *
+ * <p>The cluster first starts without crashes, and a node that cannot start then is a setup
+ * failure. The durable changes are those before a node is ready: JDBC commits of updates,
+ * statements that commit by themselves, and changes to files other than temporary ones. Changes
+ * through other clients are not seen. A change that repeats in a loop counts three times. The
+ * cluster then starts again on empty data. A node is killed right after a change, and restarted on
+ * the data that it left, until it reaches the next chosen change. If the budget does not suffice
+ * for all changes, the crashes are evenly spaced.
+ *
+ * <p>A node that is not ready within three times its normal start plus the trial's recovery time is
+ * a {@code failed-restart}. The first part grows if the machine has become busier since. The run
+ * then ends without load. The default plan instead continues on a fresh cluster, so that this
+ * failure hides no other.
+ *
  * @param nodes all nodes that are JVMs, or named nodes, services or roles
  * @param budget the time that the repeated starts may take, in addition to the trial's time
  * @param changes the only changes after which to crash, counted from 1; empty for as many as the

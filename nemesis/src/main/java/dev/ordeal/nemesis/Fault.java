@@ -39,6 +39,18 @@ import java.util.random.RandomGenerator;
  * <em>confirmed</em>. A run is inconclusive if its plan contains a kind of fault that was never
  * confirmed.
  *
+ * <p>A network fault is confirmed by probing its links before and after the injection. A link
+ * counts only if a probe through it got a response before the fault, the node at its end still
+ * responds to a direct probe, and no other fault affects the link in either direction meanwhile. If
+ * there is no such link, the probe is repeated: every 100 ms on real nodes, and just before the
+ * heal in simulation.
+ *
+ * <p>On real nodes, the injection waits up to 3 s for the first probe, and 500 ms for the second.
+ * On a busy machine, the second wait is twice the time that the first probe and the injection took,
+ * up to 4 s. A heal that is due meanwhile follows the wait. A slower probe continues in the
+ * background, and the heal reports its result. If it has not finished by the heal, the fault is not
+ * confirmed; let the fault last longer.
+ *
  * @param inject the name of the nemesis operation that injects the fault, such as {@code partition}
  *     or {@code kill}
  * @param heal the name of the nemesis operation that heals the fault
@@ -131,6 +143,11 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * connections. It works for any protocol in which the side that connects sends requests. HTTP/2
    * and gRPC lose only the stream of the request.
    *
+   * <p>The fault is confirmed if a response was discarded. An HTTP/2 stream gets {@code RST_STREAM}
+   * with {@code INTERNAL_ERROR}, which gRPC reports as {@code INTERNAL}. A streaming call can fail
+   * at the first response after each message of the client; the later messages of a server stream
+   * pass.
+   *
    * @param probability the share of the responses that are lost; keep it low, such as 0.1, to reach
    *     the last statement of a transaction
    */
@@ -151,6 +168,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that resets the open connections, as a load balancer does when it restarts.
    * Unlike under {@link #reset}, new connections work at once. If no connection is open, that of
    * the next request is reset.
+   *
+   * <p>The fault is confirmed if a connection was reset.
    */
   public static Fault disconnect(Shape shape) {
     return of(ConnectionFaults.DISCONNECT, shape.word());
@@ -162,6 +181,14 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * closing the connection. If that side keeps no connection open between requests, its next one is
    * silenced. For a process on Linux, its packets are dropped too, so that TCP keep-alive and
    * {@code TCP_USER_TIMEOUT} detect the silence.
+   *
+   * <p>The fault is confirmed if a silenced connection carried data before the heal. When the
+   * client closes its end, the proxy closes the server's end, which releases that session's locks.
+   *
+   * <p>Packets are dropped from the moment at which the client has acknowledged the last response.
+   * That needs no root, but the kernel module {@code tcp_diag}, and JNA, which Testcontainers
+   * brings. JDK 24 and later warn once about JNA's native access, unless the test's JVM has {@code
+   * --enable-native-access=ALL-UNNAMED}.
    */
   public static Fault silence(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word());
@@ -172,6 +199,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * HTTP/2 or gRPC connection loses only its next request, whereas a client escapes a silent
    * connection only with keep-alive pings. Streaming gRPC calls without a deadline are spared.
    * Other protocols lose whole connections.
+   *
+   * <p>A discarded HTTP/2 request confirms the fault too. This fault and {@link
+   * #loseResponsesSilently} take a gRPC call without a deadline only if its method is known to be
+   * unary: an earlier call succeeded with one message in each direction, and none had more.
    */
   public static Fault silenceRequests(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word(), "requests");
@@ -180,6 +211,12 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that responds to HTTP requests with an error, and does not deliver them. A gRPC
    * call gets the corresponding status code, such as {@code UNAVAILABLE} for 503.
+   *
+   * <p>The fault is confirmed if an error was returned. It also affects keep-alive connections that
+   * were opened before it, and leaves them usable. It handles {@code Content-Length}, chunked
+   * bodies, {@code HEAD}, {@code Expect: 100-continue} and pipelining. A 429 has {@code
+   * Retry-After: 1}, and an HTTP/2 error has no body. For gRPC, as in {@code google.rpc.Code}, 429
+   * is {@code RESOURCE_EXHAUSTED}, 500 {@code INTERNAL} and 504 {@code DEADLINE_EXCEEDED}.
    *
    * @param status from 400 to 599
    * @param probability the share of the requests that fail
@@ -191,6 +228,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that delivers HTTP requests, and replaces their responses with an error. A gRPC
    * call gets the corresponding status code, such as {@code UNAVAILABLE} for 503.
+   *
+   * <p>The details of {@link #httpErrorBefore} apply.
    *
    * @param status from 400 to 599
    * @param probability the share of the requests that fail
@@ -210,6 +249,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that makes a call of a JVM throw, with an exception that it can really throw.
    * It must follow a {@linkplain Trigger#reaches trigger at a point} without a delay.
+   *
+   * <p>The call's connection is then unusable, as after a real failure.
    */
   public static Fault failCall() {
     return of(CallFaults.FAIL, Targets.it().word());
@@ -236,6 +277,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that follows each message of a type, with the given probability, by a copy of
    * an earlier message of that type on the same link. It works only between simulated nodes.
+   *
+   * <p>A stale response thus arrives when a response is expected.
    */
   public static Fault repeatMessages(Shape shape, String type, double probability) {
     return of(MessageFaults.REPEAT, shape.word(), type, Double.toString(probability));
@@ -271,6 +314,12 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * fault is confirmed only if the system itself also used one of the affected links, shortly
    * before or during the fault.
    *
+   * <p>Probe traffic does not count. Real nodes and clients may use a link only once, to discover
+   * another address. For a fault in the first 3 s of a run, earlier traffic therefore counts only
+   * if the link is used again: during the fault, or within 1 s after the heal, which waits for that
+   * traffic. A reset or a refusing partition also accepts new traffic in a wait of up to 250 ms
+   * before its injection.
+   *
    * @throws IllegalStateException if this is not a network fault
    */
   public Fault withoutTraffic() {
@@ -286,6 +335,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that kills the target nodes immediately. The heal restarts them with their
    * durable data.
+   *
+   * <p>The fault is confirmed if the nodes are down.
    */
   public static Fault kill(Targets targets) {
     return of(ProcessFaults.KILL, targets.word());
@@ -294,6 +345,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that shuts the target nodes down gracefully, as SIGTERM does. The heal restarts
    * them.
+   *
+   * <p>A node has 10 s to exit, and the fault is not confirmed if one has to be killed. A container
+   * gets its image's stop signal. PostgreSQL gets SIGINT, as a process or a container, because
+   * SIGTERM makes it wait for its clients.
    */
   public static Fault stop(Targets targets) {
     return of(ProcessFaults.STOP, targets.word());
@@ -318,6 +373,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that gracefully restarts the target nodes one at a time. Each node is stopped
    * once the previous one responds again. The heal skips the remaining nodes.
+   *
+   * <p>Each node is shut down as by {@link #stop}.
    */
   public static Fault rollingRestart(Targets targets) {
     return of(RestartFaults.ROLLING_RESTART, targets.word());
@@ -332,6 +389,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a rolling deployment. One target node after another gets SIGTERM, is killed if it still
    * runs after the grace period, starts again and becomes ready. The injection lasts until the last
    * node is ready, or until one fails to start.
+   *
+   * <p>The fault is confirmed if each node was seen to be down. The signals are those of {@link
+   * #stop}, and containers round the grace period up to seconds.
    *
    * @throws IllegalArgumentException if {@code grace} is negative or longer than 5 min
    */
@@ -358,6 +418,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a power loss: the target nodes are killed simultaneously and lose the writes that they
    * had not synced with fsync. On a backend without disk faults, this is a plain kill. The heal
    * restarts the nodes.
+   *
+   * <p>The fault is confirmed if the nodes are down and each disk recorded the power loss, even if
+   * it had no unsynced data.
    */
   public static Fault powerLoss(Targets targets) {
     return of(PowerFaults.POWER_LOSS, targets.word());
@@ -436,6 +499,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that limits each target node to a share of one CPU.
    *
+   * <p>The fault is confirmed if the node responds more slowly than before, or the kernel throttles
+   * it.
+   *
    * @param share the share of CPU time; 0.05 makes a node about twenty times slower
    * @throws IllegalArgumentException if {@code share} is not strictly between 0 and 1
    */
@@ -450,6 +516,11 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that limits the memory of each target node to its current usage plus a margin.
    *
+   * <p>The fault is confirmed if the node uses three quarters of the margin, is throttled by the
+   * kernel, stops responding when the limit is set, or dies. Its usage is sampled every 100 ms
+   * until the heal, so a shorter peak can be missed. If a node never reaches its limit, lower the
+   * limit, add load, or let the fault last longer.
+   *
    * @param mebibytes the margin in MiB
    * @throws IllegalArgumentException if {@code mebibytes} is negative
    */
@@ -463,6 +534,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that limits how many more files and connections each target node can open.
    *
+   * <p>The fault is confirmed in the same way as {@link #starveMemory}.
+   *
    * @param more the number of additional file descriptors; with 0, a node cannot accept a
    *     connection
    * @throws IllegalArgumentException if {@code more} is negative
@@ -475,6 +548,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that stalls all threads in the JVMs of the target nodes, like a long garbage
    * collection pause. The processes stay alive and their connections stay open.
    *
+   * <p>The fault is confirmed if the node responded before, and now either does not respond, or
+   * takes longer than before by at least half of {@code time}.
+   *
    * @param time the length of the stall, truncated to milliseconds; an earlier heal ends it sooner
    */
   public static Fault stall(Targets targets, Duration time) {
@@ -484,6 +560,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that keeps the JVM heaps of the target nodes full, so that allocations fail
    * until it is healed.
+   *
+   * <p>The fault is confirmed if the heap is full, and was not full before.
    */
   public static Fault exhaustHeap(Targets targets) {
     return of(JvmFaults.EXHAUST_HEAP, targets.word());
@@ -492,6 +570,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a clock skew fault that shifts the wall clocks of the target nodes by a fixed offset.
    * The heal restores the correct time. Monotonic clocks are not affected.
+   *
+   * <p>A clock fault is confirmed by reading the node's clock before and after the injection. If a
+   * real node does not report its own time, Ordeal runs {@code date} under the same libfaketime
+   * settings, provided that the server process is known to use the library.
    *
    * @param offset the shift; a negative offset sets the clocks back
    * @throws IllegalArgumentException if {@code offset} is zero
@@ -553,6 +635,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that removes the target nodes from the cluster's membership while their
    * processes keep running. The heal adds them again. Requires {@link
    * dev.ordeal.harness.cluster.Membership}.
+   *
+   * <p>In simulation, virtual time passes during a membership change. Responses that clients
+   * receive meanwhile are recorded when the change is over.
    */
   public static Fault leave(Targets targets) {
     return of(MembershipFaults.LEAVE, targets.word());

@@ -12,6 +12,15 @@ import java.util.stream.Collectors;
 /**
  * A predefined plan that combines many faults under one name. Faults that the cluster does not
  * support are left out, and the verdict lists them.
+ *
+ * <p>On real nodes, a named plan starts when each function that makes up at least 5% of the
+ * invocations has succeeded, or else 15 s after the first success. The reason is that a cluster may
+ * serve reads long before it accepts writes.
+ *
+ * <p>The plans adapt to small clusters. With one node, network faults affect its links to the
+ * clients. With one or two nodes, a minority is one node. Between two nodes, a ring or a bridge
+ * becomes their one link. Minorities and majorities are counted among the nodes that are not
+ * exempt.
  */
 public sealed interface NamedPlan extends Plan
     permits Everything, StackPlan, Turnover, Shifts, DependenciesOf {

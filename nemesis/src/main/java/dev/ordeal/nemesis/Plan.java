@@ -27,6 +27,12 @@ import java.util.function.Consumer;
  * the leader for 1 s in every 3 s. Plans can run concurrently ({@link #together}), in sequence
  * ({@link #then}), in {@link #phases}, or after a trigger ({@link #when}). The harness heals all
  * faults that are still active when the trial ends or is interrupted.
+ *
+ * <p>On real nodes, a heal waits only for its own injection. An injection of a periodic fault is
+ * skipped if its time slot passes before the previous injection is healed, and the verdict counts
+ * the skipped ones. A fault that was not confirmed is injected again after its heal, but a periodic
+ * one only if there is enough time before its next injection. In simulation, the nemesis runs one
+ * operation at a time, and only a membership change takes noticeable virtual time.
  */
 public sealed interface Plan extends FaultPlan
     permits Cycle,
@@ -64,6 +70,36 @@ public sealed interface Plan extends FaultPlan
    * Returns a plan that injects the faults that a correct system should tolerate, in rounds that
    * wait for the system to recover. Faults that the cluster does not support are left out, and the
    * verdict lists them.
+   *
+   * <p>{@link Everything} describes the plan on a stack. On other backends, it waits after each
+   * round, for at most 20 s, until each function that accounts for at least 10% of the successes
+   * has succeeded again. If that is after the round's planned end, it pauses for half of the delay,
+   * at most 5 s, so that the system can acknowledge writes that the next round may lose.
+   *
+   * <p>On real nodes, a pass has these seven rounds, each after 0.5 s without faults:
+   *
+   * <ol>
+   *   <li>Fsync is slowed, and then all nodes lose power.
+   *   <li>The nodes are partitioned into random halves, for 1.5 s in the first pass, 6 s in the
+   *       second and 15 s in the third.
+   *   <li>Some links are slowed, the clocks of a minority jump, and a member leaves.
+   *   <li>The clocks of a minority jump, and a minority is paused for about as long as the
+   *       partition.
+   *   <li>A majority is killed.
+   *   <li>One node loses power.
+   *   <li>Some links are slowed, and one node is killed meanwhile.
+   * </ol>
+   *
+   * <p>Simulated nodes restart instantly, so a simulated round takes 10 s. Each half of it has
+   * these faults:
+   *
+   * <ul>
+   *   <li>From 0.2 to 2.8 s, some links are slowed, single nodes and majorities are repeatedly
+   *       killed for 40 ms, and a member leaves.
+   *   <li>From 2.4 to 4 s, fsync is slowed, and single nodes and all nodes lose power.
+   *   <li>From 4 to 4.8 s, the first half has a partition into random halves. In the second, a
+   *       minority is paused and clocks jump.
+   * </ul>
    */
   static Everything everything() {
     return new Everything(List.of());

@@ -20,6 +20,9 @@ import java.util.List;
  * and all nodes lose power. Each of these faults has a different period, so that they eventually
  * overlap in all combinations.
  *
+ * <p>The faults keep to their planned times, so on real nodes {@code election} must include a
+ * restart. Otherwise injections are skipped or find no leader.
+ *
  * @param election the longest time that the system needs to elect a new leader
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets

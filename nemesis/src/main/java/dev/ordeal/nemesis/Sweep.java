@@ -19,6 +19,72 @@ import java.util.stream.Stream;
  * time. {@link Plan#sweep()} creates it. The trial's time is its budget: the trial ends early when
  * no point is left, and is inconclusive if the time ends first.
  *
+ * <h2>Names of points</h2>
+ *
+ * <p>A point is named by the innermost line of the application that leads to its call. The
+ * application is the project of the main class, such as {@code shop} or {@code
+ * org.apache.zookeeper}. Behind a launcher with its own class loader, such as Spring Boot's, it is
+ * the project whose main method the launcher calls. Opening a file to create or truncate it counts
+ * as {@code file create}. A {@code truncate}, a {@code setLength}, and a {@code transferTo} or
+ * {@code transferFrom} into a file count as {@code file write}. Writes that a full buffer causes
+ * share the site {@code BufferedOutputStream.java}.
+ *
+ * <p>An event loop has no frame of the application, so its points are named by a line of the
+ * library, or by the line that started its thread. On an outgoing connection they also name the
+ * service, as in {@code before socket read at AbstractEpollChannel.java:349 with payments}. There,
+ * {@code peers} are the nodes of a single backend, and {@code others} are addresses that Ordeal did
+ * not assign. A sweep can miss a rare request that shares these points with frequent ones.
+ *
+ * <p>A helper such as {@code save(file)} may be safe for one caller and not for another. So a call
+ * is a new point if one of its eight innermost callers in the application is new: {@code after file
+ * create at Io.java:82 via Compactor.java:67}. A site has at most six such points, and further
+ * callers share them.
+ *
+ * <p>One line such as {@code db.commit()} may make a library change files or a database in many
+ * steps. So a file call, an update or a commit is also a new point if one of its eight innermost
+ * lines in libraries is new. A site has at most 32 such points, and a library's line makes a point
+ * at only one site. Socket calls and queries are not distinguished in this way.
+ *
+ * <h2>Order of faults</h2>
+ *
+ * <p>A sweep lists the points of a fault-free period, and adds those of recovery and error handling
+ * as they appear. At the end it restarts nodes to reach the points of their start-up. It ends early
+ * when no point that needs a fault has been reached for a tenth of the trial's time. A node that
+ * exits is started again. The order gets the most out of a short budget:
+ *
+ * <ol>
+ *   <li>Exceptions and delays come first, because they need no restart. A node that is starting
+ *       gets none. An exception is injected four times after an update, a commit or an HTTP
+ *       request, and at each of eight successive reads of an event loop from one service. Delays
+ *       precede the call.
+ *   <li>Crashes after an effect, which is any call except a query, go breadth first: the first step
+ *       on each file and the first point of each other site, then the next two, the next four, and
+ *       so on. The many appends to a log thus do not delay the few writes to the data file. A write
+ *       that replaces data gets up to five more crashes, because the damage depends on the old
+ *       data.
+ *   <li>Crashes that probably leave the same state as another follow: after a sync, before a call,
+ *       and at temporary files.
+ * </ol>
+ *
+ * <p>A crash would also end the work of all other threads. So the thread waits at its point for 1
+ * s, while the clients pause and the other threads finish. A crash after a socket write is
+ * immediate instead, because the node may have acknowledged work that another thread has yet to do.
+ * These crashes come last.
+ *
+ * <h2>Blind spots</h2>
+ *
+ * <p>A sweep compares the calls that its agent saw with independent measures between faults, and
+ * every 2 s while it waits for a point. A link is blind if its proxy carried requests but the agent
+ * saw no call on it: never, or in two periods between comparisons. Each connection is compared too,
+ * so seen calls do not hide unseen ones. Child processes must also occur in two periods. Other
+ * nodes, I/O outside the chosen packages, and I/O to which no chosen action applies are not
+ * applicable.
+ *
+ * <p>The agent records a file's inode, size and modification time after each call, and compares
+ * them before the next. Standard output and the JVM's own logs and recordings do not count. A file
+ * is reported although its writes have points if two JVMs both write it. On systems other than
+ * Linux, so is an open file that is written after a rename, if a new file has taken its old name.
+ *
  * @param nodes all nodes that are JVMs, or named nodes, services or roles
  * @param packages the packages whose lines name the points; none stands for the project of the main
  *     class
@@ -104,7 +170,11 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
     return new Sweep(Targets.named(names), packages, methods, actions);
   }
 
-  /** Returns a copy that has only the points that these packages and their subpackages reach. */
+  /**
+   * Returns a copy that has only the points that these packages and their subpackages reach.
+   *
+   * <p>The points of outgoing non-blocking connections stay too.
+   */
   public Sweep in(String... names) {
     return new Sweep(nodes, List.of(names), methods, actions);
   }

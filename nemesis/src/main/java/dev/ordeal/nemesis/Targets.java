@@ -17,6 +17,10 @@ import java.util.random.RandomGenerator;
 /**
  * Selects the nodes that a fault affects. Targets are immutable, print as {@linkplain #word text}
  * such as {@code minority}, and can be {@linkplain #of parsed} from that text.
+ *
+ * <p>Random targets, including {@link #all}, skip exempt services and nodes that do not support the
+ * fault. If that leaves one or two nodes, a minority is one node. If it leaves none, the fault is
+ * rejected before the trial starts.
  */
 public sealed interface Targets {
 

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 /**
  * An immutable description of an event that starts a {@link Triggered} plan: a client operation, a
  * log line, a point inside a node or a leader change.
+ *
+ * <p>On real nodes, logs are polled every 5 ms, and the leader every 10 ms.
  */
 public sealed interface Trigger {
 
@@ -60,6 +62,14 @@ public sealed interface Trigger {
    * respond TYPE}, {@code timer}, {@code write KEY}, {@code sync}, {@code start}, {@code lead} and
    * {@code sometimes NAME}. Those of a JVM are its I/O calls, such as {@code after
    * Connection.commit at Orders.java:57}.
+   *
+   * <p>In simulation, the fault follows before any other event, unless the nemesis is busy: each of
+   * its operations takes 0.1 ms of virtual time.
+   *
+   * <p>In a JVM, the thread waits at the point, and every other thread at its next point, until the
+   * fault has been injected, for at most 5 s. This holds for a kill, a power loss, a torn write, a
+   * pause, and a failed or delayed call. Before any other fault, and if the trigger has a delay,
+   * the node continues at once.
    *
    * @throws IllegalArgumentException if {@code nodes} is neither all nodes nor named nodes
    */

@@ -29,6 +29,10 @@ import java.util.List;
  *
  * <p>On real nodes, the next round starts when operations succeed again.
  *
+ * <p>A round lasts about four times {@code election}. Within a round, faults keep to their planned
+ * times, so on real nodes {@code election} must include a restart. Otherwise injections are skipped
+ * or find no leader.
+ *
  * @param election the longest time that the system needs to elect a new leader
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets

@@ -143,10 +143,10 @@ class PlanTextTest {
 
   @Test
   void the_texts_of_the_manual_are_plans() throws IOException {
-    var page = Files.readString(Path.of("..", "docs", "reference", "faults.md"));
+    var page = Files.readString(Path.of("..", "docs", "reference", "plans.md"));
     var texts =
         Pattern.compile("\\| `([^`]+)` \\|$", Pattern.MULTILINE)
-            .matcher(page.substring(page.indexOf("## Plans"), page.indexOf("## Links in use")))
+            .matcher(page)
             .results()
             .map(found -> found.group(1))
             .toList();

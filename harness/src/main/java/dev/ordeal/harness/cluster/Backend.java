@@ -6,6 +6,33 @@ import java.util.function.Function;
 /**
  * Describes how to start a cluster. A backend is only configuration; nothing starts until {@link
  * #open} is called.
+ *
+ * <h2>Starts and restarts of real nodes</h2>
+ *
+ * <p>Nodes that start together are all launched before Ordeal waits for any, and their readiness
+ * checks run concurrently. The start timeout counts only time in which no fault is active, and it
+ * restarts whenever another node becomes ready.
+ *
+ * <ul>
+ *   <li>A node that exits during its first start is launched again. Ordeal gives up when every node
+ *       that is not yet ready has exited, and no node has become ready since those were last
+ *       launched. That, or a timeout, is a setup failure with the node's log and any exception from
+ *       its readiness check.
+ *   <li>A node that exits during a restart is launched again, with a backoff from 0.1 s to 2 s. At
+ *       the timeout, the heal is recorded as failed. If closed connections still block the port of
+ *       a process (no {@code SO_REUSEADDR}), it is launched when the port is free, after at most 65
+ *       s.
+ *   <li>If a restarted node runs but is not ready in time, the heal is recorded as failed, and the
+ *       node keeps running. If other faults are still active, the heal completes instead, and the
+ *       start continues in the background.
+ *   <li>If another fault kills a node while it starts, the start ends without an error. Healing the
+ *       last fault that keeps a node down starts it.
+ * </ul>
+ *
+ * <p>The final heal starts every crashed node that is still down. One that died by itself must then
+ * stay up for 3 s. A node that keeps exiting is launched again until one more start timeout has
+ * passed. If a node runs but is not ready, Ordeal waits for the start timeout plus the recovery
+ * time.
  */
 public interface Backend {
 

@@ -11,6 +11,20 @@ import java.util.concurrent.TimeUnit;
  * affected. Changes to one clock accumulate, and persist across restarts of the node. Each method
  * that changes a clock returns when the change has taken effect, and throws {@link
  * IllegalStateException} if it cannot be made.
+ *
+ * <p>libfaketime affects only programs that read the clock through glibc. Before the run, Ordeal
+ * inspects those processes of each node that have open sockets. A container needs {@code sh},
+ * {@code grep} and {@code date} for that, unless the node reports its own clock. The library has
+ * these side effects:
+ *
+ * <ul>
+ *   <li>A timed wait in a JVM may return early, after 5 ms, which Java permits.
+ *   <li>jemalloc and libfaketime deadlock at startup, so a program that links jemalloc, such as
+ *       Debian's Redis, runs with glibc's {@code malloc}. A built-in allocator, such as the
+ *       tcmalloc of MongoDB 8.3, cannot be replaced and hangs.
+ *   <li>A container's {@code /dev/shm} holds two libfaketime files and has no sticky bit, so that
+ *       an entry point can drop root privileges, for example with {@code setpriv} or {@code gosu}.
+ * </ul>
  */
 public interface Clocks {
 

@@ -9,6 +9,8 @@ import java.util.Set;
  * schedule it with {@code Fault.custom}. On real nodes, its code may run in several threads at
  * once.
  *
+ * <p>An exception in the injection is recorded as a failed injection.
+ *
  * @param name its name in plans, after {@code custom/}
  * @param injection applies it to one node
  * @param probe observes whether a node has it
@@ -50,7 +52,24 @@ public record CustomFault(String name, Injection injection, Probe probe, Set<Fau
     traits = Set.copyOf(traits);
   }
 
-  /** Returns a definition with the given traits, which may be none. */
+  /**
+   * Returns a definition with the given traits, which may be none.
+   *
+   * <p>Traits are stored in the history, and have these consequences. The others describe built-in
+   * faults of links and of I/O calls.
+   *
+   * <ul>
+   *   <li>{@code ENDS_PROCESS}: the fault counts as a crash.
+   *   <li>{@code KEEPS_DOWN}, {@code SUSPENDS_PROCESS}: checkers of leases, failure detectors and
+   *       routes expect the nodes to be absent until the heal.
+   *   <li>{@code MAY_CRASH_NODE}: an exit of a node is attributed to the fault.
+   *   <li>{@code LOSES_DATA}: the fault counts as a power loss does.
+   *   <li>{@code DAMAGES_DATA}, {@code ERASES_DATA}: a node that cannot start again is no
+   *       violation.
+   *   <li>{@code ADDS_MEMBER}, {@code REMOVES_MEMBER}: a node that is no member in the end need not
+   *       recover.
+   * </ul>
+   */
   public static CustomFault of(
       String name, Injection injection, Probe probe, FaultTrait... traits) {
     return new CustomFault(name, injection, probe, Set.copyOf(List.of(traits)));

@@ -10,6 +10,27 @@ import java.util.Optional;
  *
  * <p>{@link Processes#kill} alone loses nothing that a process has written, because the page cache
  * outlives the process. Only a power loss discards data that was not fsynced.
+ *
+ * <p>The fault-injecting file system of real nodes, which a separate JVM serves, behaves as
+ * follows:
+ *
+ * <ul>
+ *   <li>Syncing a file makes its directory entry durable too. If that entry was not yet durable, so
+ *       are all earlier changes to directory entries.
+ *   <li>A rename is atomic, and durable once the directory or the file is synced. If a file is
+ *       renamed before it is synced, and only the directory is synced, a power loss leaves an empty
+ *       file. There is no {@code auto_da_alloc}.
+ *   <li>After a failed fsync, the data that it should have written stays readable but never becomes
+ *       durable, even after a later fsync.
+ *   <li>On a full disk, overwriting existing bytes succeeds.
+ *   <li>A slow fsync ends immediately if the node is killed. A pause takes effect only after the
+ *       fsync completes. The kernel blocks writes to a file while that file is being synced.
+ *   <li>Above 64 MiB, unsynced data is written back automatically.
+ *   <li>{@code sync(1)} and {@code syncfs} have no effect, because the kernel does not forward
+ *       them.
+ * </ul>
+ *
+ * <p>In simulation, the seed decides whether each unsynced write survives a kill.
  */
 public interface Disks {
   /** Returns why the given node does not support disk faults, or empty if it does. */

@@ -180,6 +180,9 @@ public record NodePlace(
    * <p>{@code ${trust.pem}} and {@code ${trust.pkcs12}} are the paths of the {@linkplain #trust
    * certificates} of HTTPS links.
    *
+   * <p>To keep other text of this form, such as a shell's variable, double the dollar sign: {@code
+   * $${HOME}}.
+   *
    * @throws SetupFailure if a placeholder is unknown; the message lists the valid ones
    */
   public String fill(String text) {

@@ -19,6 +19,9 @@ import java.util.Optional;
  * Any other server also counts as reachable if it sends any data or closes the connection, but it
  * may log an error about the request.
  *
+ * <p>The greeting that servers such as NATS and MariaDB send to a new client does not count as a
+ * response to a probe through a link.
+ *
  * @param says the bytes to send, one per character; may be empty
  * @param answer the bytes that the response must contain; if absent, any byte or the end of the
  *     connection counts as a response

@@ -16,6 +16,16 @@ import java.util.List;
 /**
  * A failing run, and the smallest run that was found to show one of its anomalies. Both are stored,
  * and the folder of each has the file {@code shrunk.txt} with the plan and a regression test.
+ *
+ * <p>Shrinking also tries other seeds, because removing a fault changes the timing of everything
+ * after it. If the checker cannot decide other runs, it prefers those in which each kind of
+ * operation succeeds, so that the regression test can pass. A fault at a point stays at that point.
+ * On real nodes, the time is not reduced below 3 s. There, and if simulated nodes turn out not to
+ * be deterministic, the smallest plan is run up to five more times.
+ *
+ * <p>If a simulated run has not ended after twice its step timeout, for example because a node
+ * loops forever, shrinking stops. The report then has the smallest failure so far, and names the
+ * place where the run is stuck.
  */
 public final class Counterexample {
   private static final String FILE = "shrunk.txt";

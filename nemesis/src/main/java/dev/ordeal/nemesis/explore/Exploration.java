@@ -32,6 +32,73 @@ import java.util.function.UnaryOperator;
  * <p>Each run has its own seed, faults, number of clients, pace, key contention and duration. The
  * trial's own settings are the centre of these ranges, and its fault plan is not used. The search
  * ends at the first failure, which is shrunk and stored. No other run is stored.
+ *
+ * <h2>What varies</h2>
+ *
+ * <p>The first run has no faults. It shows the nodes, the links in use and the events; later runs
+ * add the events that only faults cause. Each later run chooses the following by its seed:
+ *
+ * <ul>
+ *   <li>One to four streams of faults. Each has its own kind, targets, rate and duration, from
+ *       milliseconds to the whole run. In some streams each fault ends as the next begins. Disk
+ *       faults are often followed by a crash of the same node.
+ *   <li>In a stack, one stream with a kind of fault of {@code Plan.everything()}. The kinds take
+ *       turns, the most productive first, and each has its first run to itself. The traits of a
+ *       kind decide its class.
+ *   <li>Triggers for half of the streams, preferably rare events. A fault can also end at an event.
+ *       Log lines that differ only in words with digits, or in the date of their timestamp, count
+ *       as one event. On real nodes, a line counts only if a node that has not been restarted logs
+ *       it repeatedly, or after a fault.
+ *   <li>Interrupted failovers, in about half of the simulated runs: each new leader is cut off or
+ *       stopped, at once or after a delay, until the next one is. Other faults strike at the same
+ *       moment. Without {@code SimulatedNode.leads()}, the search follows a random rare event
+ *       instead, in a quarter of the runs.
+ *   <li>Races, in about 15% of the simulated runs with three or more nodes, if the model has pauses
+ *       and crashes. Two nodes are paused while the others are down. All return at once, so that
+ *       both request votes or locks at the same moment.
+ *   <li>Background conditions: latency, jitter, message loss, reordering, duplication, sync time
+ *       and a node that has left.
+ *   <li>The load: up to four times the trial's clients, and from a fifth to five times its time.
+ *       Real nodes get up to twice the clients, and from half to all of the time.
+ * </ul>
+ *
+ * <p>The search counts the runs that showed each reaction of a simulated node (an event, with what
+ * the node then sends, writes and logs), each pair of reactions, and short sequences of log lines.
+ * Half of the runs are variations of a cheap run that showed a rare one: one stream or the load is
+ * changed, either in a fresh run or after repeating the run up to that point.
+ *
+ * <p>Most runs are short and slow, and many have one client per node and few keys. Such runs are
+ * cheap, and have few later writes that could repair or hide the damage. If the checker cannot
+ * decide most runs, for example because a failure detector needs long outages, the search shifts to
+ * fewer and longer faults. In simulation, a checker gets a sixtieth of the budget, and at least 2
+ * s; a run that needs longer is undecided.
+ *
+ * <h2>Reused clusters</h2>
+ *
+ * <p>With the {@code Actions} workload, which tolerates old data, real nodes serve the next run
+ * too. The cluster is replaced after a run that was not valid, had a node that crashed by itself,
+ * or had a fault that can outlast its heal, such as a silent connection, a power loss or a clock
+ * jump. Nothing is reused with {@link #vary}, with several threads, or while shrinking. A run that
+ * fails on a reused cluster is repeated on up to three fresh ones. If the failure does not recur,
+ * the search continues without reuse and is at best inconclusive, and that run stays stored without
+ * logs.
+ *
+ * <h2>Systems that do not recover</h2>
+ *
+ * <p>An exploration reports {@code no recovery} if all of these conditions hold:
+ *
+ * <ol>
+ *   <li>The run is simulated and inconclusive, and every node has a client.
+ *   <li>Clients invoked operations after the final heal, and none succeeded.
+ *   <li>When the run is repeated with the main load in place of the final phase, no operation
+ *       succeeds after the final heal, even in ten times the recovery time.
+ *   <li>The same repetition without faults has a success within the recovery time after the final
+ *       heal.
+ * </ol>
+ *
+ * <p>If the system recovers late or in part, for example only for reads, the exploration is
+ * inconclusive. In simulation, up to 10 s of the shrinking budget go into removing faults from a
+ * run that makes it inconclusive.
  */
 public final class Exploration {
   private Variants variants;

@@ -3,7 +3,12 @@ package dev.ordeal.nemesis.explore;
 import java.util.List;
 import java.util.Locale;
 
-/** A class of faults that a system may claim to tolerate; see {@link FaultModel}. */
+/**
+ * A class of faults that a system may claim to tolerate; see {@link FaultModel}.
+ *
+ * <p>One fault adds up to 2 s of latency, slows a sync by up to 1 s, or makes a clock jump by up to
+ * 100 s. Overlapping faults add up.
+ */
 public enum FaultClass {
   /** Network partitions, also one-way ones and those between clients and nodes. */
   PARTITION,

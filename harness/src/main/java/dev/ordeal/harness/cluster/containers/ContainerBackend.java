@@ -43,6 +43,23 @@ import org.testcontainers.containers.GenericContainer;
  * <p>A restart reuses the node's container, so its data survives until the cluster is closed. A
  * node's host name is its node name, but nodes must connect to their peers at the addresses in
  * their {@link NodePlace}. Otherwise they bypass the proxies, and network faults have no effect.
+ *
+ * <p>A pull may take any time while it makes progress, which is logged every 10 s. It fails if the
+ * registry does not respond within 30 s, or if it makes no progress for 3 minutes. The
+ * Testcontainers settings {@code hub.image.name.prefix} and {@code image.substitutor} apply to node
+ * images, the original Toxiproxy image and base images.
+ *
+ * <p>Clients, probes and readiness checks connect directly to the containers if this machine has
+ * the bridge interface of their network, and the proxy container responds at its own address.
+ * Otherwise they tunnel through a gateway, and the description of the cluster names the mode. An
+ * engine's port mapper accepts a connection even if nothing listens behind it, and may turn a reset
+ * into a normal close. The tunnel hides both effects, so the operations on a node that is down are
+ * {@code fail} in both modes.
+ *
+ * <p>The proxies' API listens only on the loopback interface of their container. The gateway admits
+ * connections that present 256 random bits. The container gets only their SHA-256 digest, so no
+ * command line, log or stored run contains them. The manual's page on backends describes who can
+ * still reach the API.
  */
 public final class ContainerBackend implements Backend {
 
@@ -147,6 +164,8 @@ public final class ContainerBackend implements Backend {
    * Returns a copy that puts a file into each container at the given path, such as {@code
    * /etc/my.conf}. The text may contain {@linkplain NodePlace#fill placeholders} for per-node
    * values.
+   *
+   * <p>The file is copied once, when the container is created.
    */
   public ContainerBackend file(String path, String text) {
     return new ContainerBackend(settings.withFile(path, text));
@@ -253,6 +272,10 @@ public final class ContainerBackend implements Backend {
    * proxy. Links between nodes can then only be cut. Each node gets a sidecar container with the
    * capability {@code NET_ADMIN}, so this JVM needs no privileges. The system property {@code
    * ordeal.packets.image} replaces the sidecar's image, which must have bash and iptables.
+   *
+   * <p>By default, that image is built from this machine's bash and iptables if the engine can run
+   * them. Otherwise both are installed on {@code alpine:3.22}, which has not been tested. A client
+   * that follows an advertised address works only if this JVM can reach container addresses.
    */
   public ContainerBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));

@@ -28,6 +28,9 @@ import java.util.TreeSet;
  * current JDK's feature version. An image is named by a hash of its contents, built on first use
  * and then reused. It has an empty folder {@code /data} for the node's durable data.
  *
+ * <p>The names begin with {@code localhost/ordeal/}, and are never pulled. The linked runtime can
+ * load JNI libraries such as those of zstd, Snappy and LZ4.
+ *
  * @param classPath the directories and jars to include
  * @param modules the modules of the linked runtime
  * @param base a base image to use instead of the linked runtime; it must have {@code java} on its

@@ -53,6 +53,11 @@ public record ProxyServer(Choice choice, String image) {
 
   /**
    * Selects Shopify's original Toxiproxy, from the image {@code ghcr.io/shopify/toxiproxy:2.12.0}.
+   *
+   * <p>With it, a reset, a connection that a fault cuts short and an unreachable node all look like
+   * a normal close, and a client that half-closes its connection gets no response. A client that
+   * reads to the end of the stream may then record a truncated response as {@code ok}, which can
+   * make a correct system's verdict invalid.
    */
   public static ProxyServer original() {
     return new ProxyServer(Choice.ORIGINAL, ORIGINAL);
@@ -61,6 +66,9 @@ public record ProxyServer(Choice choice, String image) {
   /**
    * Selects Shopify's original Toxiproxy from the given container image, for example a copy in a
    * registry mirror.
+   *
+   * <p>The server runs beside Ordeal's gateway, so the image's entry point must accept {@code
+   * -host} and {@code -port}.
    */
   public static ProxyServer original(String image) {
     return new ProxyServer(Choice.ORIGINAL, image);

@@ -15,6 +15,20 @@ import java.util.stream.Stream;
  *
  * <p>As with the Docker CLI, an engine is specified by a context name or by an address such as
  * {@code ssh://user@host}, {@code tcp://host:2376} or {@code unix:///path}.
+ *
+ * <p>For TLS over TCP, set {@code DOCKER_TLS_VERIFY=1} and {@code DOCKER_CERT_PATH}. Engines that
+ * are not listed are reached at the addresses that {@code docker node inspect} shows. A drained
+ * machine gets no nodes. If a machine is down, the trial runs on the others, and the verdict
+ * reports this.
+ *
+ * <p>The proxy of a link runs on the machine where the link starts, so a partition does not depend
+ * on the test's machine. Clients run on the test's machine. The description of a run lists the
+ * nodes on each machine and the shortest time to connect to it, which adds to the latency that
+ * clients measure.
+ *
+ * <p>A companion process removes containers and networks from every engine, even if the test is
+ * killed, and retries an unreachable engine for 90 s. The next trial on the same swarm removes
+ * anything that remains.
  */
 public final class Swarm {
   private final Placement placement;

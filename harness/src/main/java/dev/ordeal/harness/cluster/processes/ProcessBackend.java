@@ -35,6 +35,16 @@ import java.util.stream.Stream;
  * <p>The command must run the node in the foreground; use {@code exec} in a shell script. Its
  * working directory is the node's data folder, and its output becomes the node's log. When this JVM
  * exits, even if it is killed, the nodes' standard input is closed and the nodes are ended.
+ *
+ * <p>Each node has its own temporary directory, which is deleted at the end of the run. It is
+ * passed as {@code TMPDIR}, and to JVMs as {@code -Djava.io.tmpdir}: on the command line if the
+ * command is {@code java}, and otherwise in {@code JAVA_TOOL_OPTIONS}. Your own settings take
+ * precedence.
+ *
+ * <p>On Linux, Ordeal records a node's shared memory when the node becomes ready, and before it is
+ * killed or stopped. At the end, it removes the System V segments that the node created, with
+ * {@code ipcrm}. It also deletes the files in {@code /dev/shm} and {@code hsperfdata} that the node
+ * mapped, unless they existed before its launch or another process still maps them.
  */
 public final class ProcessBackend implements Backend {
   private final ServiceSpec settings;
@@ -123,6 +133,9 @@ public final class ProcessBackend implements Backend {
    * Returns a copy in which a node is ready only when the predicate also returns true. By default,
    * a node is ready as soon as its port accepts a connection. The predicate is polled, and an
    * exception counts as "not ready yet".
+   *
+   * <p>It is polled at every start, so it can also send the node settings that have no command-line
+   * option.
    */
   public ProcessBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
@@ -191,12 +204,20 @@ public final class ProcessBackend implements Backend {
   /**
    * Returns a copy that gives each node its own IP address and partitions the network by dropping
    * packets. Use this for a system whose nodes advertise their own addresses and would therefore
-   * bypass the proxies. Links between nodes can then only be cut, and nodes can reach only each
-   * other.
+   * bypass the proxies. Links between nodes can then only be cut. A node's address and the active
+   * partitions survive its restart.
    *
    * <p>This requires Linux, the commands {@code bash}, {@code unshare}, {@code nsenter}, {@code ip}
    * and {@code iptables}, and either root or unprivileged user namespaces. If one is missing,
    * opening the cluster fails with a message that gives the fix.
+   *
+   * <p>As root, nodes have addresses such as {@code 198.19.7.10}, and reach each other and this
+   * machine. Without root, which needs util-linux 2.35 or later, they have addresses such as {@code
+   * 127.19.7.10}, and reach only each other. A relay then makes their TCP ports reachable from this
+   * JVM, so that clients can follow advertised addresses. It passes on resets and half-closes,
+   * refuses connections to a killed node, and notices an opened or closed port within 0.5 s. It
+   * does not carry UDP or ports below 1024. The run fails if a node opens a port on which another
+   * program of this machine listens on all addresses.
    */
   public ProcessBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));

@@ -33,6 +33,20 @@ import java.util.function.Supplier;
  * bandwidth and reset. To kill, stop or pause nodes, supply the actions with {@link #kills}, {@link
  * #stops} or {@link #pauses}. A trial with an unsupported fault fails before it starts, and its
  * message explains what is missing.
+ *
+ * <p>A fault of your own action is confirmed if the node responded to a probe just before it, and
+ * does not afterwards. For a library without a readiness check, Ordeal instead looks for client
+ * errors that did not occur before the first fault. An operation must fail with such an error
+ * during the fault, and during more than half of the faults of its kind. If there is only one, the
+ * failures must span at least half of its duration.
+ *
+ * <p>This backend cannot see a node exit. It repeats a start action for as long as that throws,
+ * with a backoff from 0.1 s to 2 s. If the action still throws after the start timeout of the final
+ * heal, the run is a harness failure.
+ *
+ * <p>A port that a container engine maps passes the default readiness check too early, so use
+ * {@code RunningContainers} or {@link #readyWhen}. Once a node has responded to a probe with data,
+ * a connection that closes without data no longer counts as its response.
  */
 public final class RunningBackend implements Backend {
   private final ServiceSpec settings;

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  * between nodes takes 200 µs plus an exponential delay with a mean of 300 µs. A message between a
  * client and a node takes 100 µs plus an exponential delay with a mean of 100 µs. A sync takes 500
  * µs, and no message is lost, duplicated or reordered.
+ *
+ * <p>A node that resumes after a pause handles its waiting events in a random order, as an event
+ * loop does. Only the messages of one sender, the timers and the syncs each keep their order.
  */
 public final class SimulatedBackend implements Backend {
   private final int nodes;

@@ -26,7 +26,11 @@ public interface SimulatedNode {
    */
   void receive(String src, Map<String, @Nullable Object> body);
 
-  /** Returns whether this node considers itself the leader. The default returns false. */
+  /**
+   * Returns whether this node considers itself the leader. The default returns false.
+   *
+   * <p>It must not change the node.
+   */
   default boolean leads() {
     return false;
   }
