@@ -15,6 +15,16 @@ import java.util.function.Consumer;
  * productive ones first. On other backends, it repeats a fixed series of rounds. The verdict lists
  * the faults that the cluster does not support, or that did not fit into the trial.
  *
+ * <p>With a workload other than {@code Actions}, a check between faults cannot see a dead consumer
+ * behind requests that succeed. The restarts of applications and the sweep then come early, so that
+ * the damage of the other faults lasts until the final phase. The steps that lose responses run
+ * first of all, because crashes leave indeterminate operations that can hide a duplicate.
+ *
+ * <p>A check is skipped while another part of a combined plan has an active fault. A node that
+ * misses its start timeout at a check ends the load; a busy machine doubles that timeout. The
+ * workload's checker also reads the history at the checks, each time that it has grown by a fifth,
+ * and a violation ends the trial.
+ *
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
  */

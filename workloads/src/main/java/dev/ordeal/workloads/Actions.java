@@ -230,6 +230,9 @@ public final class Actions implements Workload.Builder {
    * observer returns one row for each entity: the generated id, and a field in which the request
    * put the action's id, such as {@code customer-100001}. That row is also an exactly-once effect.
    *
+   * <p>The row must have the id that the client received. Rows without the id of an action belong
+   * to other writers, and are ignored. The observers of effects may return either id.
+   *
    * @throws IllegalStateException unless this is one action that {@linkplain #generatesId generates
    *     its id}
    */
@@ -246,6 +249,10 @@ public final class Actions implements Workload.Builder {
    * an indeterminate result, and also send some again after an acknowledgement or twice at once, to
    * any node. All attempts together must have the effects of one. The request must depend only on
    * the id, except for {@link HttpCall#idempotencyKey()}.
+   *
+   * <p>Clients repeat a request up to nine times, with a backoff from 0.1 s, until a response
+   * decides it. They send one in eight requests twice at once, and as many again after the
+   * acknowledgement. The action is acknowledged if any attempt was, and failed if all did.
    */
   public Actions idempotent() {
     return withEach(ActionKind::idempotent);
@@ -254,6 +261,9 @@ public final class Actions implements Workload.Builder {
   /**
    * Returns a copy in which clients request a further step on most entities, once the last action
    * so far is acknowledged. The step receives the entity's id, and has its own outcome and effects.
+   *
+   * <p>A step is requested at once, or up to 0.5 s later. Clients leave one in eight entities as it
+   * is. A step that no client requested must have no effect.
    *
    * @throws IllegalStateException if this workload has no single last action
    * @throws IllegalArgumentException if the step generates an id, or combines several flows
@@ -265,6 +275,8 @@ public final class Actions implements Workload.Builder {
   /**
    * Returns a copy with competing steps, of which at most one may take effect on an entity. Clients
    * often request two of them at once. The server must reject the loser. See {@link #then}.
+   *
+   * <p>For half of the entities that get a step, clients request two, mostly at the same instant.
    *
    * @throws IllegalStateException if this workload has no single last action
    * @throws IllegalArgumentException if there is no step, or if one generates an id or combines
@@ -301,6 +313,9 @@ public final class Actions implements Workload.Builder {
 
   /**
    * Returns a copy in which each entity must end in the state of its last action that took effect.
+   *
+   * <p>Other states are allowed until the end. The flow {@code book.thenOneOf(pay.then(ship),
+   * cancel)} has the states of book, pay, ship and cancel, in this order.
    *
    * @param entities returns one row for each entity: its id and its state
    * @param states the state that each action and step leads to, in the order of their declaration
@@ -437,6 +452,8 @@ public final class Actions implements Workload.Builder {
   /**
    * Returns a copy with an invariant that is sampled during the run and at its end. The observer
    * returns the offending items, and must read them atomically.
+   *
+   * <p>It is sampled about four times per second under load.
    */
   public Actions always(Observer observer) {
     return always(observer.name(), observer);
@@ -475,6 +492,8 @@ public final class Actions implements Workload.Builder {
    * Returns a copy that begins this many actions per second, of each kind that it has so far. The
    * default is 50. Steps follow the first action of their flow, so they have no rate of their own.
    *
+   * <p>The trial's concurrency limits how many actions are in flight.
+   *
    * @throws IllegalArgumentException if the rate is not from 0.001 to 1,000,000
    */
   public Actions rate(double perSecond) {
@@ -500,6 +519,8 @@ public final class Actions implements Workload.Builder {
    * application's longest retry delay, or a late duplicate is missed. The default is a quarter of
    * the recovery time, or as much of that as is left.
    *
+   * <p>A recovery time that you set must cover both the time to settle and this period.
+   *
    * @throws IllegalArgumentException if the period is not positive
    */
   public Actions quietPeriod(Duration period) {
@@ -508,6 +529,72 @@ public final class Actions implements Workload.Builder {
 
   /**
    * Returns the workload.
+   *
+   * <p>Every observer runs before the first action. The run ends there as inconclusive if an
+   * observer keeps failing for 3 s, or if an {@code always} invariant is already violated.
+   *
+   * <p>Required effects, views, events and jobs are sampled throughout the load, at least 2 s apart
+   * once their period is known. If the newest action lacks an effect, the default final phase waits
+   * for two periods, or for 150 s if the load did not show the period. If new actions get an effect
+   * that an old one lacks, the workload sends twice as many actions as the load had, up to 128. If
+   * some of those in the second half lack it too, a part of the consumers has stalled, such as that
+   * of one partition. A share that is missing from the start is a loss. The <em>second half</em> is
+   * half a recovery time before the final deadline.
+   *
+   * <p>A mismatch is an anomaly only if it has lasted long enough:
+   *
+   * <ul>
+   *   <li>For the second half: {@code lost-effect}, {@code partial-effect}, {@code stalled-effect},
+   *       {@code excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and
+   *       {@code no-progress}, from which a standby is exempt. {@code stalled-job} also needs two
+   *       periods.
+   *   <li>For the stability period, or with a compensation for the second half: {@code
+   *       repeated-effect}, {@code aborted-effect}, {@code unrequested-effect}, {@code
+   *       surplus-effect} and {@code conflicting-steps}. Two ids for one action are a {@code
+   *       repeated-effect}.
+   *   <li>As for the missing or surplus effect: {@code wrong-state}.
+   *   <li>For one sample: {@code invariant-violation}, {@code reordered-events} and {@code
+   *       overlapping-runs}. Events and runs from before the first action are ignored.
+   *   <li>No time: {@code duplicate-id}, and {@code conflicting-steps} if both were acknowledged.
+   * </ul>
+   *
+   * <p>A violation that nothing can repair, such as a duplicate, ends the extension of the recovery
+   * time. Effects that are only missing are then not reported.
+   *
+   * <p>The run is inconclusive in these cases:
+   *
+   * <ul>
+   *   <li>A mismatch has not lasted long enough, or the application was still working off a backlog
+   *       at the end.
+   *   <li>An action of the final phase still lacks an effect after half of the recovery time.
+   *   <li>The recovery time ended before the {@link #quietPeriod} that was set.
+   *   <li>A kind of action never succeeded, or was only rejected after the final heal.
+   *   <li>An observer stopped working before the end, or an {@code always} observer failed in half
+   *       of its samples under load while actions succeeded ({@code observer-failed}).
+   *   <li>An observer seems to return only a part of its rows ({@code observer-failed}): a query
+   *       has reached its {@code LIMIT}, new rows displace those of this run, a view or a log
+   *       stopped changing long before the load ended, or an {@code atMostOnce} observer shows only
+   *       early or only late actions, or fewer than two.
+   *   <li>An observer returns only new ids that no action issued, or the observer of an effect
+   *       never returned the id of any action. A compensation that never occurs is fine.
+   *   <li>The server generated an id that an observer had before the first action, as when the
+   *       database was reset but not the topic.
+   *   <li>Two views never had a new row in common, a job never finished a new run, a state never
+   *       appeared or occurs only after other actions than its own, or an effect is missing after
+   *       every instance of a step ({@code observer-mismatch}).
+   *   <li>An effect's consumer delivered at most one batch before the final heal, and the rest
+   *       later ({@code fault-too-weak}).
+   *   <li>An effect, a job, or the success of an action stalled under load until a fault restarted
+   *       a node ({@code recovered-by-restart}). Such a stall lasts for half of the recovery time
+   *       without a fault, and more than twice as long as any pause that ended by itself.
+   *   <li>After the final heal, no two runs of a job came within two of its periods ({@code
+   *       still-recovering}).
+   *   <li>A guarantee was not exercised ({@code nothing-to-check}): no idempotent action was
+   *       repeated, no steps competed, no key had two events, or an event that {@link #inOrder}
+   *       names never appeared.
+   *   <li>Under {@code Plan.everything} or {@code Plan.dependenciesOf}, the workload has only
+   *       invariants, and no action failed or waited during an outage ({@code nothing-to-check}).
+   * </ul>
    *
    * @throws IllegalStateException if there is neither an effect nor an invariant
    */

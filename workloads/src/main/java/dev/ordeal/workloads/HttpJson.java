@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A field is a name, or a JSON Pointer such as {@code /order/id}. A pointer continues into text
  * that contains JSON, such as a recorded request body. The response must contain all items, because
  * further pages are not read.
+ *
+ * <p>An observation fails if a {@code Link} header or a common field, such as {@code last} or
+ * {@code next}, announces another page. A pointer ignores the case of a name if it finds no exact
+ * match.
  */
 public final class HttpJson {
   /** Frees the connection of an observation that was abandoned. */

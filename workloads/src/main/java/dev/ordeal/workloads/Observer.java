@@ -12,6 +12,13 @@ import java.util.Collection;
  *
  * <p>An observer that throws or times out proves nothing, and is called again later. It is never
  * serialized: {@code Serializable} only reveals the name of a method reference for the report.
+ *
+ * <p>Observations are in the history as {@code observe:NAME}, so a stored run can be checked again.
+ * They do not count as availability, as recovery or as evidence that a fault was tested, and they
+ * fire no triggers. Passwords in an observer's errors are redacted.
+ *
+ * <p>Beside an application in the test's JVM, an observer's consumer on a background thread looks
+ * like traffic that bypasses the links.
  */
 @FunctionalInterface
 public interface Observer extends Serializable {

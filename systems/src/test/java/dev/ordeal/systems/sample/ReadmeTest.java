@@ -118,9 +118,13 @@ class ReadmeTest {
   }
 
   @Test
-  void the_tutorial_shows_the_pom_of_the_counter_example() {
-    assertThat(read(ROOT.resolve("docs/start/first-trial.md")))
-        .containsIgnoringWhitespaces(read(ROOT.resolve("examples/counter/pom.xml")));
+  void the_tutorial_shows_parts_of_the_pom_of_the_orders_example() {
+    String pom = withoutSpaces(read(ROOT.resolve("examples/orders/pom.xml")));
+    assertThat(CODE.matcher(read(ROOT.resolve("docs/start/first-trial.md"))).results())
+        .filteredOn(code -> code.group(1).equals("xml"))
+        .extracting(code -> withoutSpaces(code.group(2)))
+        .isNotEmpty()
+        .allMatch(pom::contains);
   }
 
   private static boolean leadsSomewhere(Path page, String link) {

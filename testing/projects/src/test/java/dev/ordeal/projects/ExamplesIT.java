@@ -31,8 +31,12 @@ class ExamplesIT {
   @MethodSource("examples")
   void every_test_of_an_example_passes(String name) throws IOException, InterruptedException {
     var example = Example.copy(name);
-    if (example.sources("Test").contains("@RequiresContainers")) {
+    String tests = example.sources("Test");
+    if (tests.contains("@RequiresContainers")) {
       ContainerEngine.problem().ifPresent(Assumptions::abort);
+    }
+    if (tests.contains("Service.postgres")) {
+      Programs.assumeInstalled();
     }
     example.assertTestsPass(Map.of());
   }

@@ -23,6 +23,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Creates {@linkplain Observer observers} of a Kafka topic. Each observation returns one item for
  * each committed message, from the first offset, in the order of each partition. It bypasses the
  * faults, joins no consumer group and creates no topic. An observer is named after its topic.
+ *
+ * <p>A single broker is reached whatever address it advertises. With several brokers or TLS, the
+ * test must reach the advertised addresses. Kafka orders only the messages of one partition, so
+ * under {@code Actions.inOrder} an observer fails if a key has events in several.
  */
 public final class Topic {
   private final String service;

@@ -18,6 +18,21 @@ import java.util.stream.Stream;
  * <pre>{@code
  * trial.on(Compose.file(Path.of("compose.yaml")).stack("app"))
  * }</pre>
+ *
+ * <p>The addresses in the {@code environment} and {@code command} of a file declare ports too. A
+ * service's main port is its first declared port, or else the lowest at which a dependent addresses
+ * it, or else the only one that its image exposes, or else the lowest in any address of the
+ * service.
+ *
+ * <p>A service is also a job if it exits with code 0 before the run begins, and nothing marks it as
+ * a server: it has no dependents, {@code ports}, {@code expose} or {@code healthcheck}, no restart
+ * policy other than {@code on-failure}, and no other service has its address. Ordeal waits until
+ * such a service exits or listens. If its image exposes no port, it counts as a worker after 10 s,
+ * and any later exit is a crash. {@link Service#runsOnce} declares a slow job, and {@link
+ * Service#withoutPort} declares a worker and avoids the wait.
+ *
+ * <p>A missing source of a writable mount in the short syntax, such as {@code ./data:/data}, is an
+ * empty folder. Any other missing source fails the start.
  */
 public final class Compose {
   private final ComposeCli cli;

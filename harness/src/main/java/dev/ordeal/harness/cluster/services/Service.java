@@ -133,6 +133,14 @@ public final class Service {
    * the container is running when a trial begins, the trial uses it and leaves it running.
    * Otherwise each trial starts and removes it. The default port is the first that the object
    * exposes.
+   *
+   * <p>A running Kafka container is restarted once, before its first trial, so that Ordeal can take
+   * over the port that it advertises. The mapped ports outlive a restart, unless the engine runs on
+   * another machine. A Kafka container there cannot be killed, and only containers reach it through
+   * links.
+   *
+   * <p>A restart also runs the object's wait strategy. A log line that the strategy awaits must
+   * appear once more; Ordeal waits for it for half of the start timeout.
    */
   public static Service container(String name, GenericContainer<?> container) {
     var what = container.getClass().getSimpleName();
@@ -178,7 +186,9 @@ public final class Service {
 
   /**
    * Returns a copy that starts when the given services are ready, and whose links to them are the
-   * targets of {@code Plan.dependenciesOf}.
+   * targets of {@code Plan.everything} and {@code Plan.dependenciesOf}.
+   *
+   * <p>Dependencies order only the first start. A restart does not wait for them.
    *
    * @throws IllegalArgumentException for a running service, which needs a {@link FaultLink}
    */
@@ -211,6 +221,11 @@ public final class Service {
   /**
    * Returns a copy with the given main port. A container listens on it, and other containers can
    * connect to {@code name:port}. A process still listens on {@code ${port}}, which Ordeal assigns.
+   *
+   * <p>Other TCP ports of a container need not be declared, unless processes use them. Once the
+   * cluster is ready, a new port is reachable from containers after about a second, for up to 16
+   * ports of a service. With Docker Desktop or a remote engine, Ordeal finds ports only in an image
+   * that has {@code cat}.
    */
   public Service port(int port) {
     return with(spec.withPort(LinkLayout.FIRST, checked(port))).noJob();
@@ -228,7 +243,12 @@ public final class Service {
     return port;
   }
 
-  /** Returns a copy that listens on no port, such as a worker that only consumes messages. */
+  /**
+   * Returns a copy that listens on no port, such as a worker that only consumes messages.
+   *
+   * <p>It is ready when it runs or has {@linkplain #readyWhenLogged logged a line}, and probes look
+   * at its process.
+   */
   public Service withoutPort() {
     return started("withoutPort").with(spec.withoutPorts()).noJob();
   }
@@ -236,6 +256,8 @@ public final class Service {
   /**
    * Returns a copy that runs once, as a database migration does. Its dependents start when it has
    * exited with code 0. It has no port, and no fault targets it.
+   *
+   * <p>Its dependents inherit its dependencies.
    */
   public Service runsOnce() {
     return started("runsOnce").with(spec.asJob());
@@ -244,6 +266,8 @@ public final class Service {
   /**
    * Returns a copy whose nodes are started again as soon as they exit by themselves, as under a
    * container's restart policy. By default, such a node stays down until the final heal.
+   *
+   * <p>The verdict lists the exits either way.
    */
   public Service restartsOnExit() {
     return started("restartsOnExit").with(spec.nodes().with(NodeSettings.Option.RESTARTS)).noJob();
@@ -280,6 +304,9 @@ public final class Service {
    * Returns a copy with another version of its program, for {@code Fault.deploy}. The version takes
    * its program or image, arguments, environment and files from the given service, and all else
    * from this one. A node keeps its data folder. The first version is named {@code initial}.
+   *
+   * <p>A container is replaced by a new one, and loses what it wrote outside its data folder and
+   * its mounts. Deploying {@code initial} rolls back.
    *
    * @throws IllegalArgumentException unless both services are processes or both are containers
    */
@@ -341,9 +368,9 @@ public final class Service {
   }
 
   /**
-   * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC without TLS, so that {@code
-   * Plan.dependenciesOf} injects error statuses. The link detects the protocol. The default probe
-   * becomes {@link Question#http2}.
+   * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC without TLS, so that named plans
+   * inject error statuses. The link detects the protocol. The default probe becomes {@link
+   * Question#http2}.
    */
   public Service http() {
     var http = with(spec.http());
@@ -354,12 +381,26 @@ public final class Service {
    * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC over TLS. The links from other
    * services decrypt the traffic, with a certificate that each trial generates. Those services must
    * trust it: see {@link #withTrustStore}. The links do not verify the server's own certificate.
+   *
+   * <p>Client and server still negotiate HTTP/1.1 or HTTP/2 with each other. Client certificates
+   * are not supported. The test's clients and the service's own replicas see the server's own
+   * certificate. No trust store of the machine changes.
+   *
+   * <p>If one side of a link never accepts its TLS, the run is aborted with the cause. Under {@code
+   * Plan.everything} or {@code Plan.dependenciesOf}, a link with undeclared TLS makes the run
+   * inconclusive.
    */
   public Service https() {
     return with(spec.https(Optional.empty()));
   }
 
-  /** Returns a copy as {@link #https()} does, all of whose links present the given certificate. */
+  /**
+   * Returns a copy as {@link #https()} does, all of whose links present the given certificate.
+   *
+   * <p>It must be valid for the host of the placeholder: {@code 127.0.0.1} for a process, and
+   * usually the name of the service for a container. There, {@code ${pay.address}} is {@code
+   * pay:443}, or has the declared port.
+   */
   public Service https(TlsCertificate certificate) {
     return with(spec.https(Optional.of(certificate.identity())));
   }
@@ -391,6 +432,8 @@ public final class Service {
    * once a second. {@code Plan.everything()} then lets the system finish its work, and pauses the
    * load for the given time, before it ends a node of this service.
    *
+   * <p>The service still loses its connections and its memory, but no pending work.
+   *
    * @throws IllegalArgumentException if {@code window} is not positive
    */
   public Service mayLoseWrites(Duration window) {
@@ -408,7 +451,11 @@ public final class Service {
     return with(spec.failingOver());
   }
 
-  /** Returns a copy whose leader, for faults that target it, is found by the function. */
+  /**
+   * Returns a copy whose leader, for faults that target it, is found by the function.
+   *
+   * <p>Only one service of a stack may have a leader.
+   */
   public Service leader(Function<? super List<Node>, Optional<Node>> leader) {
     return with(spec.nodes().withLeader(leader));
   }
