@@ -17,6 +17,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests rolling deployments of processes. */
@@ -48,6 +50,7 @@ class DeploymentTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void each_replica_drains_or_is_killed_and_keeps_its_data_in_the_next_version() throws Exception {
     try (var cluster = open(program("v1").replicas(2).version("v2", program("stubborn")))) {
       assertThat(inject("deploy app 30 s v2", cluster))

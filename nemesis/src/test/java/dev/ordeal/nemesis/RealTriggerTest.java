@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests log and leader triggers in real time, on child processes. */
@@ -20,6 +22,7 @@ class RealTriggerTest {
   @TempDir private Path folder;
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void a_line_of_a_log_and_a_leader_are_seen_and_nobody_watches_on() {
     var command =
         JavaCommand.of(Ticker.class).arguments(place -> List.of(place.listen().toString()));
