@@ -71,7 +71,8 @@ final class EvidenceText {
 
   private static String hint(Gap gap, String moreTime) {
     String usual = gap.cause().hint();
-    String function = ValueText.escape(gap.function(), NAME_WIDTH);
+    String name = gap.function().isEmpty() ? gap.subject() : gap.function();
+    String function = ValueText.escape(name, NAME_WIDTH);
     return switch (gap.cause()) {
       case NOT_INVOKED, NO_SUCCESS -> hintInPhase(gap, function);
       case HARDLY_EXERCISED ->

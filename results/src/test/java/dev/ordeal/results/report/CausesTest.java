@@ -165,4 +165,14 @@ class CausesTest {
   private static List<String> hints(Conclusion conclusion) {
     return EvidenceText.hints(VerdictPolicy.findings(conclusion.verdict().orElseThrow()), "");
   }
+
+  @Test
+  void a_hint_names_the_function_that_is_only_the_subject_of_its_finding() {
+    var finding = Gap.of(Gap.Cause.NO_SUCCESS, "order", "no order succeeded");
+
+    assertThat(EvidenceText.hints(List.of(finding), ""))
+        .singleElement()
+        .asString()
+        .contains("implements order,");
+  }
 }
