@@ -34,13 +34,13 @@ public abstract class AcquittedInEveryWorld {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    onRealNodes(trial.on(Clusters.processes(system))).run().assertValid();
+    RealNodes.seed().assertValid(onRealNodes(trial.on(Clusters.processes(system))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    onRealNodes(trial.on(Clusters.containers(system))).run().assertValid();
+    RealNodes.seed().assertValid(onRealNodes(trial.on(Clusters.containers(system))));
   }
 }

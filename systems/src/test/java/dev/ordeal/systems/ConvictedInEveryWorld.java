@@ -3,6 +3,7 @@ package dev.ordeal.systems;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,30 +15,37 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 public abstract class ConvictedInEveryWorld {
   private final String system;
+  private final String[] anomalies;
 
-  /** Creates the tests for the system with the given name. */
-  protected ConvictedInEveryWorld(String system) {
+  /** Creates the tests for the named system, whose bug must show as one of the anomalies. */
+  protected ConvictedInEveryWorld(String system, String... anomalies) {
     this.system = system;
+    this.anomalies = anomalies.clone();
   }
 
-  /** Runs a trial whose backend is already set, and asserts the expected anomaly. */
-  protected abstract void convict(Trial trial);
+  /** Adds the workload and the faults that expose the bug. */
+  protected abstract Trial exposing(Trial trial);
 
   @Test
   void simulated(Trial trial) {
-    convict(trial.on(Clusters.simulated(system)));
+    exposing(trial.on(Clusters.simulated(system))).run().assertAnomaly(Set.of(anomalies));
   }
 
   @Test
   @Tag("long")
   protected void processes(Trial trial) {
-    convict(trial.on(Clusters.processes(system)));
+    assertDetected(trial.on(Clusters.processes(system)));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
-  void containers(Trial trial) {
-    convict(trial.on(Clusters.containers(system)));
+  protected void containers(Trial trial) {
+    assertDetected(trial.on(Clusters.containers(system)));
+  }
+
+  /** Asserts that the trial, whose backend has real nodes, detects the bug. */
+  protected void assertDetected(Trial trial) {
+    RealNodes.assertAnomaly(exposing(trial), anomalies);
   }
 }

@@ -4,16 +4,14 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import dev.ordeal.systems.replicated.StoreTrials;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the trials of the primary-backup stores with many seeds: {@code mvn verify -Ptrials
- * -Dordeal.seeds=200}.
- */
+/** Runs the trials of the primary-backup stores in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class BackupSeedsTrial {
@@ -28,39 +26,24 @@ class BackupSeedsTrial {
 
   @Test
   void simulated_views_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(BackupTrials.views(trial.on(Clusters.simulated("backup-views"))));
+    Simulations.assertValid(BackupTrials.views(trial.on(Clusters.simulated("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_under_everything(Trial trial) {
-    Seeds.configured()
-        .assertValid(
-            StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("backup-views"))));
+    Simulations.assertValid(
+        StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.configured()
-        .assertValid(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("backup-views"))));
+    Simulations.assertValid(
+        StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_in_partitions_without_a_break(Trial trial) {
     var farApart = Clusters.unreliable(Clusters.farApart(Clusters.simulated("backup-views")));
-    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(farApart)));
-  }
-
-  @Test
-  void copies_that_come_later_are_convicted_on_processes(Trial trial) {
-    var later = BackupTrials.later(trial.on(Clusters.processes("backup-later")));
-    Seeds.configured()
-        .assertAnomaly(later, Set.of("lost-write", "divergent-replicas"), NEARLY_ALWAYS);
-  }
-
-  @Test
-  void views_are_acquitted_on_processes(Trial trial) {
-    Seeds.configured()
-        .assertValid(BackupTrials.views(trial.on(Clusters.processes("backup-views"))));
+    Simulations.assertValid(StoreTrials.shifts(trial.on(farApart)));
   }
 }

@@ -2,7 +2,6 @@ package dev.ordeal.systems.backup;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
-import java.util.Set;
 
 /**
  * Tests that Ordeal detects the bugs of {@code backup-later}: its primary replicates
@@ -10,11 +9,11 @@ import java.util.Set;
  */
 class LateBackupTrial extends ConvictedInEveryWorld {
   LateBackupTrial() {
-    super("backup-later");
+    super("backup-later", "lost-write", "divergent-replicas");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    BackupTrials.later(trial).run().assertAnomaly(Set.of("lost-write", "divergent-replicas"));
+  protected Trial exposing(Trial trial) {
+    return BackupTrials.later(trial);
   }
 }

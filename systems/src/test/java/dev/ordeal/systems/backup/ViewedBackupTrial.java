@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,13 +25,13 @@ class ViewedBackupTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    BackupTrials.views(trial.on(Clusters.processes(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(BackupTrials.views(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    BackupTrials.views(trial.on(Clusters.containers(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(BackupTrials.views(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,13 +13,13 @@ class BlocksApartTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "blocks-apart";
 
   BlocksApartTrial() {
-    super(SYSTEM);
+    // Reads before and after the damage may reveal the same bug as read skew.
+    super(SYSTEM, "wrong-total", "read-skew");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    // Reads before and after the damage may reveal the same bug as read skew.
-    BlockTrials.restarts(trial).run().assertAnomaly(Set.of("wrong-total", "read-skew"));
+  protected Trial exposing(Trial trial) {
+    return BlockTrials.restarts(trial);
   }
 
   @Test

@@ -10,11 +10,11 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 class RetriedTrial extends ConvictedInEveryWorld {
 
   RetriedTrial() {
-    super("blocks-retried");
+    super("blocks-retried", "wrong-total");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    BlockTrials.calm(trial).run().assertAnomaly("wrong-total");
+  protected Trial exposing(Trial trial) {
+    return BlockTrials.calm(trial);
   }
 }

@@ -5,14 +5,12 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the trials of the checkpointing stores with many seeds: {@code mvn verify -Ptrials
- * -Dordeal.seeds=200}.
- */
+/** Runs the trials of the checkpointing stores in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class CheckpointSeedsTrial {
@@ -26,24 +24,13 @@ class CheckpointSeedsTrial {
   @Test
   void simulated_checkpoints_with_a_log_are_acquitted(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-log");
-    Seeds.configured().assertValid(CheckpointTrials.onDisks(trial.on(world)));
+    Simulations.assertValid(CheckpointTrials.onDisks(trial.on(world)));
   }
 
   @Test
   void simulated_checkpoints_with_a_log_lose_nothing_of_lists(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-log");
-    Seeds.configured().assertValid(CheckpointTrials.listsOnDisks(trial.on(world)));
-  }
-
-  @Test
-  void checkpoints_alone_on_processes_are_convicted(Trial trial) {
-    convict(trial, Clusters.processes("checkpoint-overwritten").withDisks());
-  }
-
-  @Test
-  void checkpoints_with_a_log_on_processes_are_acquitted(Trial trial) {
-    var world = Clusters.processes("checkpoint-log");
-    Seeds.configured().assertValid(CheckpointTrials.crashes(trial.on(world)));
+    Simulations.assertValid(CheckpointTrials.listsOnDisks(trial.on(world)));
   }
 
   private static void convict(Trial trial, Backend world) {

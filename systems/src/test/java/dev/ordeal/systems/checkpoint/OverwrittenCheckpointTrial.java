@@ -3,6 +3,8 @@ package dev.ordeal.systems.checkpoint;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import dev.ordeal.systems.RealNodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,12 +15,12 @@ class OverwrittenCheckpointTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "checkpoint-overwritten";
 
   OverwrittenCheckpointTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "lost-append");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    CheckpointTrials.restarts(trial).run().assertAnomaly("lost-append");
+  protected Trial exposing(Trial trial) {
+    return CheckpointTrials.restarts(trial);
   }
 
   @Test
@@ -26,5 +28,13 @@ class OverwrittenCheckpointTrial extends ConvictedInEveryWorld {
     CheckpointTrials.restartsWhileSaving(trial.on(Clusters.simulated(SYSTEM)))
         .run()
         .assertAnomaly("wrong-total");
+  }
+
+  @Test
+  @Tag("long")
+  void processes_on_disks_that_lose_power(Trial trial) {
+    var nodes = trial.on(Clusters.processes(SYSTEM).withDisks());
+    RealNodes.assertAnomaly(CheckpointTrials.restarts(nodes), "lost-append");
+    RealNodes.assertAnomaly(CheckpointTrials.restartsWhileSaving(nodes), "wrong-total");
   }
 }

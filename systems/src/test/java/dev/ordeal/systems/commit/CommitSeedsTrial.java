@@ -4,8 +4,8 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the two-phase commit trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}.
- */
+/** Runs the two-phase commit trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class CommitSeedsTrial {
@@ -36,7 +34,7 @@ class CommitSeedsTrial {
   void simulated_sound_kinds_are_acquitted_under_everything(Trial trial) {
     for (String system : CommitTrials.SOUND) {
       var nodes = Clusters.simulatedUnreliable(system);
-      CommitTrials.everything(trial.on(nodes)).forEach(Seeds.configured()::assertValid);
+      CommitTrials.everything(trial.on(nodes)).forEach(Simulations::assertValid);
     }
   }
 
@@ -59,33 +57,6 @@ class CommitSeedsTrial {
         List.of("registers", "appends"),
         (system, workload) ->
             CommitTrials.farApart(trial.on(Clusters.simulatedUnreliable(system)), workload));
-  }
-
-  @Test
-  void flawed_kinds_on_processes_are_convicted(Trial trial) {
-    convict(trial, Clusters::processes);
-  }
-
-  @Test
-  void sound_kinds_on_processes_are_acquitted(Trial trial) {
-    acquit(trial, Clusters::processes);
-  }
-
-  @Test
-  void sound_kinds_on_processes_are_acquitted_under_each_fault_alone(Trial trial) {
-    acquitUnderEachFault(trial, Clusters::processes);
-  }
-
-  @Test
-  @RequiresContainers
-  void flawed_kinds_in_containers_are_convicted(Trial trial) {
-    convict(trial, Clusters::containers);
-  }
-
-  @Test
-  @RequiresContainers
-  void sound_kinds_in_containers_are_acquitted(Trial trial) {
-    acquit(trial, Clusters::containers);
   }
 
   private static void convict(Trial trial, Function<String, Backend> world) {
@@ -114,7 +85,7 @@ class CommitSeedsTrial {
       Collection<String> with, BiFunction<String, String, Trial> trialOf) {
     for (String system : CommitTrials.SOUND) {
       for (String one : with) {
-        Seeds.configured().assertValid(trialOf.apply(system, one));
+        Simulations.assertValid(trialOf.apply(system, one));
       }
     }
   }

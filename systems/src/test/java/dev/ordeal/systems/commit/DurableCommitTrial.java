@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,14 +26,15 @@ class DurableCommitTrial extends SimulatedSoundCommit {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    acquit(trial.on(Clusters.processes(SYSTEM)), "bank");
+    RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "bank"));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    acquit(trial.on(Clusters.containers(SYSTEM)), "appends");
+    RealNodes.seed()
+        .assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "appends"));
   }
 
   /** Blocking is the expected behaviour. The system recovers when its coordinator returns. */

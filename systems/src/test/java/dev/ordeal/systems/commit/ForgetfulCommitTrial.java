@@ -1,7 +1,13 @@
 package dev.ordeal.systems.commit;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import dev.ordeal.systems.RealNodes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-forgetful}: its coordinator has no log, so a
@@ -9,11 +15,28 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
  */
 class ForgetfulCommitTrial extends ConvictedInEveryWorld {
   ForgetfulCommitTrial() {
-    super("2pc-forgetful");
+    super("2pc-forgetful", "fractured-commit");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    CommitTrials.forgetful(trial).run().assertAnomaly("fractured-commit");
+  protected Trial exposing(Trial trial) {
+    return CommitTrials.forgetful(trial);
+  }
+
+  /** Runs in every CI build. */
+  @Test
+  @RequiresContainers
+  @Override
+  @Tag("slow")
+  protected void containers(Trial trial) {
+    super.containers(trial);
+  }
+
+  /** On real nodes, a run may show only the appends that the crash loses. */
+  @Override
+  protected void assertDetected(Trial trial) {
+    // The final phase polls for the lost writes until the recovery time is over.
+    RealNodes.assertAnomaly(
+        exposing(trial).recovery(ofSeconds(8)), "fractured-commit", "lost-append");
   }
 }

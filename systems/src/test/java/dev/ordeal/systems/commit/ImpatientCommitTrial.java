@@ -9,11 +9,11 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
  */
 class ImpatientCommitTrial extends ConvictedInEveryWorld {
   ImpatientCommitTrial() {
-    super("2pc-impatient");
+    super("2pc-impatient", "fractured-commit");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    CommitTrials.impatient(trial).run().assertAnomaly("fractured-commit");
+  protected Trial exposing(Trial trial) {
+    return CommitTrials.impatient(trial);
   }
 }

@@ -23,11 +23,13 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    acquit(trial.on(Clusters.processes(SYSTEM)), "appends");
+    RealNodes.seed()
+        .assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "appends"));
   }
 
   @Test
   @RequiresContainers
+  @Tag("slow")
   void containers(Trial trial) {
     RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "bank"));
   }

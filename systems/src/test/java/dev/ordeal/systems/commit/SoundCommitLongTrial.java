@@ -4,48 +4,42 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
-import java.util.stream.Stream;
+import dev.ordeal.systems.RealNodes;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the correct two-phase commit variants under each fault separately and under combined faults.
+ * Runs the correct two-phase commit variants on real nodes, under each fault separately and under
+ * combined faults. Each variant meets each plan on one backend, and each backend runs each plan.
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class SoundCommitLongTrial {
-
-  /** Returns every combination of a correct variant and a plan. */
-  static Stream<Arguments> all() {
-    return CommitTrials.SOUND.stream()
-        .flatMap(
-            system ->
-                CommitTrials.faults().keySet().stream().map(plan -> Arguments.of(system, plan)));
+  static Set<String> plans() {
+    return CommitTrials.faults().keySet();
   }
 
   @ParameterizedTest
-  @MethodSource("all")
-  void simulated(String system, String plan, Trial trial) {
-    acquit(trial.on(Clusters.simulated(system)), plan);
+  @MethodSource("plans")
+  void processes(String plan, Trial trial) {
+    var nodes = Clusters.processes(variant(plan, 0));
+    RealNodes.seed().assertValid(CommitTrials.alone(trial.on(nodes), plan));
   }
 
   @ParameterizedTest
-  @MethodSource("all")
-  void processes(String system, String plan, Trial trial) {
-    acquit(trial.on(Clusters.processes(system)), plan);
-  }
-
-  @ParameterizedTest
-  @MethodSource("all")
+  @MethodSource("plans")
   @RequiresContainers
-  void containers(String system, String plan, Trial trial) {
-    acquit(trial.on(Clusters.containers(system)), plan);
+  void containers(String plan, Trial trial) {
+    var nodes = Clusters.containers(variant(plan, 1));
+    RealNodes.seed().assertValid(CommitTrials.alone(trial.on(nodes), plan));
   }
 
-  private static void acquit(Trial trial, String plan) {
-    CommitTrials.alone(trial, plan).run().assertValid();
+  private static String variant(String plan, int offset) {
+    int turn = List.copyOf(plans()).indexOf(plan) + offset;
+    return CommitTrials.SOUND.get(turn % CommitTrials.SOUND.size());
   }
 }

@@ -14,12 +14,12 @@ class BroadcastCounterTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "counter-broadcast";
 
   BroadcastCounterTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "lost-increment", "repeated-increment");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    CounterTrials.cutOff(trial).run().assertAnomaly(Set.of("lost-increment", "repeated-increment"));
+  protected Trial exposing(Trial trial) {
+    return CounterTrials.cutOff(trial);
   }
 
   @Test

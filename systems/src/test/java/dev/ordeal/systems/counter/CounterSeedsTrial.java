@@ -4,16 +4,13 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import dev.ordeal.systems.ring.RingTrials;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the trials of the replicated counters with many seeds: {@code mvn verify -Ptrials
- * -Dordeal.seeds=200}.
- */
+/** Runs the trials of the replicated counters in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class CounterSeedsTrial {
@@ -42,24 +39,12 @@ class CounterSeedsTrial {
   @Test
   void simulated_logs_are_acquitted(Trial trial) {
     var nodes = Clusters.simulatedUnreliable(REPLICATED);
-    Seeds.configured().assertValid(CounterTrials.everything(trial.on(nodes)));
+    Simulations.assertValid(CounterTrials.everything(trial.on(nodes)));
   }
 
   @Test
   void simulated_logs_are_acquitted_while_members_change(Trial trial) {
     var nodes = RingTrials.changing(Clusters.simulated(REPLICATED));
-    Seeds.configured().assertValid(CounterTrials.members(trial.on(nodes)));
-  }
-
-  @Test
-  void broadcasts_on_processes_are_convicted(Trial trial) {
-    var cutOff = CounterTrials.cutOff(trial.on(Clusters.processes(BROADCAST)));
-    Seeds.configured()
-        .assertAnomaly(cutOff, Set.of("lost-increment", "repeated-increment"), NEARLY_ALWAYS);
-  }
-
-  @Test
-  void logs_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(CounterTrials.crashes(trial.on(Clusters.processes(REPLICATED))));
+    Simulations.assertValid(CounterTrials.members(trial.on(nodes)));
   }
 }

@@ -4,7 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.ring.RingTrials;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,22 +24,14 @@ class ReplicatedCounterTrial {
 
   @Test
   @Tag("long")
-  void simulated_while_members_change(Trial trial) {
-    CounterTrials.members(trial.on(RingTrials.changing(Clusters.simulated(SYSTEM))))
-        .run()
-        .assertValid();
-  }
-
-  @Test
-  @Tag("long")
   void processes(Trial trial) {
-    CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    CounterTrials.crashes(trial.on(Clusters.containers(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(CounterTrials.crashes(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -4,13 +4,14 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the trials of the multi-branch banks (distributed snapshots) with many seeds: {@code mvn
- * verify -Ptrials -Dordeal.seeds=200}.
+ * Runs the trials of the multi-branch banks (distributed snapshots) in simulation with several
+ * seeds.
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
@@ -26,24 +27,12 @@ class CutSeedsTrial {
   @Test
   void simulated_cuts_are_acquitted(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-cut");
-    Seeds.configured().assertValid(CutTrials.powerLosses(trial.on(world)));
+    Simulations.assertValid(CutTrials.powerLosses(trial.on(world)));
   }
 
   @Test
   void simulated_cuts_are_acquitted_that_often_lose_power(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-cut");
-    Seeds.configured().assertValid(CutTrials.losses(trial.on(world)));
-  }
-
-  @Test
-  void checkpoints_in_parts_on_processes_are_convicted(Trial trial) {
-    var parts = CutTrials.slowLinks(trial.on(Clusters.processes("checkpoint-parts")));
-    Seeds.configured().assertAnomaly(parts, "read-skew", NEARLY_ALWAYS);
-  }
-
-  @Test
-  void cuts_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(CutTrials.crashes(trial.on(Clusters.processes("checkpoint-cut"))));
+    Simulations.assertValid(CutTrials.losses(trial.on(world)));
   }
 }

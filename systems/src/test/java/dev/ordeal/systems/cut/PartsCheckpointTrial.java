@@ -9,11 +9,11 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
  */
 class PartsCheckpointTrial extends ConvictedInEveryWorld {
   PartsCheckpointTrial() {
-    super("checkpoint-parts");
+    super("checkpoint-parts", "read-skew");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    CutTrials.slowLinks(trial).run().assertAnomaly("read-skew");
+  protected Trial exposing(Trial trial) {
+    return CutTrials.slowLinks(trial);
   }
 }

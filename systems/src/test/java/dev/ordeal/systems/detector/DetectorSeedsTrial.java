@@ -4,8 +4,8 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -13,10 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the trials of the failure detectors with many seeds: {@code mvn verify -Ptrials
- * -Dordeal.seeds=200}.
- */
+/** Runs the trials of the failure detectors in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class DetectorSeedsTrial {
@@ -41,39 +38,16 @@ class DetectorSeedsTrial {
   @Test
   void simulated_sound_detectors_are_acquitted_that_were_often_mistaken(Trial trial) {
     for (String system : SOUND) {
-      Seeds.configured()
-          .assertValid(DetectorTrials.mistaken(trial.on(Clusters.simulatedUnreliable(system))));
+      Simulations.assertValid(
+          DetectorTrials.mistaken(trial.on(Clusters.simulatedUnreliable(system))));
     }
   }
 
   @Test
   void simulated_sound_detectors_are_acquitted_that_were_restarted(Trial trial) {
     for (String system : SOUND) {
-      Seeds.configured()
-          .assertValid(DetectorTrials.restarted(trial.on(Clusters.simulated(system))));
+      Simulations.assertValid(DetectorTrials.restarted(trial.on(Clusters.simulated(system))));
     }
-  }
-
-  @Test
-  void detectors_with_one_time_out_on_processes_are_convicted(Trial trial) {
-    convict(trial, Clusters::processes);
-  }
-
-  @Test
-  void sound_detectors_on_processes_are_acquitted(Trial trial) {
-    acquit(trial, Clusters::processes);
-  }
-
-  @Test
-  @RequiresContainers
-  void detectors_with_one_time_out_in_containers_are_convicted(Trial trial) {
-    convict(trial, Clusters::containers);
-  }
-
-  @Test
-  @RequiresContainers
-  void sound_detectors_in_containers_are_acquitted(Trial trial) {
-    acquit(trial, Clusters::containers);
   }
 
   private static void convict(Trial trial, Function<String, Backend> world) {
@@ -83,7 +57,7 @@ class DetectorSeedsTrial {
 
   private static void acquit(Trial trial, Function<String, Backend> world) {
     for (String system : SOUND) {
-      Seeds.configured().assertValid(DetectorTrials.sound(trial.on(world.apply(system))));
+      Simulations.assertValid(DetectorTrials.sound(trial.on(world.apply(system))));
     }
   }
 }

@@ -14,12 +14,12 @@ class FixedDetectorTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "detector-fixed";
 
   FixedDetectorTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "suspected-for-ever");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    DetectorTrials.impatient(trial).run().assertAnomaly("suspected-for-ever");
+  protected Trial exposing(Trial trial) {
+    return DetectorTrials.impatient(trial);
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,14 +17,14 @@ class SoundDetectorTrial {
   @ParameterizedTest
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void simulated(String system, Trial trial) {
-    acquit(trial.on(Clusters.simulated(system)));
+    DetectorTrials.sound(trial.on(Clusters.simulated(system))).run().assertValid();
   }
 
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void processes(String system, Trial trial) {
-    acquit(trial.on(Clusters.processes(system)));
+    RealNodes.seed().assertValid(DetectorTrials.sound(trial.on(Clusters.processes(system))));
   }
 
   @Tag("long")
@@ -31,10 +32,6 @@ class SoundDetectorTrial {
   @ParameterizedTest
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void containers(String system, Trial trial) {
-    acquit(trial.on(Clusters.containers(system)));
-  }
-
-  private static void acquit(Trial trial) {
-    DetectorTrials.sound(trial).run().assertValid();
+    RealNodes.seed().assertValid(DetectorTrials.sound(trial.on(Clusters.containers(system))));
   }
 }

@@ -3,15 +3,13 @@ package dev.ordeal.systems.election;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the leader election trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}.
- */
+/** Runs the leader election trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class ElectionSeedsTrial {
@@ -26,40 +24,18 @@ class ElectionSeedsTrial {
 
   @Test
   void simulated_elections_by_terms_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.simulated(TERMS))));
+    Simulations.assertValid(ElectionTrials.terms(trial.on(Clusters.simulated(TERMS))));
   }
 
   @Test
   void simulated_elections_by_terms_under_everything_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(ElectionTrials.everything(trial.on(Clusters.simulated(TERMS))));
+    Simulations.assertValid(ElectionTrials.everything(trial.on(Clusters.simulated(TERMS))));
   }
 
   @Test
   void simulated_elections_by_terms_are_acquitted_while_partitions_shift(Trial trial) {
     var apart = Clusters.unreliable(Clusters.farApart(Clusters.simulated(TERMS)));
-    Seeds.configured().assertValid(ElectionTrials.shifts(trial.on(apart)));
-  }
-
-  @Test
-  void elections_of_the_greatest_on_processes_are_convicted(Trial trial) {
-    convict(trial.on(Clusters.processes(GREATEST)));
-  }
-
-  @Test
-  void elections_by_terms_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.processes(TERMS))));
-  }
-
-  @Test
-  @RequiresContainers
-  void elections_of_the_greatest_in_containers_are_convicted(Trial trial) {
-    convict(trial.on(Clusters.containers(GREATEST)));
-  }
-
-  @Test
-  @RequiresContainers
-  void elections_by_terms_in_containers_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.containers(TERMS))));
+    Simulations.assertValid(ElectionTrials.shifts(trial.on(apart)));
   }
 
   private static void convict(Trial trial) {

@@ -1,9 +1,7 @@
 package dev.ordeal.systems.election;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,19 +12,18 @@ class GreatestElectionTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "election-greatest";
 
   GreatestElectionTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "split-brain");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    ElectionTrials.greatest(trial).run().assertAnomaly("split-brain");
+  protected Trial exposing(Trial trial) {
+    return ElectionTrials.greatest(trial);
   }
 
   /** Runs in every build, so that one system of this family is always tested on real processes. */
   @Test
   @Override
   protected void processes(Trial trial) {
-    var processes = trial.on(Clusters.processes(SYSTEM));
-    RealNodes.seed().assertAnomaly(ElectionTrials.greatest(processes), "split-brain");
+    super.processes(trial);
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,7 +19,7 @@ class TermElectionTrial {
 
   @Test
   void simulated(Trial trial) {
-    acquit(trial.on(Clusters.simulated(SYSTEM)));
+    ElectionTrials.terms(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }
 
   @Test
@@ -29,17 +30,13 @@ class TermElectionTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    acquit(trial.on(Clusters.processes(SYSTEM)));
+    RealNodes.seed().assertValid(ElectionTrials.terms(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    acquit(trial.on(Clusters.containers(SYSTEM)));
-  }
-
-  private static void acquit(Trial trial) {
-    ElectionTrials.terms(trial).run().assertValid();
+    RealNodes.seed().assertValid(ElectionTrials.terms(trial.on(Clusters.containers(SYSTEM))));
   }
 }

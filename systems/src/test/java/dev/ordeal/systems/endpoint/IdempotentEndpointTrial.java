@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.endpoint.idempotent.CounterServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class IdempotentEndpointTrial {
   @Tag("long")
   void processes(Trial trial) {
     var node = EndpointServers.process(CounterServer.class);
-    EndpointTrials.everything(trial.on(node), EndpointClient.HTTP).run().assertValid();
+    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 
   /** Uses a disk that can lose unsynced data. */
@@ -34,7 +35,7 @@ class IdempotentEndpointTrial {
   @Tag("long")
   void processes_with_disks(Trial trial) {
     var node = EndpointServers.process(CounterServer.class).withDisks();
-    EndpointTrials.everything(trial.on(node), EndpointClient.HTTP).run().assertValid();
+    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 
   @Test
@@ -42,6 +43,6 @@ class IdempotentEndpointTrial {
   @RequiresContainers
   void containers(Trial trial) {
     var node = EndpointServers.container(CounterServer.class);
-    EndpointTrials.everything(trial.on(node), EndpointClient.HTTP).run().assertValid();
+    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.endpoint.naive.CounterServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class NaiveEndpointTrial {
   @Tag("long")
   void processes(Trial trial) {
     var node = EndpointServers.process(CounterServer.class);
-    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertAnomaly(TWICE);
+    RealNodes.assertAnomaly(EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP), TWICE);
   }
 
   @Test
@@ -44,6 +45,6 @@ class NaiveEndpointTrial {
   @RequiresContainers
   void containers(Trial trial) {
     var node = EndpointServers.container(CounterServer.class);
-    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertAnomaly(TWICE);
+    RealNodes.assertAnomaly(EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP), TWICE);
   }
 }

@@ -30,7 +30,7 @@ class FencedLockTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    acquit(trial.on(Clusters.processes(SYSTEM)));
+    RealNodes.seed().assertValid(LockTrials.fenced(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
@@ -41,9 +41,5 @@ class FencedLockTrial {
     var plan = Fault.pause(Targets.leader()).once(ofSeconds(1)).then(ClusterFaults.crashes());
     var fenced = LockTrials.fenced(trial.on(Clusters.containers(SYSTEM)));
     RealNodes.seed().assertValid(fenced.faults(plan).time(ofSeconds(14)));
-  }
-
-  private static void acquit(Trial trial) {
-    LockTrials.fenced(trial).run().assertValid();
   }
 }

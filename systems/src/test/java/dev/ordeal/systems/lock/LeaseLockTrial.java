@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,23 +19,20 @@ class LeaseLockTrial {
 
   @Test
   void simulated(Trial trial) {
-    convict(trial.on(Clusters.simulated(SYSTEM)));
+    LockTrials.lease(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("stale-token-write");
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    convict(trial.on(Clusters.processes(SYSTEM)));
+    RealNodes.assertAnomaly(
+        LockTrials.lease(trial.on(Clusters.processes(SYSTEM))), "stale-token-write");
   }
 
   @Test
-  @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    convict(trial.on(Clusters.containers(SYSTEM)));
-  }
-
-  private static void convict(Trial trial) {
-    LockTrials.lease(trial).run().assertAnomaly("stale-token-write");
+    RealNodes.assertAnomaly(
+        LockTrials.lease(trial.on(Clusters.containers(SYSTEM))), "stale-token-write");
   }
 }

@@ -1,9 +1,7 @@
 package dev.ordeal.systems.lock;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,19 +12,18 @@ class LocalLockTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "lock-local";
 
   LocalLockTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "mutual-exclusion");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    LockTrials.local(trial).run().assertAnomaly("mutual-exclusion");
+  protected Trial exposing(Trial trial) {
+    return LockTrials.local(trial);
   }
 
   /** Runs in every build, so that one system of this family is always tested on real processes. */
   @Test
   @Override
   protected void processes(Trial trial) {
-    var processes = trial.on(Clusters.processes(SYSTEM));
-    RealNodes.seed().assertAnomaly(LockTrials.local(processes), "mutual-exclusion");
+    super.processes(trial);
   }
 }

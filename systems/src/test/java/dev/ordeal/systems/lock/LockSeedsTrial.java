@@ -4,14 +4,14 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the lock trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the lock trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class LockSeedsTrial {
@@ -24,46 +24,23 @@ class LockSeedsTrial {
 
   @Test
   void simulated_sound_locks_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.simulated("lock-fenced"))));
+    Simulations.assertValid(LockTrials.fenced(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   @Test
   void simulated_sound_locks_are_acquitted_under_everything(Trial trial) {
     var lock = Clusters.simulatedUnreliable("lock-fenced");
-    Seeds.configured().assertValid(LockTrials.everything(trial.on(lock)));
+    Simulations.assertValid(LockTrials.everything(trial.on(lock)));
   }
 
   @Test
   void simulated_sound_locks_on_disks_that_lose_power_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(LockTrials.onDisks(trial.on(Clusters.simulated("lock-fenced"))));
+    Simulations.assertValid(LockTrials.onDisks(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   @Test
   void simulated_sound_locks_on_disks_that_fail_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(LockTrials.onBadDisks(trial.on(Clusters.simulated("lock-fenced"))));
-  }
-
-  @Test
-  void flawed_locks_on_processes_are_convicted(Trial trial) {
-    convict(trial, Clusters::processes);
-  }
-
-  @Test
-  void sound_locks_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.processes("lock-fenced"))));
-  }
-
-  @Test
-  @RequiresContainers
-  void flawed_locks_in_containers_are_convicted(Trial trial) {
-    convict(trial, Clusters::containers);
-  }
-
-  @Test
-  @RequiresContainers
-  void sound_locks_in_containers_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.containers("lock-fenced"))));
+    Simulations.assertValid(LockTrials.onBadDisks(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   private static void convict(Trial trial, Function<String, Backend> world) {

@@ -10,11 +10,11 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 class FixedRoutesTrial extends ConvictedInEveryWorld {
 
   FixedRoutesTrial() {
-    super("route-fixed");
+    super("route-fixed", "unreachable");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    NetworkTrials.oneLink(trial).run().assertAnomaly("unreachable");
+  protected Trial exposing(Trial trial) {
+    return NetworkTrials.oneLink(trial);
   }
 }

@@ -3,6 +3,8 @@ package dev.ordeal.systems.network;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that link-state routing soon routes around any failed link or node. */
@@ -25,5 +27,12 @@ class LinkStateRoutingTrial extends AcquittedInEveryWorld {
   @Test
   void simulated_while_one_link_is_lost(Trial trial) {
     NetworkTrials.oneLink(trial.on(Clusters.simulated("route-link-state"))).run().assertValid();
+  }
+
+  @Test
+  @Tag("long")
+  void processes_while_another_link_is_lost(Trial trial) {
+    var nodes = trial.on(Clusters.processes("route-link-state"));
+    RealNodes.seed().assertValid(NetworkTrials.otherLink(nodes));
   }
 }

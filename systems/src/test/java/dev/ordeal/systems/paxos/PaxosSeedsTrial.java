@@ -4,15 +4,13 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import dev.ordeal.systems.replicated.StoreTrials;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs the trials of the Paxos variants with many seeds: {@code mvn verify -Ptrials
- * -Dordeal.seeds=200}.
- */
+/** Runs the trials of the Paxos variants in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class PaxosSeedsTrial {
@@ -26,43 +24,29 @@ class PaxosSeedsTrial {
 
   @Test
   void simulated_single_decisions_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(PaxosTrials.single(trial.on(Clusters.simulated("paxos-single"))));
+    Simulations.assertValid(PaxosTrials.single(trial.on(Clusters.simulated("paxos-single"))));
   }
 
   @Test
   void simulated_logs_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(PaxosTrials.log(trial.on(Clusters.simulated("paxos-log"))));
+    Simulations.assertValid(PaxosTrials.log(trial.on(Clusters.simulated("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_under_everything(Trial trial) {
-    Seeds.configured()
-        .assertValid(StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
+    Simulations.assertValid(
+        StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.configured()
-        .assertValid(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
+    Simulations.assertValid(
+        StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_in_partitions_without_a_break(Trial trial) {
     var farApart = Clusters.unreliable(Clusters.farApart(Clusters.simulated("paxos-log")));
-    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(farApart)));
-  }
-
-  @Test
-  void votes_alone_on_processes_are_convicted(Trial trial) {
-    var votes = PaxosTrials.votes(trial.on(Clusters.processes("paxos-votes")));
-    Seeds.configured().assertAnomaly(votes, "changed-decision", NEARLY_ALWAYS);
-  }
-
-  @Test
-  void sound_ones_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(PaxosTrials.single(trial.on(Clusters.processes("paxos-single"))));
-    Seeds.configured().assertValid(PaxosTrials.log(trial.on(Clusters.processes("paxos-log"))));
+    Simulations.assertValid(StoreTrials.shifts(trial.on(farApart)));
   }
 }

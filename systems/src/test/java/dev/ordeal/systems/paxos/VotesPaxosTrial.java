@@ -9,11 +9,11 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
  */
 class VotesPaxosTrial extends ConvictedInEveryWorld {
   VotesPaxosTrial() {
-    super("paxos-votes");
+    super("paxos-votes", "changed-decision");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    PaxosTrials.votes(trial).run().assertAnomaly("changed-decision");
+  protected Trial exposing(Trial trial) {
+    return PaxosTrials.votes(trial);
   }
 }

@@ -5,15 +5,15 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import dev.ordeal.systems.replicated.StoreTrials;
 import dev.ordeal.systems.ring.RingTrials;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the Raft trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the Raft trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class RaftSeedsTrial {
@@ -31,69 +31,44 @@ class RaftSeedsTrial {
 
   @Test
   void simulated_sound_raft_is_acquitted(Trial trial) {
-    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.simulated("raft"))));
+    Simulations.assertValid(RaftTrials.sound(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_elections_of_sound_raft_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(RaftTrials.elections(trial.on(Clusters.simulated("raft"))));
+    Simulations.assertValid(RaftTrials.elections(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_while_members_change(Trial trial) {
     var changing = RingTrials.changing(Clusters.simulated("raft"));
-    Seeds.configured().assertValid(RaftTrials.members(trial.on(changing)));
+    Simulations.assertValid(RaftTrials.members(trial.on(changing)));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_on_disks_that_lose_power(Trial trial) {
-    Seeds.configured().assertValid(RaftTrials.onDisks(trial.on(Clusters.simulated("raft"))));
+    Simulations.assertValid(RaftTrials.onDisks(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_under_everything(Trial trial) {
     var changing = RingTrials.changingMeanwhile(Clusters.unreliable(simulated()));
-    Seeds.configured().assertValid(StoreTrials.everything(trial.on(changing)));
+    Simulations.assertValid(StoreTrials.everything(trial.on(changing)));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.configured()
-        .assertValid(StoreTrials.turnover(trial.on(Clusters.unreliable(simulated()))));
+    Simulations.assertValid(StoreTrials.turnover(trial.on(Clusters.unreliable(simulated()))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_while_partitions_shift(Trial trial) {
     var apart = Clusters.unreliable(Clusters.farApart(simulated()));
-    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(apart)));
+    Simulations.assertValid(StoreTrials.shifts(trial.on(apart)));
   }
 
   private static SimulatedBackend simulated() {
     return Clusters.simulated("raft", RaftTrials.SNAPSHOTS_SOON);
-  }
-
-  @Test
-  void raft_without_its_rules_on_processes_is_convicted(Trial trial) {
-    convict(trial, Clusters.processes("raft-votes"));
-    convictOfLeaders(trial, Clusters.processes("raft-votes"));
-  }
-
-  @Test
-  void sound_raft_on_processes_is_acquitted(Trial trial) {
-    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.processes("raft"))));
-  }
-
-  @Test
-  @RequiresContainers
-  void raft_without_its_rules_in_containers_is_convicted(Trial trial) {
-    convict(trial, Clusters.containers("raft-votes"));
-    convictOfLeaders(trial, Clusters.containers("raft-votes"));
-  }
-
-  @Test
-  @RequiresContainers
-  void sound_raft_in_containers_is_acquitted(Trial trial) {
-    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.containers("raft"))));
   }
 
   private static void convict(Trial trial, Backend world) {

@@ -5,7 +5,6 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.ring.RingTrials;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,22 +28,14 @@ class RaftTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RaftTrials.sound(trial.on(Clusters.processes(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(RaftTrials.sound(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RaftTrials.sound(trial.on(Clusters.containers(SYSTEM))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void simulated_while_members_change(Trial trial) {
-    RaftTrials.members(trial.on(RingTrials.changing(Clusters.simulated(SYSTEM))))
-        .run()
-        .assertValid();
+    RealNodes.seed().assertValid(RaftTrials.sound(trial.on(Clusters.containers(SYSTEM))));
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,7 +20,10 @@ class VotesAloneTrial {
 
   @Test
   void simulated(Trial trial) {
-    convict(trial, Clusters.simulated(SYSTEM));
+    RaftTrials.votes(trial.on(Clusters.simulated(SYSTEM)))
+        .run()
+        .assertAnomaly("lost-write")
+        .assertAnomaly("stale-read");
   }
 
   @Test
@@ -42,7 +46,9 @@ class VotesAloneTrial {
         .assertAnomaly("two-leaders-in-one-term");
   }
 
-  private static void convict(Trial trial, Backend world) {
-    RaftTrials.votes(trial.on(world)).run().assertAnomaly("lost-write").assertAnomaly("stale-read");
+  private static void convict(Trial trial, Backend backend) {
+    RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "lost-write");
+    RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "stale-read");
+    RealNodes.assertAnomaly(RaftTrials.restarts(trial.on(backend)), "two-leaders-in-one-term");
   }
 }

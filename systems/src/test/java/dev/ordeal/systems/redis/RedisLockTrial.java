@@ -7,7 +7,6 @@ import static dev.ordeal.nemesis.Targets.leader;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.NodePlace;
@@ -15,6 +14,7 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,6 +55,6 @@ class RedisLockTrial {
 
   @Test
   void loses_its_holder_with_the_primary(Trial trial) {
-    Seeds.configured(1).attempts(3).assertAnomaly(trial(trial), "mutual-exclusion");
+    RealNodes.assertAnomaly(trial(trial), "mutual-exclusion");
   }
 }

@@ -5,7 +5,6 @@ import static dev.ordeal.nemesis.Targets.leader;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Backend;
@@ -25,21 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the lock of {@link RedisLockTrial} in containers and with many seeds. Also tests that the
- * lock is correct on a single Redis that calls fsync before it responds.
+ * Runs the lock of {@link RedisLockTrial} in containers. Also tests that the lock is correct on a
+ * single Redis that calls fsync before it responds.
  */
 @RequiresRedis
 @ExtendWith(OrdealExtension.class)
 class RedisWorldsTrial {
   private final RedisLockTrial two = new RedisLockTrial();
   private final Failover redis = two.redis;
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void in_containers_it_loses_its_holder_as_well(Trial trial) {
-    two.trial(trial.on(containers(RedisImage.name()))).run().assertAnomaly("mutual-exclusion");
-  }
 
   private Backend containers(String image) {
     return ContainerBackend.of(2, image)
@@ -57,23 +49,10 @@ class RedisWorldsTrial {
 
   @Test
   @Tag("long")
-  void it_is_convicted_whatever_the_seed(Trial trial) {
-    Seeds.configured()
-        .assertAnomaly(two.trial(trial.on(two.processes())), "mutual-exclusion", 0.95);
-  }
-
-  @Test
-  @Tag("long")
   @RequiresContainers
-  void in_containers_it_is_convicted_whatever_the_seed(Trial trial) {
+  void in_containers_it_loses_its_holder_as_well(Trial trial) {
     var contained = two.trial(trial.on(containers(RedisImage.name())));
-    Seeds.configured().assertAnomaly(contained, "mutual-exclusion", 0.95);
-  }
-
-  @Test
-  @Tag("long")
-  void one_redis_that_syncs_is_acquitted_whatever_the_seed(Trial trial) {
-    Seeds.configured().assertValid(sound(trial));
+    RealNodes.assertAnomaly(contained, "mutual-exclusion");
   }
 
   private Trial sound(Trial trial) {

@@ -1,10 +1,10 @@
 package dev.ordeal.systems.ring;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
@@ -14,6 +14,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that the registers of {@code ring-atomic} stay linearizable under node, network and disk
@@ -25,18 +27,31 @@ class AtomicRingTrial {
 
   @Test
   void simulated(Trial trial) {
-    judge(trial, RingTrials.changingMeanwhile(Clusters.simulated(SYSTEM)));
+    RingTrials.atomic(trial.on(RingTrials.changingMeanwhile(Clusters.simulated(SYSTEM))))
+        .run()
+        .assertValid();
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    judge(trial, RingTrials.changing(Clusters.processes(SYSTEM)));
+    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
+    RealNodes.seed().assertValid(RingTrials.atomic(ring));
+    RealNodes.seed().assertValid(RingTrials.longWays(ring));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.ordeal.systems.ring.RingTrials#alone")
+  @Tag("long")
+  void processes_under_each_fault_alone(Plan plan, Trial trial) {
+    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
+    RealNodes.seed().assertValid(RingTrials.atomic(ring, plan));
   }
 
   @Test
   @RequiresContainers
   @ExtendWith(WholeMachine.class)
+  @Tag("slow")
   void containers(Trial trial) {
     // On a busy machine the other faults can keep these two from being confirmed, so each runs
     // alone first.
@@ -73,9 +88,5 @@ class AtomicRingTrial {
     RingTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()
         .assertAnomaly("lost-write");
-  }
-
-  private static void judge(Trial trial, Backend backend) {
-    RingTrials.atomic(trial.on(backend)).run().assertValid();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,7 +20,10 @@ class ModuloRingTrial {
 
   @Test
   void simulated(Trial trial) {
-    convict(trial, Clusters.simulated(SYSTEM));
+    RingTrials.modulo(trial.on(RingTrials.changing(Clusters.simulated(SYSTEM))))
+        .run()
+        .assertAnomaly("lost-write")
+        .assertAnomaly("keys-moved");
   }
 
   @Test
@@ -36,9 +40,8 @@ class ModuloRingTrial {
   }
 
   private static void convict(Trial trial, Backend backend) {
-    RingTrials.modulo(trial.on(RingTrials.changing(backend)))
-        .run()
-        .assertAnomaly("lost-write")
-        .assertAnomaly("keys-moved");
+    var replacing = RingTrials.modulo(trial.on(RingTrials.changing(backend)));
+    RealNodes.assertAnomaly(replacing, "lost-write");
+    RealNodes.assertAnomaly(replacing, "keys-moved");
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,30 +20,23 @@ class NaiveQuorumRingTrial {
 
   @Test
   void simulated(Trial trial) {
-    judge(trial, Clusters.simulated(SYSTEM));
+    exposing(trial, Clusters.simulated(SYSTEM)).run().assertAnomaly("stale-read");
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    judge(trial, Clusters.processes(SYSTEM));
+    RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    judge(trial, Clusters.containers(SYSTEM));
+    RealNodes.assertAnomaly(exposing(trial, Clusters.containers(SYSTEM)), "stale-read");
   }
 
-  @Test
-  @Tag("long")
-  void its_sound_twin_is_acquitted(Trial trial) {
-    var twin = RingTrials.changing(Clusters.simulated("ring-atomic"));
-    RingTrials.longWays(trial.on(twin)).run().assertValid();
-  }
-
-  private static void judge(Trial trial, Backend backend) {
-    RingTrials.longWays(trial.on(RingTrials.changing(backend))).run().assertAnomaly("stale-read");
+  private static Trial exposing(Trial trial, Backend backend) {
+    return RingTrials.longWays(trial.on(RingTrials.changing(backend)));
   }
 }

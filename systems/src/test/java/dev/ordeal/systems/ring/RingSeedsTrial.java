@@ -4,15 +4,15 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the hash ring trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the hash ring trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class RingSeedsTrial {
@@ -31,48 +31,22 @@ class RingSeedsTrial {
     acquit(trial, ring, RingTrials.changingMeanwhile(ring));
     Backend seldom = Clusters.simulated("ring-atomic", RingTrials.SELDOM_GOSSIP);
     var comings = RingTrials.comings(trial.on(RingTrials.changingMeanwhile(seldom)));
-    Seeds.configured().assertValid(comings);
-    Seeds.configured().assertValid(RingTrials.retries(trial.on(ring)));
+    Simulations.assertValid(comings);
+    Simulations.assertValid(RingTrials.retries(trial.on(ring)));
   }
 
   @Test
   void the_simulated_sound_ring_is_acquitted_under_everything(Trial trial) {
     var ring = RingTrials.changingMeanwhile(Clusters.simulatedUnreliable("ring-atomic"));
-    Seeds.configured().assertValid(RingTrials.everything(trial.on(ring)));
+    Simulations.assertValid(RingTrials.everything(trial.on(ring)));
   }
 
   @Test
   void the_simulated_sound_ring_is_acquitted_under_each_fault_alone(Trial trial) {
     for (Plan plan : RingTrials.aloneWhereAllCanBe()) {
       var ring = RingTrials.changing(Clusters.simulated("ring-atomic"));
-      Seeds.configured().assertValid(RingTrials.atomic(trial.on(ring), plan));
+      Simulations.assertValid(RingTrials.atomic(trial.on(ring), plan));
     }
-  }
-
-  @Test
-  void flawed_rings_on_processes_are_convicted(Trial trial) {
-    convict(trial, Clusters::processes);
-  }
-
-  @Test
-  void the_sound_ring_on_processes_is_acquitted(Trial trial) {
-    Backend ring = Clusters.processes("ring-atomic");
-    acquit(trial, ring, RingTrials.changing(ring));
-  }
-
-  @Test
-  void the_sound_ring_on_processes_is_acquitted_under_each_fault_alone(Trial trial) {
-    for (Plan plan : RingTrials.alone()) {
-      var ring = RingTrials.changing(Clusters.processes("ring-atomic"));
-      Seeds.configured().assertValid(RingTrials.atomic(trial.on(ring), plan));
-    }
-  }
-
-  @Test
-  @RequiresContainers
-  void the_sound_ring_in_containers_is_acquitted(Trial trial) {
-    Backend ring = Clusters.containers("ring-atomic");
-    acquit(trial, ring, RingTrials.changing(ring));
   }
 
   private static void convict(Trial trial, Function<String, Backend> world) {
@@ -86,7 +60,7 @@ class RingSeedsTrial {
   }
 
   private static void acquit(Trial trial, Backend ring, Backend changing) {
-    Seeds.configured().assertValid(RingTrials.atomic(trial.on(changing)));
-    Seeds.configured().assertValid(RingTrials.longWays(trial.on(ring)));
+    Simulations.assertValid(RingTrials.atomic(trial.on(changing)));
+    Simulations.assertValid(RingTrials.longWays(trial.on(ring)));
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,20 +21,20 @@ class SloppyRingTrial {
 
   @Test
   void simulated(Trial trial) {
-    judge(trial, Clusters.simulated(SYSTEM));
+    exposing(trial, Clusters.simulated(SYSTEM)).run().assertAnomaly("stale-read");
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    judge(trial, Clusters.processes(SYSTEM));
+    RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
   }
 
   @Test
-  @Tag("long")
   @RequiresContainers
+  @Tag("slow")
   void containers(Trial trial) {
-    judge(trial, Clusters.containers(SYSTEM));
+    RealNodes.assertAnomaly(exposing(trial, Clusters.containers(SYSTEM)), "stale-read");
   }
 
   @Test
@@ -52,7 +53,7 @@ class SloppyRingTrial {
     RingTrials.clocks(trial).run().assertAnomaly("lost-update");
   }
 
-  private static void judge(Trial trial, Backend backend) {
-    RingTrials.sloppy(trial.on(RingTrials.changing(backend))).run().assertAnomaly("stale-read");
+  private static Trial exposing(Trial trial, Backend backend) {
+    return RingTrials.sloppy(trial.on(RingTrials.changing(backend)));
   }
 }

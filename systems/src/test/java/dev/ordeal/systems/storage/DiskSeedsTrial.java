@@ -5,11 +5,12 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Simulations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the disk array trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the disk array trials in simulation with several seeds. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class DiskSeedsTrial {
@@ -26,44 +27,25 @@ class DiskSeedsTrial {
 
   @Test
   void simulated_mirrors_are_acquitted(Trial trial) {
-    Seeds.configured().assertValid(DiskTrials.mirrored(trial.on(unreliable("storage-mirrored"))));
+    Simulations.assertValid(DiskTrials.mirrored(trial.on(unreliable("storage-mirrored"))));
   }
 
   @Test
   void simulated_parity_is_acquitted(Trial trial) {
-    Seeds.configured().assertValid(DiskTrials.parity(trial.on(unreliable("storage-parity"))));
+    Simulations.assertValid(DiskTrials.parity(trial.on(unreliable("storage-parity"))));
   }
 
   @Test
   void simulated_mirrors_are_acquitted_under_everything(Trial trial) {
-    Seeds.configured().assertValid(DiskTrials.everything(trial.on(unreliable("storage-mirrored"))));
+    Simulations.assertValid(DiskTrials.everything(trial.on(unreliable("storage-mirrored"))));
   }
 
   @Test
   void simulated_parity_is_acquitted_under_everything(Trial trial) {
-    Seeds.configured().assertValid(DiskTrials.everything(trial.on(unreliable("storage-parity"))));
+    Simulations.assertValid(DiskTrials.everything(trial.on(unreliable("storage-parity"))));
   }
 
   private static Backend unreliable(String system) {
     return Clusters.simulatedUnreliable(system);
-  }
-
-  @Test
-  void stripes_on_processes_are_convicted(Trial trial) {
-    Backend world = Clusters.processes("storage-striped");
-    Seeds.configured()
-        .assertAnomaly(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
-  }
-
-  @Test
-  void mirrors_on_processes_are_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(DiskTrials.losses(trial.on(Clusters.processes("storage-mirrored"))));
-  }
-
-  @Test
-  void parity_on_processes_is_acquitted(Trial trial) {
-    Seeds.configured()
-        .assertValid(DiskTrials.losses(trial.on(Clusters.processes("storage-parity"))));
   }
 }

@@ -13,12 +13,12 @@ class StripedDisksTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "storage-striped";
 
   StripedDisksTrial() {
-    super(SYSTEM);
+    super(SYSTEM, "lost-write");
   }
 
   @Override
-  protected void convict(Trial trial) {
-    DiskTrials.losses(trial).run().assertAnomaly("lost-write");
+  protected Trial exposing(Trial trial) {
+    return DiskTrials.losses(trial);
   }
 
   @Test
