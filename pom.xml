@@ -102,9 +102,9 @@
     <ordeal.seeds.first/>
     <ordeal.waive/>
 
-    <!-- The tests that verify runs have none of these tags; the profiles trials, real and benchmark run the others. -->
+    <!-- The tests that verify runs have none of these tags; other profiles run the others. -->
     <trials.groups/>
-    <trials.excludedGroups>long | real | benchmark</trials.excludedGroups>
+    <trials.excludedGroups>long | real | measurement | benchmark</trials.excludedGroups>
     <ordeal.again>mvn verify -Dit.test=</ordeal.again>
   </properties>
 
@@ -672,20 +672,21 @@
       <properties>
         <skipUnitTests>true</skipUnitTests>
         <skipITs>true</skipITs>
+        <trials.excludedGroups/>
       </properties>
       <modules>
         <module>testing/projects</module>
       </modules>
     </profile>
     <profile>
-      <!-- The long profile: mvn verify -Ptrials -Dordeal.seeds=200 -->
+      <!-- Selected long tests: mvn verify -Ptrials -Dit.test=LockSeedsTrial. The script .ci/long runs them all. -->
       <id>trials</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
         <tests.groups>all</tests.groups>
         <ordeal.seed/>
         <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
-        <trials.groups>long</trials.groups>
+        <trials.groups>long | real</trials.groups>
         <trials.excludedGroups/>
         <ordeal.again>mvn verify -Ptrials -Dit.test=</ordeal.again>
       </properties>
@@ -701,6 +702,18 @@
         <trials.groups>real</trials.groups>
         <trials.excludedGroups/>
         <ordeal.again>mvn verify -Preal -Dit.test=</ordeal.again>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Prints the tables that the manual quotes: mvn verify -Pmeasurement -Dit.test=DetectorQualityTrial -->
+      <id>measurement</id>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <tests.groups>all</tests.groups>
+        <ordeal.seed/>
+        <trials.groups>measurement</trials.groups>
+        <trials.excludedGroups/>
+        <ordeal.again>mvn verify -Pmeasurement -Dit.test=</ordeal.again>
       </properties>
     </profile>
     <profile>

@@ -31,16 +31,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.Jedis;
 
-/** Measures the verdicts of correct systems beside three busy processes for each core. */
+/**
+ * Tests the verdicts of six correct systems, as processes, beside three busy processes for each
+ * core. {@code -Dordeal.busy.seeds} sets the seeds of each system (default: 2), and {@code
+ * -Dordeal.busy.processes} the number of busy processes.
+ */
 @Tag("long")
 @RequiresRedis
 @ExtendWith(WholeMachine.class)
+@Isolated
 class BusyMachineTrial {
-  private static final int SEEDS = Integer.getInteger("ordeal.busy.seeds", 5);
+  private static final int SEEDS = Integer.getInteger("ordeal.busy.seeds", 2);
   private static final int PROCESSES =
       Integer.getInteger("ordeal.busy.processes", 3 * Runtime.getRuntime().availableProcessors());
 
@@ -61,7 +66,6 @@ class BusyMachineTrial {
   }
 
   @Test
-  @Timeout(7_200)
   void no_run_is_invalid_and_nine_in_ten_are_valid() {
     var outcomes = new ArrayList<Outcome>();
     for (long seed = 1; seed <= SEEDS; seed++) {

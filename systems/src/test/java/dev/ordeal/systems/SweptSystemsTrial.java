@@ -34,6 +34,6 @@ class SweptSystemsTrial {
   }
 
   private static void sweep(Trial trial) {
-    Seeds.configured(1).assertValid(trial.faults(Plan.sweep()).pace(0.2).time(ofMinutes(6)));
+    Seeds.configured(1).assertValid(trial.faults(Plan.sweep()).pace(0.2).time(ofMinutes(12)));
   }
 }

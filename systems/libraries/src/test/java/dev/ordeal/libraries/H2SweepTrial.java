@@ -76,7 +76,7 @@ class H2SweepTrial {
         .concurrency(2)
         .pace(0.03)
         .faults(Plan.sweep())
-        .time(ofMinutes(8));
+        .time(ofMinutes(20));
   }
 
   @Test

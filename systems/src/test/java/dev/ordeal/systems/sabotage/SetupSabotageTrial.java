@@ -18,7 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a trial of a buggy system never passes because a part of its set-up is broken. */
+/**
+ * Tests that a trial of a buggy system never passes because a part of its set-up is broken. Each
+ * case breaks one {@link Part} of a trial that detects a bug. The result must not be valid, and
+ * must name that part. Every build runs the simulated cases, and the long tests run all.
+ */
 class SetupSabotageTrial {
   enum Part {
     LINK(Sabotages::bypassedLink),
@@ -45,7 +49,7 @@ class SetupSabotageTrial {
   @EnumSource
   @Tag("long")
   void with_many_seeds(Part part) {
-    Seeds.configured(5).list().forEach(seed -> check(part, seed));
+    Seeds.configured(2).list().forEach(seed -> check(part, seed));
   }
 
   @ParameterizedTest

@@ -126,7 +126,7 @@ class MachinesTrial {
   @EnumSource
   @Tag("long")
   @Tag("swarm")
-  @EnabledIfSystemProperty(named = SWARM, matches = ".+")
+  @EnabledIfSystemProperty(named = SWARM, matches = ".+", disabledReason = "no swarm")
   void containers(Kind kind, Trial trial) {
     var swarm = Swarm.of(System.getProperty(SWARM));
     judge(kind, trial.time(ofSeconds(15)), system -> Clusters.containers(system).on(swarm));

@@ -2,9 +2,11 @@ package dev.ordeal.projects;
 
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the trial of the booking service, from its jar. */
+@Tag("long")
 class BookingIT {
   @Test
   void the_booking_service_passes() throws IOException, InterruptedException {

@@ -11,15 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that Ordeal works as a test dependency of projects that pin their own library versions.
  *
+ * <p>The projects use Maven, Gradle, several versions of JUnit, Spring Boot and Java modules. In
+ * each, a correct application must pass, a buggy one must fail, and the {@code reproduce:} command
+ * must rerun the failure with its seed. Each project takes about a minute.
+ *
  * <p>{@code -Dprojects=boot-3.2.12,junit-6.1.3} selects the projects, and may name versions outside
  * the default list.
  */
+@Tag("long")
 class ProjectsIT {
   private static final String ALL =
       "boot-3.2.12,boot-3.4.13,boot-3.5.16,boot-4.0.10,boot-4.2.0,"

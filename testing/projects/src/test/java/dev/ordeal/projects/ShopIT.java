@@ -4,12 +4,15 @@ import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the shop's trials: as processes, with Compose, with Testcontainers and in a Spring Boot
- * test.
+ * test. The images are built from the installed programs. The trials need Docker, Compose, and
+ * Debian's {@code postgresql} and {@code redis-server}.
  */
+@Tag("long")
 class ShopIT {
   @Test
   void the_shop_passes_as_processes() throws IOException, InterruptedException {

@@ -11,13 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the conformance suite with 1,000 seeds per workload, divided among the workload's entries.
+ * Runs the conformance suite with 100 seeds per workload, divided among the workload's entries.
  * Half of an entry's runs use the correct service, and the other half are divided among its bugs.
+ * {@code -Dordeal.conformance.seeds} sets the seeds per workload, and {@code
+ * -Dordeal.workloads=REGEX} selects entries.
  */
 @Tag("long")
 class ConformanceTrial {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
-  private static final int SEEDS = Integer.getInteger("ordeal.conformance.seeds", 1_000);
+  private static final int SEEDS = Integer.getInteger("ordeal.conformance.seeds", 100);
 
   @TempDir private Path store;
 

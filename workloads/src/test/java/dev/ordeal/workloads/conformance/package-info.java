@@ -8,9 +8,22 @@
  * world.has(quirkOrBug)}, serves requests within {@code world.call}, and calls {@code
  * world.violated()} when it has broken its guarantee in a way that a client could observe.
  *
- * <p>{@code Conformance} holds the rules. {@code ConformanceTest} applies them to a few seeds.
- * {@code CoverageTest} fails for a workload that has no entry in {@code Entries}. {@code
- * ConformanceTrial} applies them to 1,000 seeds; {@code -Dordeal.workloads=REGEX} selects entries
- * and {@code -Dordeal.conformance.seeds=N} the number of seeds.
+ * <p>The quirks include late effects, slow recovery, rejections, lost responses and client retries.
+ * The services are called through {@code Clients}, {@code Http}, {@code Outcomes} and {@code
+ * Database}. A quarter of the runs use the default, extensible recovery time.
+ *
+ * <p>Two exceptions apply to an exclusive lock without a stated lease:
+ *
+ * <ul>
+ *   <li>A lost response or a delayed acquire can orphan a lock that never expires: it stays held,
+ *       and no client can release it. Services with such a lock run without those quirks.
+ *   <li>If a buggy lock gets stuck after an indeterminate operation, an inconclusive verdict is
+ *       also accepted, because the checker cannot distinguish that lock from an orphaned one.
+ * </ul>
+ *
+ * <p>{@code Conformance} holds the rules. {@code ConformanceTest} applies them to one seed. {@code
+ * CoverageTest} fails for a workload that has no entry in {@code Entries}. {@code ConformanceTrial}
+ * applies them to 100 seeds per workload; {@code -Dordeal.workloads=REGEX} selects entries and
+ * {@code -Dordeal.conformance.seeds=N} the number of seeds.
  */
 package dev.ordeal.workloads.conformance;
