@@ -22,12 +22,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checkers of locks, elections, progress and rate limits with their documented
  * guarantees, evaluated by brute force on small random histories.
  */
+@Tag("slow")
 class CoordinationDifferentialTest {
   private static final int HISTORIES =
       Integer.getInteger("ordeal.differential.coordination", 2_000);

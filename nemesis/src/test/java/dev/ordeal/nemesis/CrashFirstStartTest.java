@@ -19,6 +19,7 @@ import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests crashes during the first start of a real JVM. */
+@Tag("slow")
 class CrashFirstStartTest {
   @TempDir private Path runs;
 

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * nothing, every trial with that fault is inconclusive. If all mechanisms work and the system is
  * healthy, no trial is inconclusive.
  */
+@Tag("slow")
 class SabotageTest {
   private static final int SEEDS = Integer.getInteger("ordeal.sabotage", 3);
   private static final int HEALTHY = Integer.getInteger("ordeal.healthy", 50);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class SweepTest {
   }
 
   @Test
+  @Tag("slow")
   void a_sweep_injects_each_fault_once_also_during_a_start_and_then_ends() {
     Run run = trial(false, Plan.sweep()).time(ofSeconds(150)).run();
     assertThat(faultsAtPoints(run))
@@ -146,6 +148,7 @@ class SweepTest {
   }
 
   @Test
+  @Tag("slow")
   void a_sweep_names_a_file_whose_writes_it_does_not_see() {
     Run run =
         CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(8)).run();

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class LocksTest {
   }
 
   @Test
+  @Tag("slow")
   void a_lock_that_never_answers_is_never_acquitted() {
     var mute = MemoryLock.withoutLease(Flaw.NEVER_ANSWERS);
     for (Workload workload :

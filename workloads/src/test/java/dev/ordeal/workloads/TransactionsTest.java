@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class TransactionsTest {
     "registers in snapshots, WRITES_WHAT_IT_READ_BEFORE, lost-update",
     "bank in snapshots, COMMITS_BY_HALF, wrong-total"
   })
+  @Tag("slow")
   void flawed_transactions_are_convicted(String workload, Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       run(workload, flaw, seed).assertAnomaly(anomaly);

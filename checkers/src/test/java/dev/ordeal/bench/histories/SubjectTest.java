@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class SubjectTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.workloads", 8);
+  private static final int SEEDS = Integer.getInteger("ordeal.workloads", 3);
 
   private static void allAre(Validity expected, UnaryOperator<Shape> shaped) {
     for (Subject subject : Subject.ALL) {

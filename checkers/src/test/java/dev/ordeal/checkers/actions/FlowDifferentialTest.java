@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checks of flows, repeats and generated ids with a search through every assignment of
  * ids to actions, and every path of each entity through the flow.
  */
+@Tag("slow")
 class FlowDifferentialTest {
   private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 400);
 

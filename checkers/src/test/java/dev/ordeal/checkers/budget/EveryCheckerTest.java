@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs every checker on expensive histories, with deadlines that count how often they are polled. A
  * checker that no {@link Service} gets a verdict from fails the test.
  */
+@Tag("slow")
 class EveryCheckerTest {
   private static final int OPERATIONS = 200;
   private static final int MOST_POLLS = 20;

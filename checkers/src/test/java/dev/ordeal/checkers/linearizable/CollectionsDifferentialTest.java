@@ -25,12 +25,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the specialised linearizability algorithms for queues, stacks and priority queues
  * agree with brute force and with the general search on random histories.
  */
+@Tag("slow")
 class CollectionsDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 3_000);
 

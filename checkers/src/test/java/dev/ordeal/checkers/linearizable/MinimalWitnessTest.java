@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the witness of a linearizability violation is minimal: it is not linearizable by
  * itself, but becomes so when any of its essential operations is left unconstrained.
  */
+@Tag("slow")
 class MinimalWitnessTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.witnesses", 1_000);
 

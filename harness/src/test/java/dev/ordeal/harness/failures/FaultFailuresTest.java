@@ -14,8 +14,10 @@ import dev.ordeal.harness.trials.Outage;
 import dev.ordeal.harness.trials.Registers;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Tests the outcome of a trial whose nemesis fails while injecting or healing a fault. */
+@Tag("slow")
 class FaultFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);
 

@@ -34,12 +34,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the faults of single requests with WireMock, the JDK's client and grpc-java. */
+@Tag("slow")
 class RealClientsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int CALLS = 32;

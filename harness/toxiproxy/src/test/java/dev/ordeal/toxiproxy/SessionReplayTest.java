@@ -14,12 +14,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Replays random sessions against Ordeal's server, and compares the outcomes with those that {@link
  * SessionRecorder} recorded from Shopify's Toxiproxy (as of May 2026).
  */
+@Tag("slow")
 class SessionReplayTest {
   private static final int SESSIONS = 500;
 

@@ -42,6 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("slow")
   void faults_stay_inside_the_model() {
     var model = FaultModel.of(PARTITION).atMost(1, CRASH, POWER_LOSS).exempting("n3");
     var kinds = new HashSet<String>();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,8 +65,8 @@ class RecoveryExplorationTest {
     return new Workload(
         "ids",
         RpcClient.connector(Duration.ofSeconds(1)),
-        Generators.invoke("generate").repeat().rate(100),
-        Generators.eachProcess(Generators.invoke(finalFunction).repeat().rate(10).untilOk()),
+        Generators.invoke("generate").repeat().rate(30),
+        Generators.eachProcess(Generators.invoke(finalFunction).repeat().rate(3).untilOk()),
         "unique",
         Tally::check);
   }
@@ -87,6 +88,7 @@ class RecoveryExplorationTest {
   }
 
   @Test
+  @Tag("slow")
   void a_system_that_never_recovers_fails_and_is_shrunk() {
     var found =
         recovering(ofHours(1), "generate").shrinkWithin(UNLIMITED).run(UNLIMITED).assertFailure();

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class ShrinkingTest {
   }
 
   @Test
+  @Tag("slow")
   void the_regression_test_compiles_and_fails_until_the_bug_is_fixed() throws Exception {
     Counterexample found = explore(trial(true), ofHours(1));
     assertThat(found.plan().steps()).hasSize(1);
@@ -92,6 +94,7 @@ class ShrinkingTest {
   }
 
   @Test
+  @Tag("slow")
   void a_run_of_a_named_plan_is_reduced_to_the_faults_that_matter() {
     Run run = trial(true).faults(Plan.everything()).run();
     Counterexample found = Counterexample.shrink(run, ofHours(1));
@@ -102,6 +105,7 @@ class ShrinkingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "at 200 ms: kill all, for 1 s"})
+  @Tag("slow")
   void the_shrunk_run_has_the_operations_that_a_checker_needs_to_decide(String preventsAudit) {
     var wording =
         new Wording() {

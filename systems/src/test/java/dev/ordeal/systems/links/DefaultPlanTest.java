@@ -9,11 +9,13 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.links.Forwarder.Trait;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests {@link Plan#everything()} on a stack of real processes. */
 @ExtendWith(OrdealExtension.class)
+@Tag("slow")
 class DefaultPlanTest {
   @Test
   void the_trial_ends_at_the_step_that_loses_an_effect_and_names_it(Trial trial) {

@@ -9,11 +9,13 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
 import dev.ordeal.systems.ring.RingTrials;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Regression tests of the replicated store, as exploration printed them. */
 @ExtendWith(OrdealExtension.class)
+@Tag("slow")
 class ExploredFailuresTest {
 
   @Test

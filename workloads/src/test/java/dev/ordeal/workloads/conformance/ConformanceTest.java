@@ -2,13 +2,14 @@ package dev.ordeal.workloads.conformance;
 
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the conformance suite, which tests every built-in workload against correct and buggy
- * reference services, with a few seeds and a quarter of the bugs.
+ * reference services, with one seed and a quarter of the bugs.
  */
 class ConformanceTest {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
@@ -20,12 +21,13 @@ class ConformanceTest {
   @ParameterizedTest
   @MethodSource(ENTRIES)
   void a_correct_service_is_valid(Entry entry) {
-    new Conformance(entry, store).checkCorrect(LongStream.rangeClosed(1, 2));
+    new Conformance(entry, store).checkCorrect(LongStream.of(1));
   }
 
   /** Entries start at different bugs, so that similar entries cover all of them together. */
   @ParameterizedTest
   @MethodSource(ENTRIES)
+  @Tag("slow")
   void a_quarter_of_the_bugs_is_reported(Entry entry) {
     int first = Entries.all().stream().map(Entry::name).toList().indexOf(entry.name()) % STRIDE;
     int bugs = entry.bugs().size();

@@ -80,7 +80,9 @@ class RecoveryChecksTest {
         "pings",
         node -> op -> works.test(node.name()) ? op.ok() : op.info(FailureCause.ERROR, "down"),
         Generators.invoke("ping").repeat().stagger(ofMillis(20)),
-        Generators.eachProcess(Generators.invoke("ping")),
+        // The successor of a process pings again, so a node that is down would get a busy loop.
+        Generators.eachProcess(
+            Generators.sequence(Generators.sleep(ofMillis(20)), Generators.invoke("ping"))),
         "none",
         checker);
   }

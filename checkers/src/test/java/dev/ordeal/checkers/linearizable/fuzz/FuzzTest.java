@@ -6,6 +6,7 @@ import dev.ordeal.checkers.linearizable.BruteForce;
 import dev.ordeal.checkers.linearizable.fuzz.Campaign.Source;
 import dev.ordeal.checkers.linearizable.fuzz.Differential.Answer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests on random histories of every model that each linearizability algorithm returns the correct
  * verdict, with a correct linearization or witness.
  */
+@Tag("slow")
 class FuzzTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 500);
 

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.trials.KilledTrials;
 import dev.ordeal.harness.trials.RunningTrial;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests that a process trial with disk and clock faults leaves nothing behind when a signal ends it
  * during a fault window.
  */
+@Tag("slow")
 class KilledProcessesIT extends KilledTrials {
   @Override
   protected void assertNothingIsLeftAfter(String signal) throws Exception {

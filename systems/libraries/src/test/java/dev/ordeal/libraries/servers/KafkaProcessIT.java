@@ -26,6 +26,7 @@ class KafkaProcessIT {
   }
 
   @Test
+  @Tag("long")
   void a_local_broker_is_behind_the_link_of_its_sender() throws Exception {
     try (var cluster = Clusters.open(stack(Service.kafka("kafka")), folder)) {
       Clusters.assertKafkaIsBehindLink(cluster, "app");
