@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -165,6 +167,7 @@ public abstract class LinkConformance extends Conformance {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void a_probe_sees_what_is_done_to_links_and_nodes() {
     var probes = cluster.capability(Probes.class).orElseThrow();
     var there = new Grudge.Link("n1", "n2");

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Conformance tests for nodes: requests, process faults, logs and stored data. Each backend runs
@@ -147,6 +149,7 @@ public abstract class NodeConformance extends Conformance {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void a_paused_node_can_be_stopped() throws Exception {
     processes().pause(n2);
     assertThat(processes().stop(n2)).isEqualTo(Ending.BY_ITSELF);
@@ -199,6 +202,7 @@ public abstract class NodeConformance extends Conformance {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void a_node_that_is_starved_of_processor_time_answers_over_all_its_lives() throws Exception {
     var pressure = cluster.capability(Pressure.class).orElseThrow();
     assertThat(pressure.obstacle(Pressure.Resource.CPU, n1)).isEmpty();
