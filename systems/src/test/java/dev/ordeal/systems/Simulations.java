@@ -5,13 +5,18 @@ import dev.ordeal.harness.Trial;
 
 /** Settings shared by the long trials that run in simulation. */
 public final class Simulations {
-  /** There are over a hundred such trials, and a run takes one to three CPU seconds. */
+  /** There are about 150 such trials, and a run takes up to five CPU seconds. */
   private static final int SEEDS = 3;
 
   private Simulations() {}
 
-  /** Asserts that the trial is valid with three seeds, or with those of {@code -Dordeal.seeds}. */
+  /** Returns three seeds, or those of {@code -Dordeal.seeds}. */
+  public static Seeds seeds() {
+    return Seeds.configured(SEEDS);
+  }
+
+  /** Asserts that the trial is valid with each of the {@link #seeds}. */
   public static void assertValid(Trial trial) {
-    Seeds.configured(SEEDS).assertValid(trial);
+    seeds().assertValid(trial);
   }
 }

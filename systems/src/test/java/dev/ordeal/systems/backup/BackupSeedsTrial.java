@@ -1,6 +1,5 @@
 package dev.ordeal.systems.backup;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -20,7 +19,7 @@ class BackupSeedsTrial {
   @Test
   void simulated_copies_that_come_later_are_convicted(Trial trial) {
     var later = BackupTrials.later(trial.on(Clusters.simulated("backup-later")));
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(later, Set.of("lost-write", "divergent-replicas"), NEARLY_ALWAYS);
   }
 

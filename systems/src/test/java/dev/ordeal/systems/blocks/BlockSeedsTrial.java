@@ -1,6 +1,5 @@
 package dev.ordeal.systems.blocks;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -20,19 +19,19 @@ class BlockSeedsTrial {
   @Test
   void simulated_blocks_apart_are_convicted(Trial trial) {
     var restarts = BlockTrials.restarts(trial.on(Clusters.simulated("blocks-apart")));
-    Seeds.configured().assertAnomaly(restarts, "wrong-total", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(restarts, "wrong-total", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_blocks_apart_are_convicted_of_damage(Trial trial) {
     var damage = BlockTrials.damage(trial.on(Clusters.simulated("blocks-apart")));
-    Seeds.configured().assertAnomaly(damage, "thin-air-read", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(damage, "thin-air-read", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_work_that_is_tried_again_is_convicted(Trial trial) {
     var calm = BlockTrials.calm(trial.on(Clusters.simulated("blocks-retried")));
-    Seeds.configured().assertAnomaly(calm, "wrong-total", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(calm, "wrong-total", NEARLY_ALWAYS);
   }
 
   @ParameterizedTest

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.checkpoint;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -35,8 +34,8 @@ class CheckpointSeedsTrial {
 
   private static void convict(Trial trial, Backend world) {
     var between = CheckpointTrials.restarts(trial.on(world));
-    Seeds.configured().assertAnomaly(between, "lost-append", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(between, "lost-append", NEARLY_ALWAYS);
     var meanwhile = CheckpointTrials.restartsWhileSaving(trial.on(world));
-    Seeds.configured().assertAnomaly(meanwhile, "wrong-total", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(meanwhile, "wrong-total", NEARLY_ALWAYS);
   }
 }

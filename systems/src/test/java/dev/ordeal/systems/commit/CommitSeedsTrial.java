@@ -1,6 +1,5 @@
 package dev.ordeal.systems.commit;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -61,11 +60,11 @@ class CommitSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var forgetful = CommitTrials.forgetful(trial.on(world.apply("2pc-forgetful")));
-    Seeds.configured().assertAnomaly(forgetful, "fractured-commit", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(forgetful, "fractured-commit", NEARLY_ALWAYS);
     var impatient = CommitTrials.impatient(trial.on(world.apply("2pc-impatient")));
-    Seeds.configured().assertAnomaly(impatient, "fractured-commit", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(impatient, "fractured-commit", NEARLY_ALWAYS);
     var unlocked = CommitTrials.unlocked(trial.on(world.apply("2pc-unlocked")));
-    Seeds.configured().assertAnomaly(unlocked, "lost-update", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(unlocked, "lost-update", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Function<String, Backend> world) {

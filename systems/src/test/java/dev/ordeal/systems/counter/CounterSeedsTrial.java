@@ -1,6 +1,5 @@
 package dev.ordeal.systems.counter;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -21,19 +20,19 @@ class CounterSeedsTrial {
   @Test
   void simulated_broadcasts_are_convicted_of_losses(Trial trial) {
     var cutOff = CounterTrials.cutOff(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.configured().assertAnomaly(cutOff, "lost-increment", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(cutOff, "lost-increment", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_broadcasts_are_convicted_of_disagreeing(Trial trial) {
     var apart = CounterTrials.apart(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.configured().assertAnomaly(apart, "divergent-replicas", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(apart, "divergent-replicas", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_broadcasts_are_convicted_of_counting_twice(Trial trial) {
     var slow = CounterTrials.slowLinks(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.configured().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.cut;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -21,7 +20,7 @@ class CutSeedsTrial {
   @Test
   void simulated_checkpoints_in_parts_are_convicted(Trial trial) {
     var parts = CutTrials.slowLinks(trial.on(Clusters.simulated("checkpoint-parts")));
-    Seeds.configured().assertAnomaly(parts, "read-skew", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(parts, "read-skew", NEARLY_ALWAYS);
   }
 
   @Test

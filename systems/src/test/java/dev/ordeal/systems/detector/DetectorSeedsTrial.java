@@ -1,6 +1,5 @@
 package dev.ordeal.systems.detector;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -27,7 +26,7 @@ class DetectorSeedsTrial {
     convict(trial, Clusters::simulated);
     Map<String, String> patient = Map.of("timeout-ms", "8000");
     var longer = DetectorTrials.patient(trial.on(Clusters.simulated(FIXED, patient)));
-    Seeds.configured().assertAnomaly(longer, "never-suspected", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(longer, "never-suspected", NEARLY_ALWAYS);
   }
 
   @Test
@@ -52,7 +51,7 @@ class DetectorSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var impatient = DetectorTrials.impatient(trial.on(world.apply(FIXED)));
-    Seeds.configured().assertAnomaly(impatient, "suspected-for-ever", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(impatient, "suspected-for-ever", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Function<String, Backend> world) {

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.election;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -39,6 +38,6 @@ class ElectionSeedsTrial {
   }
 
   private static void convict(Trial trial) {
-    Seeds.configured().assertAnomaly(ElectionTrials.greatest(trial), "split-brain", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(ElectionTrials.greatest(trial), "split-brain", NEARLY_ALWAYS);
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.endpoint;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -28,7 +27,7 @@ class EndpointSeedsTrial {
 
   private static void convict(Trial trial, Client.Connector clients) {
     var slow = EndpointTrials.slowAnswers(trial, clients);
-    Seeds.configured().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Client.Connector clients) {

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.lock;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -45,8 +44,8 @@ class LockSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var local = LockTrials.local(trial.on(world.apply("lock-local")));
-    Seeds.configured().assertAnomaly(local, "mutual-exclusion", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(local, "mutual-exclusion", NEARLY_ALWAYS);
     var lease = LockTrials.lease(trial.on(world.apply("lock-lease")));
-    Seeds.configured().assertAnomaly(lease, "stale-token-write", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(lease, "stale-token-write", NEARLY_ALWAYS);
   }
 }

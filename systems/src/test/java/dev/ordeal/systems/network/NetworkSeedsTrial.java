@@ -1,6 +1,5 @@
 package dev.ordeal.systems.network;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -41,7 +40,7 @@ class NetworkSeedsTrial {
   }
 
   private static void convict(Trial trial, Backend world) {
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(NetworkTrials.oneLink(trial.on(world)), "unreachable", NEARLY_ALWAYS);
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.paxos;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -19,7 +18,7 @@ class PaxosSeedsTrial {
   @Test
   void simulated_votes_alone_are_convicted(Trial trial) {
     var votes = PaxosTrials.votes(trial.on(Clusters.simulated("paxos-votes")));
-    Seeds.configured().assertAnomaly(votes, "changed-decision", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(votes, "changed-decision", NEARLY_ALWAYS);
   }
 
   @Test

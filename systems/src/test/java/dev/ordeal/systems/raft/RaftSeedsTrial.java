@@ -1,6 +1,5 @@
 package dev.ordeal.systems.raft;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
@@ -72,14 +71,14 @@ class RaftSeedsTrial {
   }
 
   private static void convict(Trial trial, Backend world) {
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(RaftTrials.votes(trial.on(world)), "lost-write", NEARLY_ALWAYS);
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(RaftTrials.votes(trial.on(world)), "stale-read", NEARLY_ALWAYS);
   }
 
   private static void convictOfLeaders(Trial trial, Backend world) {
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(
             RaftTrials.restarts(trial.on(world)), "two-leaders-in-one-term", NEARLY_ALWAYS);
   }

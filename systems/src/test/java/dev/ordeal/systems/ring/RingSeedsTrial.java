@@ -1,6 +1,5 @@
 package dev.ordeal.systems.ring;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -22,7 +21,7 @@ class RingSeedsTrial {
   void simulated_flawed_rings_are_convicted(Trial trial) {
     convict(trial, Clusters::simulated);
     var clocks = RingTrials.clocks(trial.on(Clusters.simulated("ring-sloppy")));
-    Seeds.configured().assertAnomaly(clocks, "lost-update", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(clocks, "lost-update", NEARLY_ALWAYS);
   }
 
   @Test
@@ -51,12 +50,12 @@ class RingSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var modulo = RingTrials.changing(world.apply("ring-modulo"));
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(RingTrials.modulo(trial.on(modulo)), "lost-write", NEARLY_ALWAYS);
     var sloppy = RingTrials.sloppy(trial.on(world.apply("ring-sloppy")));
-    Seeds.configured().assertAnomaly(sloppy, "stale-read", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(sloppy, "stale-read", NEARLY_ALWAYS);
     var naive = RingTrials.longWays(trial.on(world.apply("ring-quorum-naive")));
-    Seeds.configured().assertAnomaly(naive, "stale-read", NEARLY_ALWAYS);
+    Simulations.seeds().assertAnomaly(naive, "stale-read", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Backend ring, Backend changing) {

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.storage;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -19,9 +18,9 @@ class DiskSeedsTrial {
   @Test
   void simulated_stripes_are_convicted(Trial trial) {
     Backend world = Clusters.simulated("storage-striped");
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
-    Seeds.configured()
+    Simulations.seeds()
         .assertAnomaly(DiskTrials.rot(trial.on(world)), "thin-air-read", NEARLY_ALWAYS);
   }
 

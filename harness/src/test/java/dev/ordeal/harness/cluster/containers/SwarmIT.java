@@ -116,7 +116,7 @@ class SwarmIT {
               .store(RunStore.at(folder.resolve("runs")))
               .run();
       assertThat(run.text())
-          .contains("INCONCLUSIVE", "machine e2 was lost", "with n2", "before that are valid");
+          .contains("INCONCLUSIVE", "machine e2 was lost", "with n2", "before that were checked");
       door.open();
       assertThat(left(Ownership.ofThisJvm().toString())).isNotEmpty();
     }

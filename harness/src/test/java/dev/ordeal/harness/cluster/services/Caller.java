@@ -147,6 +147,7 @@ public final class Caller implements AutoCloseable {
       socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
       return Objects.requireNonNullElse(line(socket), UNREACHABLE);
     } catch (IOException failure) {
+      System.out.println(address + " is unreachable: " + failure);
       return UNREACHABLE;
     }
   }
