@@ -3,6 +3,7 @@ package dev.ordeal.systems;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(OrdealExtension.class)
 public abstract class ConvictedInEveryWorld {
+  // A system that has lost data is polled until the recovery time is over, so keep that short.
+  private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(5);
+  private static final Duration REAL_RECOVERY = Duration.ofSeconds(10);
+
   private final String system;
   private final String[] anomalies;
 
@@ -28,20 +33,22 @@ public abstract class ConvictedInEveryWorld {
 
   @Test
   void simulated(Trial trial) {
-    exposing(trial.on(Clusters.simulated(system))).run().assertAnomaly(Set.of(anomalies));
+    exposing(trial.on(Clusters.simulated(system)).recovery(SIMULATED_RECOVERY))
+        .run()
+        .assertAnomaly(Set.of(anomalies));
   }
 
   @Test
   @Tag("long")
   protected void processes(Trial trial) {
-    assertDetected(trial.on(Clusters.processes(system)));
+    assertDetected(trial.on(Clusters.processes(system)).recovery(REAL_RECOVERY));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   protected void containers(Trial trial) {
-    assertDetected(trial.on(Clusters.containers(system)));
+    assertDetected(trial.on(Clusters.containers(system)).recovery(REAL_RECOVERY));
   }
 
   /** Asserts that the trial, whose backend has real nodes, detects the bug. */

@@ -8,7 +8,7 @@ import dev.ordeal.history.Op;
 
 /**
  * Checks a history in which one client alternately writes and reads a register. The argument is the
- * number of operations. {@link LongHistoriesTest} runs this class in a separate JVM.
+ * number of operations. {@link LongHistoriesIT} runs this class in a separate JVM.
  */
 final class ManyOperations {
   private ManyOperations() {}

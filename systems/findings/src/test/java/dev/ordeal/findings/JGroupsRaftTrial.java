@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *     2023</a>
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("real")
 class JGroupsRaftTrial {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
 
@@ -84,7 +85,6 @@ class JGroupsRaftTrial {
   }
 
   @Test
-  @Tag("real")
   void the_next_version_reads_what_was_written(Trial trial) {
     var next = "target/jgroups-raft/1.0.11/*:" + PROGRAM.classPath();
     Seeds.configured(1).attempts(3).assertValid(of(next, trial));

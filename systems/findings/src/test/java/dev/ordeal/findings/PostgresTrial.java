@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.POSTGRES)
+@Tag("real")
 class PostgresTrial {
   static final Database DATABASE = Database.at("jdbc:postgresql://{node}/postgres?user=postgres");
 
@@ -62,7 +63,6 @@ class PostgresTrial {
   }
 
   @Test
-  @Tag("real")
   void transactions_miss_no_rows_that_are_there(Trial trial) {
     var staying = Appends.of(DATABASE.rowsFirst()).keys(12, 0).strictlySerializable();
     Seeds.configured(1).attempts(3).assertValid(on(trial, "12.3.0", staying));
@@ -70,7 +70,6 @@ class PostgresTrial {
 
   /** PostgreSQL's manual documents this. */
   @Test
-  @Tag("real")
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     Seeds.configured(1)
@@ -79,7 +78,6 @@ class PostgresTrial {
   }
 
   @Test
-  @Tag("real")
   void repeatable_read_is_not_serializable(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     var serializable = repeatable.promising(Isolation.SERIALIZABLE);
@@ -89,7 +87,6 @@ class PostgresTrial {
   }
 
   @Test
-  @Tag("real")
   void read_committed_keeps_what_it_says_and_no_snapshots(Trial trial) {
     var committed = Registers.of(DATABASE.isolation(TRANSACTION_READ_COMMITTED));
     Seeds.configured(1)
@@ -102,7 +99,6 @@ class PostgresTrial {
   }
 
   @Test
-  @Tag("real")
   void a_later_one_keeps_its_promise_though_it_crashes_and_connections_break(Trial trial) {
     var crashes = kill(Targets.one()).every(ofSeconds(4)).lasting(ofMillis(500));
     var resets = reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(200));

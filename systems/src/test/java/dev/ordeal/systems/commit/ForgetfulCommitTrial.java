@@ -1,6 +1,5 @@
 package dev.ordeal.systems.commit;
 
-import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
@@ -35,8 +34,6 @@ class ForgetfulCommitTrial extends ConvictedInEveryWorld {
   /** On real nodes, a run may show only the appends that the crash loses. */
   @Override
   protected void assertDetected(Trial trial) {
-    // The final phase polls for the lost writes until the recovery time is over.
-    RealNodes.assertAnomaly(
-        exposing(trial).recovery(ofSeconds(8)), "fractured-commit", "lost-append");
+    RealNodes.assertAnomaly(exposing(trial), "fractured-commit", "lost-append");
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Exploration and timelines on real nodes. */
 @ExtendWith(OrdealExtension.class)
+@Tag("long")
 class ExploredLockTrial {
 
   private static Trial locks(Trial trial) {
@@ -27,7 +28,6 @@ class ExploredLockTrial {
   }
 
   @Test
-  @Tag("slow")
   void a_timeline_isolates_the_process_that_fired_its_trigger(Trial trial) {
     var plan =
         Plan.parse("timeline [ at 0 s, when there is a leader: partition it|rest, for 1 s ]");
@@ -43,7 +43,6 @@ class ExploredLockTrial {
   }
 
   @Test
-  @Tag("long")
   void a_failure_of_processes_is_found_and_shrunk(Trial trial) {
     var found =
         Exploration.of(locks(trial).on(Clusters.processes("lock-lease")))
@@ -55,7 +54,6 @@ class ExploredLockTrial {
   }
 
   @Test
-  @Tag("long")
   @RequiresContainers
   void the_correct_lock_is_valid_in_containers(Trial trial) {
     Exploration.of(locks(trial).on(Clusters.containers("lock-fenced")))

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 /** Runs the disk conformance tests on the container backend. */
 @RequiresContainers
 @Tag("fuse")
+@Tag("long")
 class ContainerDisksIT extends DisksConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(2).withDisks());

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that every mutant's patch is small, still applies to the current sources, and compiles. */
-@Tag("slow")
-class MutantsTest {
+@Tag("long")
+class MutantsIT {
   private static final int CHANGED_LINES_MAX = 3;
 
   static Stream<Mutant> mutants() throws IOException {
