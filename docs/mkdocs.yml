@@ -11,3 +11,4 @@ markdown_extensions:
       permalink: true
   - pymdownx.highlight
   - pymdownx.superfences
+extra_css: [site.css]

@@ -56,3 +56,20 @@ jobs:
           java-version: "17"
           cache: maven
       - run: .ci/check-release.sh
+
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
+      - run: .ci/site
+      - uses: actions/upload-artifact@v4
+        with:
+          name: site
+          path: target/site
