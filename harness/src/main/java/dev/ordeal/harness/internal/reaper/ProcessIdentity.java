@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.reaper;
 
-import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,8 @@ public record ProcessIdentity(long pid, long start) {
 
   /** Returns the process that currently has this id, unless it is a zombie. */
   public static Optional<ProcessIdentity> of(long pid) {
-    if (Platform.current().proc().exists()) {
+    // Not by os.name: all JVMs of a machine must agree, or they would kill each other's nodes.
+    if (Proc.LOCAL.exists()) {
       return ofLinux(pid);
     }
     return ProcessHandle.of(pid)
