@@ -1,15 +1,20 @@
 package dev.ordeal.systems.commit;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.disks.FuseSupport;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import java.util.List;
-import java.util.Set;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -19,8 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class SoundCommitLongTrial {
-  static Set<String> plans() {
-    return CommitTrials.faults().keySet();
+  /** Omits the plan that cuts the power more often than a JVM can start. */
+  static List<String> plans() {
+    return CommitTrials.faults().keySet().stream()
+        .filter(plan -> !plan.equals("power while syncs are slow"))
+        .toList();
   }
 
   @ParameterizedTest
@@ -38,8 +46,23 @@ class SoundCommitLongTrial {
     RealNodes.seed().assertValid(CommitTrials.alone(trial.on(nodes), plan));
   }
 
+  /** Slow syncs leave unsynced data to lose. */
+  @ParameterizedTest
+  @FieldSource("dev.ordeal.systems.commit.CommitTrials#SOUND")
+  void processes_on_disks_that_lose_power(String system, Trial trial) {
+    FuseSupport.problem().ifPresent(Assumptions::abort);
+    var plan =
+        Plan.parse(
+            "slow-sync all 30 ms, once for 19 s after 500 ms; and power-loss one, once for 60 ms"
+                + " after 4 s; and power-loss all, once for 60 ms after 12 s");
+    var nodes = trial.on(Clusters.processes(system).withDisks());
+    RealNodes.seed()
+        .assertValid(
+            nodes.workload(CommitTrials.workload("appends")).faults(plan).time(ofSeconds(20)));
+  }
+
   private static String variant(String plan, int offset) {
-    int turn = List.copyOf(plans()).indexOf(plan) + offset;
+    int turn = plans().indexOf(plan) + offset;
     return CommitTrials.SOUND.get(turn % CommitTrials.SOUND.size());
   }
 }

@@ -42,7 +42,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkObligationsTrial {
   @Test
   void an_outage_exposes_the_bug(Trial trial) {
-    Forwarders.trial(trial, Trait.LOSSY).run().assertAnomaly("lost-effect");
+    // Later orders must succeed, or the missing ones could be the backlog of a stalled consumer.
+    Forwarders.trial(trial, Trait.LOSSY)
+        .faults(Plan.parse("partition app->ledger refuse, once for 1 s after 1 s"))
+        .time(ofSeconds(10))
+        .recovery(ofSeconds(10))
+        .run()
+        .assertAnomaly("lost-effect");
   }
 
   @ParameterizedTest
