@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
  * A snapshot of the operation counts of an interpreter.
  *
  * @param time the time of the last event, in nanoseconds since the trial began
- * @param invoked the number of client operations that were invoked
+ * @param invoked the number of client operations that were invoked, without observations
  * @param ok the number of those that succeeded
  * @param fail the number of those that definitely did not take effect
  * @param info the number of those that are indeterminate

@@ -2,6 +2,7 @@ package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -12,10 +13,11 @@ final class ProgressCounter {
   private final AtomicLong time = new AtomicLong();
 
   void count(Op op) {
-    if (!op.isNemesis()) {
+    // Observers bypass the faults, so their successes would make a dead system look healthy.
+    if (!op.isNemesis() && !Observers.isObservation(op.f())) {
       int type = op.type().ordinal();
       byType.lazySet(type, byType.getPlain(type) + 1);
-    } else if (op.type() == Type.INVOKE) {
+    } else if (op.isNemesis() && op.type() == Type.INVOKE) {
       faults.lazySet(faults.getPlain() + 1);
     }
     time.lazySet(op.time());
