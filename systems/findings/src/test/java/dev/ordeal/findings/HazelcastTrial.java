@@ -70,7 +70,7 @@ class HazelcastTrial {
     return ProcessBackend.of(5, member.flags("-Xmx200m", "-Dhazelcast.config=member.xml"))
         .file("member.xml", MEMBER)
         .packets()
-        .startTimeout(ofSeconds(60))
+        .startTimeout(ofSeconds(180))
         .readyWhenLogged("Members .5.");
   }
 

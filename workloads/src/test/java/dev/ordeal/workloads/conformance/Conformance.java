@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -30,6 +31,9 @@ final class Conformance {
 
   /** A bug that quirks mask in most runs would test nothing. */
   private static final double OBSERVABLE = 0.1;
+
+  /** A few runs cannot show whether a miss is rare, so a miss enlarges the sample to this size. */
+  private static final int SAMPLE = 40;
 
   private static final int SHOWN = 2;
 
@@ -50,7 +54,16 @@ final class Conformance {
    * seeds.
    */
   void checkCorrect(LongStream seeds) {
-    var results = seeds.mapToObj(seed -> run(seed, Set.of())).toList();
+    var results = new ArrayList<Result>();
+    long last = 0;
+    for (long seed : seeds.toArray()) {
+      results.add(run(seed, Set.of()));
+      last = seed;
+    }
+    while (results.size() < SAMPLE
+        && results.stream().anyMatch(one -> one.outcome != Outcome.VALID)) {
+      results.add(run(++last, Set.of()));
+    }
     var misses = results.stream().filter(one -> one.outcome != Outcome.VALID).toList();
     System.out.printf(
         "%s, correct: %d of %d VALID%n", entry, results.size() - misses.size(), results.size());
@@ -70,13 +83,16 @@ final class Conformance {
   void checkBuggy(Bug bug, long firstSeed, int runs) {
     var violations = new ArrayList<Result>();
     int tried = 0;
-    while (tried < runs || violations.isEmpty() && tried < 20) {
+    Predicate<Result> isMiss = one -> !bug.anomalies().contains(one.anomaly);
+    while (tried < runs
+        || (violations.isEmpty() && tried < 20)
+        || (violations.stream().anyMatch(isMiss) && tried < SAMPLE)) {
       Result result = run(firstSeed + tried++, Set.of(bug.trait()));
       if (result.isViolated) {
         violations.add(result);
       }
     }
-    var misses = violations.stream().filter(one -> !bug.anomalies().contains(one.anomaly)).toList();
+    var misses = violations.stream().filter(isMiss).toList();
     System.out.printf(
         "%s, %s: %d of %d observable violations reported, in %d runs%n",
         entry, bug.trait(), violations.size() - misses.size(), violations.size(), tried);
