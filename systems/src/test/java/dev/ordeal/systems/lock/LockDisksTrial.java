@@ -6,6 +6,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.disks.FuseSupport;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,18 +30,22 @@ class LockDisksTrial {
 
   @Test
   void a_lock_that_syncs_before_it_answers_is_acquitted(Trial trial) {
-    LockTrials.onDisks(trial.on(Clusters.processes(SYSTEM).withDisks())).run().assertValid();
+    RealNodes.seed()
+        .assertValid(LockTrials.onDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
   }
 
   @Test
   void a_lock_that_does_not_sync_is_convicted(Trial trial) {
-    LockTrials.onDisks(trial.on(Clusters.processesUnsynced(SYSTEM).withDisks()))
-        .run()
-        .assertAnomaly("token-not-growing");
+    // After the loss, timing decides whether an acquire or a read is served first.
+    RealNodes.assertAnomaly(
+        LockTrials.onDisks(trial.on(Clusters.processesUnsynced(SYSTEM).withDisks())),
+        "token-not-growing",
+        "stale-read");
   }
 
   @Test
   void a_lock_whose_nodes_end_of_their_disks_is_acquitted(Trial trial) {
-    LockTrials.onBadDisks(trial.on(Clusters.processes(SYSTEM).withDisks())).run().assertValid();
+    RealNodes.seed()
+        .assertValid(LockTrials.onBadDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
   }
 }
