@@ -1,10 +1,8 @@
 package dev.ordeal.results;
 
-import java.util.Locale;
+import dev.ordeal.results.internal.shared.Setting;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Ordeal's settings from system properties ({@code -Dordeal.seed=7}) or environment variables
@@ -23,7 +21,7 @@ public final class Settings {
    * precedence over the environment variable.
    */
   public static Optional<String> find(String property) {
-    return first(System.getProperty(property), System.getenv(variable(property)));
+    return Setting.find(property);
   }
 
   /**
@@ -31,14 +29,6 @@ public final class Settings {
    * ordeal.seed}.
    */
   public static String variable(String property) {
-    return property.replace('.', '_').toUpperCase(Locale.ROOT);
-  }
-
-  static Optional<String> first(@Nullable String... said) {
-    return Stream.of(said)
-        .flatMap(Stream::ofNullable)
-        .map(String::strip)
-        .filter(text -> !text.isEmpty())
-        .findFirst();
+    return Setting.variable(property);
   }
 }

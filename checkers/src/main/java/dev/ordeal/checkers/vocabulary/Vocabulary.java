@@ -2,16 +2,12 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Sense.Kind;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.Signatures.Role;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -239,36 +235,6 @@ public final class Vocabulary {
   public LiveReader listen() {
     var all = Stream.iterate(this, one -> one != null, one -> one.otherwise);
     return new LiveReader(all.toList());
-  }
-
-  /** Returns the signatures of the functions, for the import of a history. */
-  @API(status = API.Status.INTERNAL)
-  public Signatures signatures() {
-    var known = new ConcurrentHashMap<String, Optional<Signatures.Signature>>();
-    return f -> known.computeIfAbsent(f, this::signature);
-  }
-
-  private Optional<Signatures.Signature> signature(String f) {
-    Sense sense = sense(new Utterance(0, f, null, false, null));
-    if (sense.kind() == Kind.IGNORED) {
-      return Optional.of(new Signatures.Signature(f, Role.OTHER, false));
-    }
-    Optional<String> name =
-        switch (sense.kind()) {
-          case KNOWN -> Optional.of(sense.f());
-          case UNKNOWN -> Synonyms.of(f, functions());
-          default -> Optional.empty();
-        };
-    return name.filter(one -> !words.getOrDefault(one, List.of()).isEmpty())
-        .map(one -> new Signatures.Signature(one, role(one), sense.kind() == Kind.UNKNOWN));
-  }
-
-  private Role role(String f) {
-    if (Role.of(f) != Role.LOCK
-        && words.getOrDefault(f, List.of()).stream().allMatch(Word::isRead)) {
-      return Role.READ;
-    }
-    return f.equals("add") && words.containsKey("increment") ? Role.INCREMENT : Role.of(f);
   }
 
   /** Returns the schemas of a function of a history; empty if it may have any values. */

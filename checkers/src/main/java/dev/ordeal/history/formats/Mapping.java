@@ -24,7 +24,11 @@ public record Mapping(
     Map<String, Optional<Boolean>> results,
     Signatures signatures,
     Set<Trait> traits) {
-  /** A property of the check that matters to the import. */
+  /**
+   * A property of the check that matters to the import.
+   *
+   * @hidden
+   */
   public enum Trait {
     /** The session of a client continues after an indeterminate operation. */
     SESSIONS,
@@ -40,6 +44,7 @@ public record Mapping(
    * A history, and how it was read.
    *
    * @param preview the first records, each followed by the ops that it became
+   * @hidden
    */
   public record Result(
       History history, List<String> notes, List<String> preview, List<Assumption> assumptions) {}

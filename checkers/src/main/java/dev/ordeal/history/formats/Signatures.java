@@ -16,7 +16,11 @@ public interface Signatures {
   /** The signatures of no particular model: each function has the role of its own name. */
   Signatures NONE = f -> Optional.empty();
 
-  /** What a function does with its argument and its result. */
+  /**
+   * What a function does with its argument and its result.
+   *
+   * @hidden
+   */
   enum Role {
     /** Takes no argument besides a key, and returns data. */
     READ,
@@ -52,6 +56,7 @@ public interface Signatures {
    *
    * @param name the model's name for it
    * @param isSynonym whether the history's name is only a synonym, which needs to be renamed
+   * @hidden
    */
   record Signature(String name, Role role, boolean isSynonym) {}
 

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.vocabulary.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
@@ -48,7 +49,9 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     Verdict verdict;
     try (var progress = ProgressLine.onTerminal(err())) {
       Optional<Mapping.Result> imported =
-          runner.reading(() -> read(progress, checker.vocabulary().signatures(), choice.traits()));
+          runner.reading(
+              () ->
+                  read(progress, new VocabularySignatures(checker.vocabulary()), choice.traits()));
       if (imported.isEmpty()) {
         verdict =
             Verdict.unknown(

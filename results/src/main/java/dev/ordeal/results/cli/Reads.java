@@ -1,6 +1,7 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.Signatures;
@@ -20,7 +21,7 @@ record Reads(Vocabulary vocabulary, History history, Signatures functions) {
   private static final int MANY = 10;
 
   Reads(Vocabulary vocabulary, History history) {
-    this(vocabulary, history, vocabulary.signatures());
+    this(vocabulary, history, new VocabularySignatures(vocabulary));
   }
 
   private boolean isRead(String f) {

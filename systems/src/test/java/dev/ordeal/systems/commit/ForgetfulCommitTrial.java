@@ -1,6 +1,5 @@
 package dev.ordeal.systems.commit;
 
-
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.ConvictedInEveryWorld;

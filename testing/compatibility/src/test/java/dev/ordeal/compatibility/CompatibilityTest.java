@@ -32,6 +32,20 @@ class CompatibilityTest {
               + " METHOD_PARAMETER_GENERICS_CHANGED",
           "the parameter of a static method was widened from Callable<Long> to Callable<?>");
 
+  /**
+   * For each baseline, the records that have gained components since. Their old constructors and
+   * accessors remain, but record patterns of the old form do not compile. No record may join them.
+   */
+  private static final Map<String, String> GROWN_RECORDS =
+      Map.of(
+          "1945556f.txt", "Evidence|Gap|JavaImage|LastUse|Member|NodePlace|Silencing|Site",
+          "44d2ffe2.txt",
+              "ClusterInfo|Context|Everything|Evidence|ImportOptions|JavaImage|LastUse|NodePlace"
+                  + "|Op|Recovery|Shifts|Site|Turnover|Verdict",
+          "8020d48.txt",
+              "ClusterInfo|Conclusion|Context|Evidence|Expectations|FaultTally|JavaImage|NodePlace"
+                  + "|Op|ProxySpec|Recovery|RunInfo|Site|Verdict");
+
   private static ClassFiles current;
 
   @TempDir private Path scratch;
@@ -51,7 +65,9 @@ class CompatibilityTest {
   @MethodSource("baselines")
   void the_api_is_compatible_with_a_baseline(Path baseline) throws IOException {
     var older = BaselineReader.read(Files.readAllLines(baseline));
+    String grown = GROWN_RECORDS.getOrDefault(baseline.getFileName().toString(), "");
     assertThat(Incompatibilities.between(older, current, scratch))
+        .filteredOn(change -> !change.matches(".*[.$](" + grown + "): RECORD_COMPONENTS_CHANGED"))
         .filteredOn(change -> !COMPATIBLE.containsKey(change))
         .as("keep the old declaration, deprecate it and forward; give new methods a default body")
         .isEmpty();
@@ -76,7 +92,7 @@ class CompatibilityTest {
                 .filter(m -> m.name.equals("exact"))
                 .forEach(m -> m.exceptions.add("java/io/IOException")));
     change(changed, "harness/cluster/Storage", t -> t.visitPermittedSubclass("dev/ordeal/Only"));
-    change(changed, "history/Op", t -> t.visitRecordComponent("added", "I", null));
+    change(changed, "checkers/Anomaly", t -> t.visitRecordComponent("added", "I", null));
     changed.byName().remove("dev/ordeal/results/report/Shell");
 
     var older = BaselineReader.read(Files.readAllLines(BASELINES.resolve("44d2ffe2.txt")));
@@ -86,7 +102,7 @@ class CompatibilityTest {
             "dev.ordeal.harness.cluster.Clocks.added(): METHOD_ADDED_TO_INTERFACE",
             "dev.ordeal.workloads.Counters.exact(): METHOD_NOW_THROWS_CHECKED_EXCEPTION",
             "dev.ordeal.harness.cluster.Storage: CLASS_NOW_NOT_EXTENDABLE",
-            "dev.ordeal.history.Op: RECORD_COMPONENTS_CHANGED",
+            "dev.ordeal.checkers.Anomaly: RECORD_COMPONENTS_CHANGED",
             "dev.ordeal.results.report.Shell: CLASS_REMOVED");
   }
 

@@ -93,7 +93,7 @@ record ProxyObstacle(Link link, String kind, String error, boolean hasHttp) {
                   + " that speaks TLS on its main port and requires no client certificate")
               .formatted(to, from, error);
       default ->
-          "%s->%s carries neither HTTP/1.1 nor HTTP/2: remove its HTTP faults, and any .http() of %s"
+          "%s->%s carries neither HTTP/1.1 nor HTTP/2: remove HTTP faults, and any .http() of %s"
               .formatted(from, to, to);
     };
   }

@@ -1,8 +1,9 @@
 package dev.ordeal.results.internal.shared;
 
-import dev.ordeal.results.Settings;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ordeal's settings. Each is a system property and an environment variable. The manual's table of
@@ -94,6 +95,25 @@ public enum Setting {
 
   /** Returns the system property, or else the environment variable; empty if both are blank. */
   public Optional<String> find() {
-    return Settings.find(property());
+    return find(property());
+  }
+
+  /** Returns a system property, or else its environment variable; empty if both are blank. */
+  public static Optional<String> find(String property) {
+    return first(System.getProperty(property), System.getenv(variable(property)));
+  }
+
+  /** Returns the environment variable for a property, such as {@code ORDEAL_SEED}. */
+  public static String variable(String property) {
+    return property.replace('.', '_').toUpperCase(Locale.ROOT);
+  }
+
+  /** Returns the first text that is not blank, without its surrounding spaces. */
+  public static Optional<String> first(@Nullable String... texts) {
+    return Stream.of(texts)
+        .flatMap(Stream::ofNullable)
+        .map(String::strip)
+        .filter(text -> !text.isEmpty())
+        .findFirst();
   }
 }

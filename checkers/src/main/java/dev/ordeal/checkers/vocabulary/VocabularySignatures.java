@@ -1,0 +1,51 @@
+package dev.ordeal.checkers.vocabulary;
+
+import dev.ordeal.history.formats.Signatures;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apiguardian.api.API;
+
+/**
+ * The signatures of a vocabulary's functions, for the import of a history.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public final class VocabularySignatures implements Signatures {
+  private final Vocabulary vocabulary;
+  private final Map<String, Optional<Signature>> known = new ConcurrentHashMap<>();
+
+  /** Creates the signatures of a vocabulary, with its renamed and ignored functions. */
+  public VocabularySignatures(Vocabulary vocabulary) {
+    this.vocabulary = vocabulary;
+  }
+
+  @Override
+  public Optional<Signature> of(String f) {
+    return known.computeIfAbsent(f, this::find);
+  }
+
+  private Optional<Signature> find(String f) {
+    Sense sense = vocabulary.sense(new Utterance(0, f, null, false, null));
+    return switch (sense.kind()) {
+      case IGNORED -> Optional.of(new Signature(f, Role.OTHER, false));
+      case KNOWN -> signature(sense.f(), sense.words(), false);
+      case UNKNOWN ->
+          Synonyms.of(f, vocabulary.functions())
+              .flatMap(name -> signature(name, vocabulary.words(name), true));
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Signature> signature(String name, List<Word> words, boolean isSynonym) {
+    Role role = Role.of(name);
+    if (role != Role.LOCK && words.stream().allMatch(Word::isRead)) {
+      role = Role.READ;
+    } else if (name.equals("add") && vocabulary.functions().contains("increment")) {
+      role = Role.INCREMENT;
+    }
+    return words.isEmpty() ? Optional.empty() : Optional.of(new Signature(name, role, isSynonym));
+  }
+}
