@@ -11,6 +11,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
+import dev.ordeal.systems.RealNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,10 +29,9 @@ class PastTheProxiesTrial {
 
   @Test
   void nodes_with_addresses_of_their_own_are_cut_off_though_they_go_past_proxies(Trial trial) {
-    PastTheProxiesTest.partitioned(trial, partition(Shape.HALVES))
-        .on(PastTheProxiesTest.nodes(Set.of("n2", "n3")).packets())
-        .run()
-        .assertValid();
+    var nodes = PastTheProxiesTest.nodes(Set.of("n2", "n3")).packets();
+    RealNodes.seed()
+        .assertValid(PastTheProxiesTest.partitioned(trial, partition(Shape.HALVES)).on(nodes));
   }
 
   @Test
