@@ -70,7 +70,7 @@ enum Meaning {
   static Meaning named(String word) {
     for (Meaning meaning : values()) {
       if (!meaning.isOwn()
-          && meaning.word().equals(word.replaceFirst(".+\\.(?=(in|out)put$)", ""))) {
+          && meaning.word().equals(word.replaceFirst("(?s).*\\.(?=(in|out)put$)", ""))) {
         return meaning;
       }
     }
