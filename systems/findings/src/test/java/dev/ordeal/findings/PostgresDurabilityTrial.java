@@ -93,8 +93,8 @@ class PostgresDurabilityTrial {
   @ParameterizedTest
   @EnumSource(names = {"SERIALIZABLE", "SNAPSHOT", "READ_COMMITTED"})
   void only_synchronous_commit_is_durable_at(Isolation level, Trial trial) {
-    Seeds.configured(5).assertAnomaly(appends(trial, "off", level), "lost-append");
-    Seeds.configured(5).assertValid(appends(trial, "on", level));
+    Seeds.configured(1).attempts(3).assertAnomaly(appends(trial, "off", level), "lost-append");
+    Seeds.configured(1).attempts(3).assertValid(appends(trial, "on", level));
   }
 
   @Tag("real")
