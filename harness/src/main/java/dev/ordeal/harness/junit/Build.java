@@ -17,7 +17,7 @@ interface Build {
 
   /** Detects the build tool that runs the tests in this JVM. */
   static Build here() {
-    String said = Setting.AGAIN.find().orElse("");
+    String said = Setting.AGAIN.findVerbatim().orElse("");
     return said.isEmpty() ? of(System.getProperties(), System.getenv()) : said(said);
   }
 

@@ -103,6 +103,15 @@ public enum Setting {
     return first(System.getProperty(property), System.getenv(variable(property)));
   }
 
+  /**
+   * Like {@link #find()}, but keeps surrounding spaces, which matter in the prefix of a command.
+   */
+  public Optional<String> findVerbatim() {
+    return Stream.of(System.getProperty(property()), System.getenv(variable(property())))
+        .filter(text -> text != null && !text.isBlank())
+        .findFirst();
+  }
+
   /** Returns the environment variable for a property, such as {@code ORDEAL_SEED}. */
   public static String variable(String property) {
     return property.replace('.', '_').toUpperCase(Locale.ROOT);
