@@ -66,7 +66,12 @@ public final class LongTests {
   /** Runs the long tests of a class that have not passed yet, and returns whether none failed. */
   static boolean run(String className, Path file) throws IOException {
     var journal = Journal.resume(file);
-    var request = request().selectors(selectClass(className)).filters(journal);
+    // Skips belong in the journal, not in the summary of a build that may be running this method.
+    var request =
+        request()
+            .selectors(selectClass(className))
+            .filters(journal)
+            .configurationParameter(SkipRecorder.DIRECTORY, "");
     LauncherFactory.create().execute(request.build(), journal);
     return !journal.hasFailure();
   }

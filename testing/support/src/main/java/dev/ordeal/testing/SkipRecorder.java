@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -23,6 +22,9 @@ import org.junit.platform.launcher.TestPlan;
  * appends to its own file in the directory that {@code tests.skipped} names.
  */
 public final class SkipRecorder implements TestExecutionListener {
+  /** The configuration parameter for the directory. If it is empty, nothing is recorded. */
+  static final String DIRECTORY = "tests.skipped";
+
   private static final String NO_REASON = "no reason given";
 
   private @Nullable TestPlan plan;
@@ -49,7 +51,7 @@ public final class SkipRecorder implements TestExecutionListener {
 
   private synchronized void record(TestIdentifier test, String reason) {
     TestPlan running = Objects.requireNonNull(plan);
-    Optional<String> directory = running.getConfigurationParameters().get("tests.skipped");
+    String directory = running.getConfigurationParameters().get(DIRECTORY).orElse("");
     if (directory.isEmpty()) {
       return;
     }
@@ -59,7 +61,7 @@ public final class SkipRecorder implements TestExecutionListener {
             .count();
     var skip = new Skip(className(test), Math.max(1, methods), reason);
     try {
-      Path folder = Files.createDirectories(Path.of(directory.get()));
+      Path folder = Files.createDirectories(Path.of(directory));
       Path file = folder.resolve(ProcessHandle.current().pid() + ".tsv");
       Files.write(file, List.of(skip.line()), CREATE, APPEND);
     } catch (IOException unwritable) {
