@@ -37,10 +37,11 @@ final class Clock {
    * Converts the times of these ops, and returns whether they were dates.
    *
    * @param areNanoseconds whether whole numbers are known to be nanoseconds
-   * @param named the nanoseconds of the unit that the name of the field has, or 0
+   * @param unitOfField the nanoseconds of the unit that the name of the field has, or 0
    */
-  static boolean convert(RecordedOps ops, boolean areNanoseconds, long named) {
-    boolean hasFractions = ops.hasDecimalTimes() && makeWhole(ops, named > 0 ? named : SECOND);
+  static boolean convert(RecordedOps ops, boolean areNanoseconds, long unitOfField) {
+    boolean hasFractions =
+        ops.hasDecimalTimes() && makeWhole(ops, unitOfField > 0 ? unitOfField : SECOND);
     long earliest = Long.MAX_VALUE;
     long latest = Long.MIN_VALUE;
     for (int at = 0; at < ops.size(); at++) {
@@ -62,9 +63,9 @@ final class Clock {
     boolean areDates = unit > 1 || earliest >= LONGEST;
     if (!areDates
         && !hasFractions
-        && named > 1
-        && latest - Math.min(0, earliest) < LONGEST / named) {
-      unit = named;
+        && unitOfField > 1
+        && latest - Math.min(0, earliest) < LONGEST / unitOfField) {
+      unit = unitOfField;
     }
     long origin = areDates || earliest < 0 ? earliest : 0;
     for (int at = 0; (origin != 0 || unit > 1) && at < ops.size(); at++) {

@@ -65,10 +65,7 @@ final class CurrentRecord {
     for (int key = at + 1; key < tape.next(at); key = tape.next(key + 1)) {
       List<Meaning> meanings = fields.meaningsOf(tape.text(key));
       boolean isType = meanings.contains(Meaning.TYPE);
-      Type type =
-          isType
-              ? outcomes.find(key + 1, "")
-              : tape.kind(key + 1) == Tape.STRING ? Outcomes.standard(tape.text(key + 1)) : null;
+      Type type = isType ? outcomes.find(key + 1, "") : Outcomes.standard(tape, key + 1);
       // Loggers have the level info.
       if (type != null && (isType || (type != Type.INFO && tape.count(at) > 3))) {
         return true;

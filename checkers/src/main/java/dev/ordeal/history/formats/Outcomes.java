@@ -78,6 +78,11 @@ final class Outcomes {
     };
   }
 
+  /** Like {@link #standard(String)} for a value on a tape. Returns null if that is not text. */
+  static @Nullable Type standard(Tape tape, int at) {
+    return tape.kind(at) == Tape.STRING ? standard(tape.text(at)) : null;
+  }
+
   static boolean isError(@Nullable Object value) {
     return value != null && !NO_ERRORS.contains(value.toString().strip().toLowerCase(Locale.ROOT));
   }
@@ -112,7 +117,7 @@ final class Outcomes {
   /** Returns the type that a value names, or null. */
   @Nullable Type find(int at, String f) {
     Type type = translated(at, f, true);
-    return type == null && tape.kind(at) == Tape.STRING ? standard(tape.text(at)) : type;
+    return type != null ? type : standard(tape, at);
   }
 
   /** Returns the type that a value names, or rejects it. */
@@ -136,7 +141,7 @@ final class Outcomes {
     if (given == Type.INVOKE) {
       return given;
     }
-    boolean isStandard = tape.kind(word) == Tape.STRING && standard(tape.text(word)) == given;
+    boolean isStandard = standard(tape, word) == given;
     int error = fields.at(tape.isNil(fields.at(Meaning.ERROR)) ? Meaning.CAUSE : Meaning.ERROR);
     hasNoError |=
         !isStandard

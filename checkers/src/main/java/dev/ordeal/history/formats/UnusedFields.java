@@ -61,12 +61,10 @@ final class UnusedFields {
       if (!tape.isNil(field.at)) {
         var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
         int type = mapping.at(Meaning.TYPE);
-        boolean isTyped =
-            tape.kind(type) == Tape.STRING && Outcomes.standard(tape.text(type)) != null;
         profile.add(tape, field.at, op, ops.size(), isWhole, type != Tape.ABSENT);
-        if (!isTyped
-            && op.type != Type.OK
+        if (op.type != Type.OK
             && op.type != Type.INVOKE
+            && Outcomes.standard(tape, type) == null
             && signatures.role(op.f) == Role.READ) {
           profile.addOfFailedRead(tape.object(field.at));
         }
