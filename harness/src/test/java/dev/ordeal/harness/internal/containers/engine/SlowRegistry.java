@@ -48,9 +48,11 @@ final class SlowRegistry implements AutoCloseable {
     System.out.println("layer seed " + seed);
     var tar = tar(seed);
     layer = gzip(tar);
+    // An image without "config" matches every label, so any JVM's cleanup could prune it.
     config =
         """
-        {"os":"linux","architecture":"amd64","rootfs":{"type":"layers","diff_ids":["%s"]}}\
+        {"os":"linux","architecture":"amd64","config":{},\
+        "rootfs":{"type":"layers","diff_ids":["%s"]}}\
         """
             .formatted(digest(tar))
             .getBytes(ISO_8859_1);
