@@ -39,11 +39,12 @@ import java.util.Map;
  * in a million. A few such failures make the run inconclusive. The verdict counts the unreachable
  * pairs of nodes, and the distinct paths with a loop.
  *
- * <p>The checker learns from the injected faults when each link was intact. Cut one link for longer
- * than the time bound, or the run is inconclusive. On real nodes, add a few seconds, because a
- * fault counts as active only after a probe has confirmed it. Reachability is not required while
- * links are slow, or while nodes have faults other than a crash or a pause. A restarted node counts
- * as recovered when it accepts connections.
+ * <p>The checker learns from the injected faults when each link was intact. The run is inconclusive
+ * unless one fault lasts for longer than the time bound, and each connected pair that is tried
+ * during it also succeeds. On real nodes, add a few seconds, because a fault counts as active only
+ * after a probe has confirmed it. Reachability is not required while links are slow, or while nodes
+ * have faults other than a crash or a pause. A restarted node counts as recovered when it accepts
+ * connections.
  */
 public final class Routes {
   private static final Duration PACE = Duration.ofMillis(5);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -81,7 +82,7 @@ record Reachability(Mesh mesh, long within) {
             ("some attempts to reach a node failed after routes should have converged, but too few"
                     + " to distinguish from the %.1f %% that fail at random: use longer faults")
                 .formatted(100 * loss))
-        : evidence(rests, attempts);
+        : evidence(rests, attempts, tries);
   }
 
   /** Estimates the share of attempts that fail although the route works. */
@@ -94,15 +95,35 @@ record Reachability(Mesh mesh, long within) {
     return sporadic / (double) (sporadic + attempts.stream().filter(Attempt::isReached).count());
   }
 
-  private Verdict evidence(List<Rest> rests, List<Attempt> attempts) {
-    long changes =
-        rests.stream().filter(rest -> !rest.faults().isEmpty() && isTested(rest, attempts)).count();
+  /** Requires a fault during which every connected pair that was tried also succeeded. */
+  private Verdict evidence(List<Rest> rests, List<Attempt> attempts, Map<Pair, Tries> tries) {
+    var tested =
+        rests.stream()
+            .filter(rest -> !rest.faults().isEmpty() && isTested(rest, attempts))
+            .toList();
+    if (tested.isEmpty()) {
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no fault lasted more than %s s without another change: cut".formatted(within / 1e9)
+              + " links for longer");
+    }
+    var unreached = tested.stream().flatMap(rest -> unreached(rest, tries).stream()).toList();
+    long changes = tested.size() - unreached.size();
     return changes == 0
         ? Verdict.unknown(
-            Gap.Cause.NOTHING_TO_CHECK,
-            "no fault lasted more than %s s without another change: cut".formatted(within / 1e9)
-                + " links for longer")
+            Gap.Cause.CHECK_UNDECIDED,
+            ("%s never reached %s during a fault that left a path intact, but tried too rarely to"
+                    + " prove a violation: use longer faults")
+                .formatted(unreached.get(0).from, unreached.get(0).to))
         : Verdict.valid().withStats(Map.of("changes", changes));
+  }
+
+  private static Optional<Pair> unreached(Rest rest, Map<Pair, Tries> tries) {
+    return tries.entrySet().stream()
+        .filter(own -> own.getValue().onlyFailedIn(rest))
+        .map(Map.Entry::getKey)
+        .filter(pair -> !rest.way(pair.from, pair.to).isEmpty())
+        .findFirst();
   }
 
   /** Returns whether an attempt began in this period after the time bound had passed. */

@@ -53,6 +53,13 @@ final class Tries {
     return silences;
   }
 
+  /** Returns whether some attempts lie within a stable period, and all of those failed. */
+  boolean onlyFailedIn(Rest rest) {
+    var inside =
+        all.stream().filter(one -> one.begin() >= rest.begin() && one.end() <= rest.end()).toList();
+    return !inside.isEmpty() && inside.stream().noneMatch(Attempt::isReached);
+  }
+
   /** Returns how many single failures lie between two successes while nothing changed. */
   long sporadicFailures(Rest rest) {
     return IntStream.range(1, all.size() - 1)

@@ -133,13 +133,22 @@ class RouteCheckersTest {
   @Test
   void failures_that_random_loss_explains_are_no_violation() {
     String lossy = "100 n1>n3 n1-n2-n3; 200 n1>n3 -; 300 n1>n3 n1-n2-n3; " + STORY;
-    assertValid(judged(lossy + "1100 n1>n3 -; 1900 n1>n3 -; 2500 n1>n3 -; "));
+    assertValid(judged(lossy + "1100 n1>n3 -; 1900 n1>n3 -; 2500 n1>n3 -; 4000 n1>n3 n1-n4-n3"));
     assertThat(judged(lossy + SILENCE).validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
   void an_attempt_that_was_under_way_as_something_changed_proves_nothing() {
-    assertValid(judged(STORY + "1100 n1>n3 -; 1900 n1>n3 -; 4995 n1>n3 -; "));
+    assertValid(judged(STORY + "1050 n1>n3 n1-n4-n3; 1100 n1>n3 -; 1900 n1>n3 -; 4995 n1>n3 -; "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"1100 n1>n3 -", "3000 n1>n3 -", "1100 n1>n3 -; 1200 n1>n3 -; 1300 n1>n3 -"})
+  void a_fault_is_no_evidence_if_a_connected_pair_only_failed_during_it(String failures) {
+    var verdict = judged(STORY + "4000 n1>n4 n1-n4; 6000 n1>n3 n1-n2-n3; " + failures);
+    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.reason()).contains("n1 never reached n3 during a fault");
   }
 
   @Test
