@@ -22,24 +22,24 @@ if [ "${#packages[@]}" -gt 0 ]; then
   ordeal_install "${packages[@]}"
 fi
 
-# Installs a package from conda-forge into a folder of its own, and prints that folder.
+# `from_conda FOLDER PACKAGE [OPTION]...` installs a package from conda-forge into a folder of its own, and prints its path.
 from_conda() {
   local prefix="${XDG_CACHE_HOME:-$HOME/.cache}/ordeal-ci/$1"
   if [ ! -d "$prefix/conda-meta" ]; then
     has micromamba || { echo "ci: put $2 on the PATH, or micromamba to install it with" >&2; return 1; }
-    micromamba create -q -y -p "$prefix" -c conda-forge --no-deps "$2" >&2 || return 1
+    micromamba create -q -y -p "$prefix" -c conda-forge "${@:2}" >&2 || return 1
   fi
   echo "$prefix"
 }
 
 # Debian's Compose is version 1, which cannot print JSON.
 if ! { docker compose version --short || docker-compose version --short; } 2>/dev/null | grep -qv '^1\.'; then
-  prefix="$(from_conda compose 'docker-compose>=2')"
+  prefix="$(from_conda compose 'docker-compose>=2' --no-deps)"
   PATH="$prefix/bin:$PATH"
 fi
 
 # Debian's Gradle is version 4, which is too old for the example.
 if ! gradle --version 2>/dev/null | grep -qE '^Gradle ([89]|[1-9][0-9])\.'; then
-  prefix="$(from_conda gradle 'gradle>=9.3')"
+  prefix="$(from_conda gradle 'gradle>=9.3' --no-deps)"
   PATH="$(echo "$prefix"/share/gradle-*/bin):$PATH"
 fi
