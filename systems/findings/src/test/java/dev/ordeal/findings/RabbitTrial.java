@@ -19,6 +19,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Jobs;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -110,9 +111,11 @@ class RabbitTrial {
         .recovery(ofMinutes(2));
   }
 
+  /** Sometimes the queue hangs after the servers' restarts, so that the loss cannot be observed. */
   @Test
-  void a_mirrored_queue_loses_jobs_in_a_partition(Trial trial) {
-    Seeds.configured(1).assertAnomaly(cut(trial, "classic"), "lost-job", 0.8);
+  void a_mirrored_queue_loses_jobs_or_hangs_after_a_partition(Trial trial) {
+    Seeds.configured(1)
+        .assertAnomaly(cut(trial, "classic"), Set.of("lost-job", "no-progress"), 0.8);
   }
 
   @Test
