@@ -73,7 +73,7 @@ public final class ActionCheckers {
     Evidence restarts =
         run.end().map(end -> new RestartCheck(run, end).evidence()).orElse(Evidence.none());
     return Verdict.compose(parts)
-        .withEvidence(ReachCheck.evidence(run).and(restarts))
+        .withEvidence(ReachCheck.evidence(run).and(restarts).and(FlowCheck.unrepeated(run)))
         .withStats(stats(run));
   }
 

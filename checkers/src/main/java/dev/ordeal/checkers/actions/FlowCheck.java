@@ -54,6 +54,29 @@ final class FlowCheck {
     return doubts.verdict(findings).withEvidence(Evidence.of(obligations));
   }
 
+  /**
+   * Notes the actions that a real client would have retried, and that this run's clients did not.
+   */
+  static Evidence unrepeated(ActionHistory run) {
+    var idempotent =
+        run.flows().kinds().stream()
+            .filter(Flows.Kind::isIdempotent)
+            .map(Flows.Kind::name)
+            .toList();
+    var kinds =
+        run.actions().stream()
+            .filter(FlowCheck::wasIndeterminate)
+            .map(Action::kind)
+            .distinct()
+            .filter(kind -> !idempotent.contains(kind))
+            .toList();
+    String note = "No %s was sent twice: if your clients retry, add .idempotent().";
+    return kinds.isEmpty()
+        ? Evidence.none()
+        : Evidence.noting(
+            Evidence.NoteKind.UNTESTED, List.of(note.formatted(String.join(" or ", kinds))));
+  }
+
   private void uniqueIds(List<Action> actions) {
     var owners = new HashMap<Object, Action>();
     for (Action action : actions) {

@@ -36,7 +36,7 @@ final class QuietCheck {
     }
     long observed = Math.max(0, until - since);
     if (quiet == 0) {
-      String limit = "waited only %s s for them; set quietPeriod(...) to wait longer";
+      String limit = "waited only %s s; set quietPeriod(...) to wait longer";
       var late = Obligation.open(Obligation.Kind.CHECK, "for late duplicates");
       return Verdict.valid()
           .withEvidence(

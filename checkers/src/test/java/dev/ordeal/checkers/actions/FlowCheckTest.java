@@ -46,6 +46,23 @@ class FlowCheckTest {
   }
 
   @Test
+  void the_verdict_notes_that_an_indeterminate_action_was_not_retried() {
+    assertThat(notes(false, INFO))
+        .containsExactly("No book was sent twice: if your clients retry, add .idempotent().");
+    assertThat(notes(true, INFO)).isEmpty();
+    assertThat(notes(false, FAIL)).isEmpty();
+  }
+
+  private static List<String> notes(boolean isIdempotent, Op.Type outcome) {
+    return booked(new Flows.Kind("book", "", isIdempotent, true))
+        .attempt(300, Op.invoke("book", 502), outcome, null)
+        .observer(ROWS, List.of(), round -> List.of(1))
+        .verdict()
+        .evidence()
+        .notes();
+  }
+
+  @Test
   void steps_must_have_competed() {
     var script =
         booked(

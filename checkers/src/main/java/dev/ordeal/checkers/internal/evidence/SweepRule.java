@@ -38,7 +38,7 @@ public final class SweepRule {
             .filter(one -> one.result() == IoMeasure.Result.UNSEEN)
             .map(one -> "The I/O of " + one.subject() + " has no points.");
     var rest =
-        Stream.of("The sweep ended with " + table.summary() + ".")
+        Stream.of("The sweep of I/O calls ended with " + table.summary() + "; more time may help.")
             .filter(any -> !table.unexercised().isEmpty());
     return Evidence.noting(Evidence.NoteKind.UNTESTED, Stream.concat(rest, unseen).toList());
   }
