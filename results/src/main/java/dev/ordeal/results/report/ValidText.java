@@ -37,7 +37,9 @@ final class ValidText {
       int room = LINES - screen.height() - (shown - i);
       screen.paragraph(limits.get(i).label(), limits.get(i).text(), room);
     }
-    String more = shown < limits.size() ? " (with " + (limits.size() - shown) + " more notes)" : "";
+    int hidden = limits.size() - shown;
+    String more =
+        hidden == 0 ? "" : " (with %d more %s)".formatted(hidden, hidden == 1 ? "note" : "notes");
     // The path is never shortened, so that it can be opened.
     String report = ValueText.escape(dir.resolve(ReportPage.FILE).toString(), Integer.MAX_VALUE);
     return screen.text() + "  report:      " + report + more + "\n";

@@ -59,7 +59,12 @@ public final class ValueText {
     if (value == null) {
       return "";
     }
-    int least = isNamed(value, names, 1) ? BARE : 1;
+    // A list of scalars loses whole elements, because a part of an id is misleading.
+    boolean isFlat =
+        value instanceof List<?> list
+            && list.size() > FEW
+            && list.stream().noneMatch(one -> one instanceof List || one instanceof Map);
+    int least = isNamed(value, names, 1) ? BARE : isFlat ? 0 : 1;
     for (ValueText detail = new ValueText(HEAD, STRING, names); ; detail = detail.coarser()) {
       boolean bare = value instanceof Map<?, ?> map && !map.isEmpty();
       String text = bare ? detail.entries((Map<?, ?>) value, 1) : detail.any(value, 1);

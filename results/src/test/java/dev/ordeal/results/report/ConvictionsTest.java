@@ -52,6 +52,12 @@ class ConvictionsTest {
       """;
 
   @Test
+  void a_list_of_ids_is_never_cut_within_an_id() {
+    List<Long> ids = LongStream.range(533_100_007, 533_100_328).boxed().toList();
+    assertThat(ValueText.of(ids, 46)).isEqualTo("[... 321 more ...]");
+  }
+
+  @Test
   void of_long_values_what_the_sentence_names_is_the_last_to_be_left_out() {
     List<Long> many = LongStream.range(100, 140).boxed().toList();
     List<Long> others = LongStream.range(200, 240).boxed().toList();
