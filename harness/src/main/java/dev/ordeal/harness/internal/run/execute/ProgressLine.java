@@ -64,7 +64,7 @@ final class ProgressLine implements AutoCloseable {
             now.fail(),
             now.info(),
             now.faults(),
-            left > 0 ? left + " s left" : "healed, finishing");
+            left > 0 ? left + " s left" : "finishing");
   }
 
   private void print() {
