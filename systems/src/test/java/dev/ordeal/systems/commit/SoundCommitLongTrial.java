@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,10 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class SoundCommitLongTrial {
-  /** Omits the plan that cuts the power more often than a JVM can start. */
+  /** Omits the plans that stop nodes more often than a JVM can start. Slower versions follow. */
   static List<String> plans() {
     return CommitTrials.faults().keySet().stream()
-        .filter(plan -> !plan.equals("power while syncs are slow"))
+        .filter(
+            plan ->
+                !Set.of("kill while links are slow", "power while syncs are slow").contains(plan))
         .toList();
   }
 
@@ -55,7 +58,22 @@ class SoundCommitLongTrial {
         Plan.parse(
             "slow-sync all 30 ms, once for 19 s after 500 ms; and power-loss one, once for 60 ms"
                 + " after 4 s; and power-loss all, once for 60 ms after 12 s");
-    var nodes = trial.on(Clusters.processes(system).withDisks());
+    assertValid(trial.on(Clusters.processes(system).withDisks()), plan);
+  }
+
+  /** Slow links keep many transactions between the two phases. */
+  @ParameterizedTest
+  @FieldSource("dev.ordeal.systems.commit.CommitTrials#SOUND")
+  @RequiresContainers
+  void containers_that_crash_while_links_are_slow(String system, Trial trial) {
+    var plan =
+        Plan.parse(
+            "slow everybody 15 ms, once for 19 s after 500 ms; and kill minority, once for 150 ms"
+                + " after 4 s; and kill one, once for 700 ms after 12 s");
+    assertValid(trial.on(Clusters.containers(system)), plan);
+  }
+
+  private static void assertValid(Trial nodes, Plan plan) {
     RealNodes.seed()
         .assertValid(
             nodes.workload(CommitTrials.workload("appends")).faults(plan).time(ofSeconds(20)));
