@@ -20,6 +20,7 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Elections;
 import dev.ordeal.workloads.Stores;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -56,9 +57,16 @@ public final class RaftTrials {
    * a term.
    */
   public static Trial restarts(Trial trial) {
+    return restarts(trial, ofMillis(1500));
+  }
+
+  /**
+   * Restarts all nodes once in each of six periods, which must each fit a start and an election.
+   */
+  static Trial restarts(Trial trial, Duration period) {
     return terms(trial)
-        .faults(kill(all()).every(ofMillis(1500)).lasting(ofMillis(200)))
-        .time(ofSeconds(9));
+        .faults(kill(all()).every(period).lasting(ofMillis(200)))
+        .time(period.multipliedBy(6));
   }
 
   /** Checks that each term has at most one leader under pauses, partitions and restarts. */

@@ -6,6 +6,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +50,7 @@ class VotesAloneTrial {
   private static void convict(Trial trial, Backend backend) {
     RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "lost-write");
     RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "stale-read");
-    RealNodes.assertAnomaly(RaftTrials.restarts(trial.on(backend)), "two-leaders-in-one-term");
+    RealNodes.assertAnomaly(
+        RaftTrials.restarts(trial.on(backend), Duration.ofSeconds(7)), "two-leaders-in-one-term");
   }
 }
