@@ -36,7 +36,7 @@ class AtomicRingTrial {
   @Tag("long")
   void processes(Trial trial) {
     var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-    RealNodes.seed().assertValid(RingTrials.atomic(ring));
+    RealNodes.seed().assertValid(onRealNodes(ring));
     RealNodes.seed().assertValid(RingTrials.longWays(ring));
   }
 
@@ -53,6 +53,11 @@ class AtomicRingTrial {
   @ExtendWith(WholeMachine.class)
   @Tag("slow")
   void containers(Trial trial) {
+    var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
+    RealNodes.seed().assertValid(onRealNodes(ring));
+  }
+
+  private static Trial onRealNodes(Trial ring) {
     // On a busy machine the other faults can keep these two from being confirmed, so each runs
     // alone first.
     var plan =
@@ -62,8 +67,7 @@ class AtomicRingTrial {
                 Fault.slow(Shape.MAJORITIES_RING, Duration.ofMillis(200))
                     .once(Duration.ofMillis(500)))
             .then(RingTrials.overlappingFaults());
-    var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
-    RealNodes.seed().assertValid(RingTrials.atomic(ring, plan).time(Duration.ofSeconds(22)));
+    return RingTrials.atomic(ring, plan).time(Duration.ofSeconds(22));
   }
 
   @Test
