@@ -65,10 +65,10 @@ final class KeyedShapes {
             : pair(value);
     if (pair != null
         && inner == Shapes.NAME
-        && pair.get(1) != null
-        && value != null
-        && value.equals(said.output())) {
-      // The record of a whole operation has one value, which for a read is its result.
+        && inner.rule().read(pair.get(1), said) instanceof Unreadable
+        && Objects.equals(value, said.output())) {
+      // The record of a whole operation has one value, which for a read is its result. A scalar may
+      // stay, which avoids a copy of the history.
       pair = Arrays.asList(pair.get(0), null);
     }
     if (pair == null || pair.get(0) == null) {

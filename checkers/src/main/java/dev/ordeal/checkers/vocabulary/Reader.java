@@ -2,9 +2,11 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Sense.Kind;
 import dev.ordeal.checkers.vocabulary.Word.Meant;
+import dev.ordeal.history.ArenaWriter;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.PackedHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,12 +149,12 @@ final class Reader {
    * ones.
    */
   private History translated() {
-    var builder = History.builder();
+    var all = new PackedHistory(new ArenaWriter(), history.size());
     for (int at = 0; at < history.size(); at++) {
       Op op = history.get(at);
-      builder.add(op.isNemesis() ? op : translated(op));
+      all.builder().add(op.isNemesis() ? op : translated(op));
     }
-    return builder.build();
+    return all.finish();
   }
 
   private Op translated(Op op) {

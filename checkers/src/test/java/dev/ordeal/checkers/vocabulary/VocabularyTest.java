@@ -209,4 +209,13 @@ class VocabularyTest {
     assertThat(verdict.reason())
         .startsWith("high-water-mark does not know drop; found in: p0 invoke drop");
   }
+
+  @Test
+  void a_read_that_repeats_its_scalar_result_needs_no_copy_of_the_history() {
+    Op read = Op.invoke("read", List.of("x", 5)).withProcess(0).withTime(0);
+    var history = History.of(List.of(read, read.ok(List.of("x", 5)).withTime(1)));
+    Checker checker = Linearizable.of(Models.named("register-store").orElseThrow());
+
+    assertThat((Object) checker.vocabulary().read(history).plain()).isSameAs(history);
+  }
 }
