@@ -61,15 +61,18 @@ class SoundCommitLongTrial {
     assertValid(trial.on(Clusters.processes(system).withDisks()), plan);
   }
 
-  /** Slow links keep many transactions between the two phases. */
+  /**
+   * Slow links keep many transactions between the two phases. A probe can confirm the delay only if
+   * it exceeds the latency of a busy node.
+   */
   @ParameterizedTest
   @FieldSource("dev.ordeal.systems.commit.CommitTrials#SOUND")
   @RequiresContainers
   void containers_that_crash_while_links_are_slow(String system, Trial trial) {
     var plan =
         Plan.parse(
-            "slow everybody 15 ms, once for 19 s after 500 ms; and kill minority, once for 150 ms"
-                + " after 4 s; and kill one, once for 700 ms after 12 s");
+            "slow everybody 100 ms, once for 16 s after 3 s; and kill minority, once for 150 ms"
+                + " after 7 s; and kill one, once for 700 ms after 14 s");
     assertValid(trial.on(Clusters.containers(system)), plan);
   }
 
