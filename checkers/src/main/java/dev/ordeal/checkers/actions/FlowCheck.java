@@ -58,17 +58,12 @@ final class FlowCheck {
    * Notes the actions that a real client would have retried, and that this run's clients did not.
    */
   static Evidence unrepeated(ActionHistory run) {
-    var idempotent =
-        run.flows().kinds().stream()
-            .filter(Flows.Kind::isIdempotent)
-            .map(Flows.Kind::name)
-            .toList();
     var kinds =
         run.actions().stream()
             .filter(FlowCheck::wasIndeterminate)
             .map(Action::kind)
             .distinct()
-            .filter(kind -> !idempotent.contains(kind))
+            .filter(kind -> !run.flows().kind(kind).isIdempotent())
             .toList();
     String note = "No %s was sent twice: if your clients retry, add .idempotent().";
     return kinds.isEmpty()
