@@ -23,8 +23,8 @@ class ProgressLineTest {
   void it_counts_operations_and_faults_and_the_seconds_left() {
     assertThat(line(() -> progress(8), false).text())
         .isEqualTo("lock: 100 ops (60 ok, 30 fail, 4 info), 3 nemesis ops, 12 s left");
-    assertThat(line(() -> progress(20), false).text()).endsWith("finishing");
-    assertThat(line(() -> progress(25), false).text()).endsWith("finishing");
+    assertThat(line(() -> progress(20), false).text()).endsWith("nemesis ops, finishing");
+    assertThat(line(() -> progress(25), false).text()).endsWith("nemesis ops, finishing");
   }
 
   @Test
