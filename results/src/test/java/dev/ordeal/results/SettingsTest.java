@@ -12,11 +12,22 @@ import org.junit.jupiter.api.Test;
 class SettingsTest {
 
   @Test
-  void a_variable_stands_for_a_property_where_that_is_not_said() {
+  void the_variable_applies_if_the_property_is_blank() {
     assertThat(Settings.variable("ordeal.seed")).isEqualTo("ORDEAL_SEED");
     assertThat(Setting.first("7", "8")).hasValue("7");
-    assertThat(Setting.first(null, " 8 ")).hasValue("8");
+    assertThat(Setting.first(null, "8")).hasValue("8");
     assertThat(Setting.first(" ", "8")).hasValue("8");
     assertThat(Setting.first(null, "")).isEmpty();
+  }
+
+  @Test
+  void surrounding_spaces_are_ignored() {
+    String property = "ordeal.settings.test";
+    System.setProperty(property, " 8 ");
+    try {
+      assertThat(Setting.find(property)).hasValue("8");
+    } finally {
+      System.clearProperty(property);
+    }
   }
 }

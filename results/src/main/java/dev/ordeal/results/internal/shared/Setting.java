@@ -100,16 +100,18 @@ public enum Setting {
 
   /** Returns a system property, or else its environment variable; empty if both are blank. */
   public static Optional<String> find(String property) {
-    return first(System.getProperty(property), System.getenv(variable(property)));
+    return verbatim(property).map(String::strip);
   }
 
   /**
    * Like {@link #find()}, but keeps surrounding spaces, which matter in the prefix of a command.
    */
   public Optional<String> findVerbatim() {
-    return Stream.of(System.getProperty(property()), System.getenv(variable(property())))
-        .filter(text -> text != null && !text.isBlank())
-        .findFirst();
+    return verbatim(property());
+  }
+
+  private static Optional<String> verbatim(String property) {
+    return first(System.getProperty(property), System.getenv(variable(property)));
   }
 
   /** Returns the environment variable for a property, such as {@code ORDEAL_SEED}. */
@@ -117,12 +119,8 @@ public enum Setting {
     return property.replace('.', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** Returns the first text that is not blank, without its surrounding spaces. */
+  /** Returns the first text that is not blank. */
   public static Optional<String> first(@Nullable String... texts) {
-    return Stream.of(texts)
-        .flatMap(Stream::ofNullable)
-        .map(String::strip)
-        .filter(text -> !text.isEmpty())
-        .findFirst();
+    return Stream.of(texts).flatMap(Stream::ofNullable).filter(text -> !text.isBlank()).findFirst();
   }
 }
