@@ -16,8 +16,7 @@ import java.util.Map;
 
 /**
  * A workload for networks whose nodes forward messages, such as meshes, overlays and gateways with
- * redundant paths. Clients repeatedly instruct each node to contact a destination node that is
- * chosen at random.
+ * redundant paths. Each client instructs its node to contact every node in turn.
  *
  * <p>A client must implement this operation:
  *
@@ -36,15 +35,24 @@ import java.util.Map;
  * <p>The checker reports {@code unreachable} if at least three consecutive attempts fail, for
  * longer than the time bound, while the topology is stable and some path is intact. If attempts
  * also fail at random, it does so only if the probability that the failures are random is below one
- * in a million. A few such failures make the run inconclusive. The verdict counts the unreachable
- * pairs of nodes, and the distinct paths with a loop.
+ * in a million. The verdict counts the unreachable pairs of nodes, and the distinct paths with a
+ * loop.
  *
- * <p>The checker learns from the injected faults when each link was intact. The run is inconclusive
- * unless one fault lasts for longer than the time bound, and each connected pair that is tried
- * during it also succeeds. On real nodes, add a few seconds, because a fault counts as active only
- * after a probe has confirmed it. Reachability is not required while links are slow, or while nodes
- * have faults other than a crash or a pause. A restarted node counts as recovered when it accepts
- * connections.
+ * <p>The checker learns from the injected faults when each link was intact. Reachability is not
+ * required while links are slow, or while nodes have faults other than a crash or a pause. A
+ * restarted node counts as recovered when it accepts connections.
+ *
+ * <p>A valid verdict needs a fault that breaks one of the given links or nodes for longer than the
+ * time bound, and during which every connected pair succeeds. On real nodes, add a few seconds,
+ * because a fault counts as active only after a probe has confirmed it. The run is also
+ * inconclusive if, in any stable period longer than the bound:
+ *
+ * <ul>
+ *   <li>a connected pair failed and never succeeded;
+ *   <li>more attempts failed after the bound than random loss explains, at a significance of 1 %;
+ *   <li>a client waited for more than twice the bound before its node had reached every connected
+ *       node. Give clients a timeout of at most the bound.
+ * </ul>
  */
 public final class Routes {
   private static final Duration PACE = Duration.ofMillis(5);
@@ -69,16 +77,22 @@ public final class Routes {
     String mesh = String.join(",", links);
     List<String> nodes =
         Arrays.stream(mesh.split("[|,]")).map(String::strip).distinct().sorted().toList();
+    // In turn, so that clients that wait for an unreachable node still try all the others.
     Generator reach =
         Numbered.ops(
-            (random, number, context) ->
-                Op.invoke("reach", Map.of("to", nodes.get(random.nextInt(nodes.size())))));
-    Generator asks = reach.stagger(PACE);
+            (random, number, context) -> {
+              long turn = context.random(0).nextInt(nodes.size()) + number;
+              return Op.invoke("reach", Map.of("to", nodes.get((int) (turn % nodes.size()))));
+            });
+    Generator asks = eachProcess(reach).stagger(PACE);
     return new Workload(
         "routes",
         new AskedNode(Outcomes.standard().reads("reach").connector(connector)),
         asks,
-        phases(eachProcess(reach.stagger(RETRY).untilOk()), asks.timeLimit(within.plus(AFTER))),
+        phases(
+            eachProcess(reach.stagger(RETRY).untilOk()),
+            asks.timeLimit(within.plus(AFTER)),
+            eachProcess(reach.limit(nodes.size()))),
         "routes-within-" + within.toMillis() + "ms-over-" + mesh,
         RouteCheckers.within(within, mesh));
   }

@@ -24,7 +24,7 @@ class RoutesTest {
   }
 
   @Test
-  void who_does_not_reach_a_node_is_convicted_and_named() {
+  void an_unreachable_pair_is_reported() {
     var silent =
         over(
             node ->
@@ -39,15 +39,29 @@ class RoutesTest {
   }
 
   @Test
-  void a_way_in_a_circle_is_convicted() {
+  void a_loop_is_reported() {
     var circle = Map.of("way", List.of("n1", "n2", "n1", "n3"));
     Trio.run(over(node -> op -> op.ok(circle)), store).assertAnomaly("routing-loop");
   }
 
   @Test
-  void where_no_link_is_lost_nothing_shows_that_another_way_would_be_found() {
+  void a_run_without_a_broken_link_is_inconclusive() {
     var run = Trio.run(over(node -> op -> op.ok()), store);
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.text()).contains("no fault lasted more than 0.3 s");
+    assertThat(run.text()).contains("no fault broke a link between neighbours");
+  }
+
+  @Test
+  void a_client_tries_the_nodes_in_turn() {
+    var destinations =
+        Trio.run(over(node -> op -> op.ok()), store)
+            .history()
+            .operations()
+            .filter(operation -> operation.process() == 0)
+            .map(operation -> operation.invoke().value())
+            .limit(9)
+            .toList();
+    assertThat(destinations.subList(0, 3)).doesNotHaveDuplicates();
+    assertThat(destinations.subList(3, 9)).isEqualTo(destinations.subList(0, 6));
   }
 }

@@ -12,8 +12,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +31,6 @@ record Reachability(Mesh mesh, long within) {
    * Consecutive failures are a violation only if their probability under random loss is below this.
    */
   private static final double COINCIDENCE = 1e-6;
-
-  /** A source and a destination. */
-  private record Pair(String from, String to) {}
 
   /** A series of consecutive failed attempts between one pair of nodes. */
   private record Silence(Rest rest, Pair pair, long since, List<Attempt> tries, long late) {
@@ -82,7 +77,7 @@ record Reachability(Mesh mesh, long within) {
             ("some attempts to reach a node failed after routes should have converged, but too few"
                     + " to distinguish from the %.1f %% that fail at random: use longer faults")
                 .formatted(100 * loss))
-        : evidence(rests, attempts, tries);
+        : new RouteEvidence(mesh, within, tries).verdict(rests, loss);
   }
 
   /** Estimates the share of attempts that fail although the route works. */
@@ -95,45 +90,8 @@ record Reachability(Mesh mesh, long within) {
     return sporadic / (double) (sporadic + attempts.stream().filter(Attempt::isReached).count());
   }
 
-  /** Requires a fault during which every connected pair that was tried also succeeded. */
-  private Verdict evidence(List<Rest> rests, List<Attempt> attempts, Map<Pair, Tries> tries) {
-    var tested =
-        rests.stream()
-            .filter(rest -> !rest.faults().isEmpty() && isTested(rest, attempts))
-            .toList();
-    if (tested.isEmpty()) {
-      return Verdict.unknown(
-          Gap.Cause.NOTHING_TO_CHECK,
-          "no fault lasted more than %s s without another change: cut".formatted(within / 1e9)
-              + " links for longer");
-    }
-    var unreached = tested.stream().flatMap(rest -> unreached(rest, tries).stream()).toList();
-    long changes = tested.size() - unreached.size();
-    return changes == 0
-        ? Verdict.unknown(
-            Gap.Cause.CHECK_UNDECIDED,
-            ("%s never reached %s during a fault that left a path intact, but tried too rarely to"
-                    + " prove a violation: use longer faults")
-                .formatted(unreached.get(0).from, unreached.get(0).to))
-        : Verdict.valid().withStats(Map.of("changes", changes));
-  }
-
-  private static Optional<Pair> unreached(Rest rest, Map<Pair, Tries> tries) {
-    return tries.entrySet().stream()
-        .filter(own -> own.getValue().onlyFailedIn(rest))
-        .map(Map.Entry::getKey)
-        .filter(pair -> !rest.way(pair.from, pair.to).isEmpty())
-        .findFirst();
-  }
-
-  /** Returns whether an attempt began in this period after the time bound had passed. */
-  private boolean isTested(Rest rest, List<Attempt> attempts) {
-    return attempts.stream()
-        .anyMatch(one -> one.begin() - rest.begin() > within && one.begin() < rest.end());
-  }
-
   private List<Silence> silences(Rest rest, Pair pair, Tries tries) {
-    if (rest.length() <= within || rest.way(pair.from, pair.to).isEmpty()) {
+    if (rest.length() <= within || !rest.connects(pair)) {
       return List.of();
     }
     var silences = new ArrayList<Silence>();
@@ -154,11 +112,11 @@ record Reachability(Mesh mesh, long within) {
     String because =
         ("%s could not reach %s for %.1f s (%d attempts), although the path %s was intact")
             .formatted(
-                pair.from,
-                pair.to,
+                pair.from(),
+                pair.to(),
                 silence.length() / 1e9,
                 silence.tries.size(),
-                String.join("-", silence.rest.way(pair.from, pair.to)));
+                String.join("-", silence.rest.way(pair)));
     Attempt first = silence.tries.get(0);
     Stream<Op> broken =
         silence.rest.faults().stream()

@@ -130,8 +130,16 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
   }
 
   /** Returns a path that was intact for the whole period, or an empty list if there was none. */
-  List<String> way(String from, String to) {
-    return deaf.contains(from) ? List.of() : whole.way(from, to);
+  List<String> way(Pair pair) {
+    return deaf.contains(pair.from()) ? List.of() : whole.way(pair.from(), pair.to());
+  }
+
+  boolean connects(Pair pair) {
+    return !way(pair).isEmpty();
+  }
+
+  boolean contains(Attempt attempt) {
+    return attempt.begin() >= begin && attempt.end() <= end;
   }
 
   long length() {
