@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -53,7 +54,8 @@ class SweepTest {
   @Test
   @Tag("slow")
   void a_sweep_injects_each_fault_once_also_during_a_start_and_then_ends() {
-    Run run = trial(false, Plan.sweep()).time(ofSeconds(150)).run();
+    // The sweep ends the trial, so the time only has to suffice on a busy machine.
+    Run run = trial(false, Plan.sweep()).time(ofMinutes(10)).run();
     assertThat(faultsAtPoints(run))
         .isEqualTo(
             "[fail-call before socket read, fail-call before socket write, kill after file create,"
