@@ -34,28 +34,36 @@ import java.util.Map;
  *
  * <p>The checker reports {@code unreachable} if at least three consecutive attempts fail, for
  * longer than the time bound, while the topology is stable and some path is intact. If attempts
- * also fail at random, it does so only if the probability that the failures are random is below one
- * in a million. The verdict counts the unreachable pairs of nodes, and the distinct paths with a
- * loop.
+ * also fail at random, it does so only if the estimated probability that the failures are random is
+ * below one in a million. The verdict counts the unreachable pairs of nodes, and the distinct paths
+ * with a loop.
  *
  * <p>The checker learns from the injected faults when each link was intact. Reachability is not
  * required while links are slow, or while nodes have faults other than a crash or a pause. A
  * restarted node counts as recovered when it accepts connections.
  *
- * <p>A valid verdict needs a fault that breaks one of the given links or nodes for longer than the
- * time bound, and during which every connected pair succeeds. On real nodes, add a few seconds,
- * because a fault counts as active only after a probe has confirmed it. The run is also
- * inconclusive if, in any stable period longer than the bound:
+ * <p>Clients only sample the routes, so the check has a resolution of half the time bound. The
+ * <em>deadline</em> is one and a half times the bound. A valid verdict needs a fault that forces a
+ * detour for longer than the deadline; without redundant links, any broken link counts. On real
+ * nodes, add a few seconds, because a fault counts as active only after a probe has confirmed it.
+ * The run is also inconclusive if, in a stable period longer than the bound:
  *
  * <ul>
- *   <li>a connected pair failed and never succeeded;
- *   <li>more attempts failed after the bound than random loss explains, at a significance of 1 %;
- *   <li>a client waited for more than twice the bound before its node had reached every connected
- *       node. Give clients a timeout of at most the bound.
+ *   <li>a connected pair did not succeed by the deadline, or the period outlasted the deadline and
+ *       the pair did not succeed after the bound. To avoid this, give every node a client, and give
+ *       clients a timeout well below half the bound;
+ *   <li>a pair had no success for as long as the deadline, and one attempt outlasted the bound;
+ *   <li>pairs without a success for the bound failed more often than random loss explains, or one
+ *       pair failed intermittently far more often than attempts did without faults. Both tests have
+ *       a significance of 1 %.
  * </ul>
  */
 public final class Routes {
-  private static final Duration PACE = Duration.ofMillis(5);
+  private static final Duration SLOWEST_PACE = Duration.ofMillis(5);
+  private static final Duration FASTEST_PACE = Duration.ofNanos(100_000);
+
+  /** How often each pair is tried within the time bound, unless that exceeds the fastest pace. */
+  private static final long SAMPLES = 8;
 
   /** The pause between the requests of one client that waits for its node after the final heal. */
   private static final Duration RETRY = Duration.ofMillis(100);
@@ -70,7 +78,7 @@ public final class Routes {
    * and that no path visits a node twice.
    *
    * @param within the time that the network may take to find a new path after a link or a node
-   *     fails or recovers
+   *     fails or recovers, and to find its first paths after the trial starts
    * @param links the pairs of neighbouring nodes, such as {@code "n1|n2", "n2|n3", "n3|n1"}
    */
   public static Workload within(Client.Connector connector, Duration within, String... links) {
@@ -84,16 +92,19 @@ public final class Routes {
               long turn = context.random(0).nextInt(nodes.size()) + number;
               return Op.invoke("reach", Map.of("to", nodes.get((int) (turn % nodes.size()))));
             });
-    Generator asks = eachProcess(reach).stagger(PACE);
+    Generator asks = eachProcess(reach).stagger(pace(within, nodes.size()));
     return new Workload(
         "routes",
         new AskedNode(Outcomes.standard().reads("reach").connector(connector)),
         asks,
-        phases(
-            eachProcess(reach.stagger(RETRY).untilOk()),
-            asks.timeLimit(within.plus(AFTER)),
-            eachProcess(reach.limit(nodes.size()))),
+        phases(eachProcess(reach.stagger(RETRY).untilOk()), asks.timeLimit(within.plus(AFTER))),
         "routes-within-" + within.toMillis() + "ms-over-" + mesh,
         RouteCheckers.within(within, mesh));
+  }
+
+  private static Duration pace(Duration within, int nodes) {
+    long nanos = within.toNanos() / (SAMPLES * Math.max(1, nodes * nodes));
+    return Duration.ofNanos(
+        Math.max(FASTEST_PACE.toNanos(), Math.min(nanos, SLOWEST_PACE.toNanos())));
   }
 }

@@ -48,7 +48,7 @@ class RoutesTest {
   void a_run_without_a_broken_link_is_inconclusive() {
     var run = Trio.run(over(node -> op -> op.ok()), store);
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.text()).contains("no fault broke a link between neighbours");
+    assertThat(run.text()).contains("no fault forced a detour");
   }
 
   @Test

@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * An undirected graph of the nodes and the links between them.
@@ -48,6 +50,30 @@ record Mesh(Map<String, Set<String>> neighbours) {
           left.put(node, reached);
         });
     return new Mesh(left);
+  }
+
+  /** Returns a link whose ends have another path between them, if there is one. */
+  Optional<Pair> spareLink() {
+    return links()
+        .filter(link -> needsDetour(with((from, to) -> !link.equals(new Pair(from, to)))))
+        .findFirst();
+  }
+
+  /** Returns whether a subgraph connects two nodes, but lacks a shortest path between them. */
+  boolean needsDetour(Mesh left) {
+    return links()
+        .filter(link -> !left.neighbours.getOrDefault(link.from(), Set.of()).contains(link.to()))
+        .anyMatch(
+            broken ->
+                neighbours.keySet().stream()
+                    .filter(to -> way(broken.to(), to).size() < way(broken.from(), to).size())
+                    .anyMatch(to -> !left.way(broken.from(), to).isEmpty()));
+  }
+
+  /** Returns each link in both directions. */
+  private Stream<Pair> links() {
+    return neighbours.entrySet().stream()
+        .flatMap(own -> own.getValue().stream().map(other -> new Pair(own.getKey(), other)));
   }
 
   /** Returns a shortest path, including both ends, or an empty list if there is none. */

@@ -1,16 +1,14 @@
 package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,7 +31,7 @@ record Reachability(Mesh mesh, long within) {
   private static final double COINCIDENCE = 1e-6;
 
   /** A series of consecutive failed attempts between one pair of nodes. */
-  private record Silence(Rest rest, Pair pair, long since, List<Attempt> tries, long late) {
+  private record Silence(Route route, long since, List<Attempt> tries, long late) {
     long length() {
       return last().end() - since;
     }
@@ -44,71 +42,71 @@ record Reachability(Mesh mesh, long within) {
   }
 
   Verdict judge(History history, List<Attempt> attempts) {
-    var tries = new LinkedHashMap<Pair, Tries>();
+    var tries = new HashMap<Pair, Tries>();
     attempts.stream()
         .sorted(Comparator.comparingLong(Attempt::begin))
         .forEach(
             one ->
                 tries.computeIfAbsent(new Pair(one.from(), one.to()), any -> new Tries()).add(one));
-    List<Rest> rests = Rest.of(history, mesh);
-    double loss = sporadicLoss(rests, tries.values(), attempts);
-    var proven = new ArrayList<Silence>();
-    boolean isDoubtful = false;
-    for (Rest rest : rests) {
-      var silences =
-          tries.entrySet().stream()
-              .flatMap(own -> silences(rest, own.getKey(), own.getValue()).stream())
-              .toList();
-      long late = silences.stream().mapToLong(Silence::late).sum();
-      if (Math.pow(loss, (double) late) < COINCIDENCE) {
-        proven.addAll(silences);
+    var all =
+        Rest.of(history, mesh).stream().flatMap(rest -> Route.of(rest, tries).stream()).toList();
+    var loss = Loss.of(all);
+    var routes = all.stream().filter(route -> route.rest().length() > within).toList();
+    List<Silence> proven = proven(routes, loss);
+    if (proven.isEmpty()) {
+      var baseline = Loss.of(all.stream().filter(one -> one.rest().faults().isEmpty()).toList());
+      return new RouteEvidence(mesh, within, loss, baseline).verdict(routes);
+    }
+    var findings = new Findings();
+    proven.forEach(one -> findings.add(one.route.pair(), "unreachable", () -> anomaly(one)));
+    return findings.verdict();
+  }
+
+  /**
+   * Returns the silences that random loss does not explain, the longest first. Those of one period
+   * count together. Each could have occurred in any long interval without a success, so its
+   * probability is multiplied by the number of those intervals.
+   */
+  private List<Silence> proven(List<Route> routes, Loss loss) {
+    long occasions =
+        routes.stream()
+            .flatMap(route -> route.betweenSuccesses().stream())
+            .filter(interval -> interval.length() > within)
+            .count();
+    var unlikely = new ArrayList<Silence>();
+    var probabilities = new HashMap<Long, Double>();
+    for (Route route : routes) {
+      for (Silence silence : silences(route)) {
+        double probability = occasions * Math.pow(loss.excusing(route), (double) silence.late);
+        if (probability < 1) {
+          unlikely.add(silence);
+          probabilities.merge(route.rest().begin(), probability, (one, other) -> one * other);
+        }
       }
-      isDoubtful |= late > 1;
     }
-    if (!proven.isEmpty()) {
-      proven.sort(Comparator.comparingLong(Silence::length).reversed());
-      var findings = new Findings();
-      proven.forEach(silence -> findings.add(silence.pair, "unreachable", () -> anomaly(silence)));
-      return findings.verdict();
-    }
-    return isDoubtful
-        ? Verdict.unknown(
-            Gap.Cause.CHECK_UNDECIDED,
-            ("some attempts to reach a node failed after routes should have converged, but too few"
-                    + " to distinguish from the %.1f %% that fail at random: use longer faults")
-                .formatted(100 * loss))
-        : new RouteEvidence(mesh, within, tries).verdict(rests, loss);
+    return unlikely.stream()
+        .filter(one -> probabilities.getOrDefault(one.route.rest().begin(), 1.0) < COINCIDENCE)
+        .sorted(Comparator.comparingLong(Silence::length).reversed())
+        .toList();
   }
 
-  /** Estimates the share of attempts that fail although the route works. */
-  private static double sporadicLoss(
-      List<Rest> rests, Collection<Tries> tries, List<Attempt> attempts) {
-    long sporadic =
-        rests.stream()
-            .flatMapToLong(rest -> tries.stream().mapToLong(own -> own.sporadicFailures(rest)))
-            .sum();
-    return sporadic / (double) (sporadic + attempts.stream().filter(Attempt::isReached).count());
-  }
-
-  private List<Silence> silences(Rest rest, Pair pair, Tries tries) {
-    if (rest.length() <= within || !rest.connects(pair)) {
-      return List.of();
-    }
+  private List<Silence> silences(Route route) {
     var silences = new ArrayList<Silence>();
-    tries
-        .silences(rest)
+    route
+        .tries()
+        .silences(route.rest())
         .forEach(
-            (since, inVain) -> {
-              long late = inVain.stream().filter(one -> one.begin() - since > within).count();
-              if (late > 0 && inVain.size() >= TRIES) {
-                silences.add(new Silence(rest, pair, since, inVain, late));
+            (since, failed) -> {
+              long late = failed.stream().filter(one -> one.begin() - since > within).count();
+              if (late > 0 && failed.size() >= TRIES) {
+                silences.add(new Silence(route, since, failed, late));
               }
             });
     return silences;
   }
 
   private static Anomaly anomaly(Silence silence) {
-    Pair pair = silence.pair;
+    Pair pair = silence.route.pair();
     String because =
         ("%s could not reach %s for %.1f s (%d attempts), although the path %s was intact")
             .formatted(
@@ -116,10 +114,10 @@ record Reachability(Mesh mesh, long within) {
                 pair.to(),
                 silence.length() / 1e9,
                 silence.tries.size(),
-                String.join("-", silence.rest.way(pair)));
+                String.join("-", silence.route.path()));
     Attempt first = silence.tries.get(0);
     Stream<Op> broken =
-        silence.rest.faults().stream()
+        silence.route.rest().faults().stream()
             .max(Comparator.comparingLong(fault -> fault.applied().time()))
             .map(AppliedFault::injection)
             .stream();

@@ -134,14 +134,6 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
     return deaf.contains(pair.from()) ? List.of() : whole.way(pair.from(), pair.to());
   }
 
-  boolean connects(Pair pair) {
-    return !way(pair).isEmpty();
-  }
-
-  boolean contains(Attempt attempt) {
-    return attempt.begin() >= begin && attempt.end() <= end;
-  }
-
   long length() {
     return end - begin;
   }

@@ -1,12 +1,13 @@
 package dev.ordeal.checkers.routes;
 
-import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.routes.Route.Interval;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether a routing history without a proven violation is valid or inconclusive. Clients
@@ -14,132 +15,148 @@ import java.util.stream.Stream;
  *
  * @param mesh the links of the network
  * @param within the time in nanoseconds that the network may take to find a new path
- * @param tries the attempts of each pair that has any
+ * @param loss the random loss in the whole run
+ * @param baseline the random loss while no fault was active
  */
-record RouteEvidence(Mesh mesh, long within, Map<Pair, Tries> tries) {
+record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
   /** Random loss explains failures if it causes as many with at least this probability. */
   private static final double PLAUSIBLE = 0.01;
 
-  /** The longest wait, in time bounds, that leaves a route sufficiently sampled. */
-  private static final int LONGEST_WAIT = 2;
+  private static final String SAMPLE_MORE =
+      "give clients a timeout well below half the bound, or raise the concurrency or the pace";
 
-  /** A pair that some path connected throughout a stable period. */
-  private record Route(Rest rest, Pair pair, Tries tries) {
-    boolean isReached() {
-      return tries.firstSuccess(rest).isPresent();
+  /** Returns the verdict, given the routes of all stable periods that outlast the time bound. */
+  Verdict verdict(List<Route> all) {
+    var routes = all.stream().filter(route -> route.hops() > 0).toList();
+    Optional<Pair> spare = mesh.spareLink();
+    long changes =
+        all.stream()
+            .map(Route::rest)
+            .filter(rest -> rest.length() > deadline())
+            .distinct()
+            .map(Rest::whole)
+            .filter(left -> spare.isPresent() ? mesh.needsDetour(left) : !left.equals(mesh))
+            .count();
+    if (changes == 0) {
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, noChange(spare));
     }
+    return first(routes, this::unobserved)
+        .or(() -> first(routes, this::waited))
+        .or(() -> lateFailures(routes))
+        .or(() -> first(routes, route -> intermittent(route, PLAUSIBLE / routes.size())))
+        .map(doubt -> Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt))
+        .orElseGet(() -> Verdict.valid().withStats(Map.of("changes", changes)));
+  }
+
+  private String noChange(Optional<Pair> spare) {
+    return "no fault %s for more than %s s without another change: cut one link%s for longer"
+        .formatted(
+            spare.isPresent() ? "forced a detour" : "broke a link between neighbours",
+            deadline() / 1e9,
+            spare.map(link -> ", such as %s|%s,".formatted(link.from(), link.to())).orElse(""));
+  }
+
+  private static Optional<String> first(
+      List<Route> routes, Function<Route, Optional<String>> doubt) {
+    return routes.stream().flatMap(route -> doubt.apply(route).stream()).findFirst();
   }
 
   /**
-   * Returns the verdict.
-   *
-   * @param loss the share of attempts that fail although the route works
+   * Returns by when a route must have succeeded. An attempt that begins just before the route
+   * converges may fail, so this allows half the bound for its timeout and the next attempt.
    */
-  Verdict verdict(List<Rest> rests, double loss) {
-    var longRests = rests.stream().filter(rest -> rest.length() > within).toList();
-    var faults = longRests.stream().filter(rest -> !rest.whole().equals(mesh)).toList();
-    if (faults.isEmpty()) {
-      return Verdict.unknown(
-          Gap.Cause.NOTHING_TO_CHECK,
-          ("no fault broke a link between neighbours for more than %s s without another change:"
-                  + " cut one of those links for longer")
-              .formatted(within / 1e9));
+  private long deadline() {
+    return within + within / 2;
+  }
+
+  /** Reports a route that was not seen to converge in time, and to work after the bound. */
+  private Optional<String> unobserved(Route route) {
+    if (route.tries().isEmpty()) {
+      return Optional.of(
+          "no client of %s tried to reach %s: raise the concurrency to at least %d"
+              .formatted(route.pair().from(), route.pair().to(), mesh.neighbours().size()));
     }
-    var routes = longRests.stream().flatMap(this::routes).toList();
-    var doubt =
+    List<Interval> intervals = route.betweenSuccesses();
+    Interval first = intervals.get(0);
+    Interval last = intervals.get(intervals.size() - 1);
+    if (route.rest().length() <= deadline()) {
+      return route.isReached()
+          ? Optional.empty()
+          : Optional.of(tooRarely(route, first, "leave more time between changes, "));
+    } else if (first.length() > deadline()) {
+      return Optional.of(tooRarely(route, first, ""));
+    }
+    // Before the bound, a route may still work because the network has not noticed the change.
+    return last.begin() - route.rest().begin() > within
+        ? Optional.empty()
+        : Optional.of(tooRarely(route, last, "leave more time between changes, "));
+  }
+
+  private static String tooRarely(Route route, Interval interval, String advice) {
+    return "%s, although a path was intact, but tried too rarely to prove a violation: %s%s"
+        .formatted(describe(route, interval), advice, SAMPLE_MORE);
+  }
+
+  /** Reports a route that may have failed after it converged, while its clients waited. */
+  private Optional<String> waited(Route route) {
+    return route.betweenSuccesses().stream()
+        .filter(interval -> interval.length() > deadline())
+        .filter(interval -> route.tries().longestWait(interval.begin(), interval.end()) > within)
+        .findFirst()
+        .map(
+            interval ->
+                "%s, and waited longer than the bound for one response: %s"
+                    .formatted(describe(route, interval), SAMPLE_MORE));
+  }
+
+  private static String describe(Route route, Interval interval) {
+    return "%s did not reach %s between %.1f s and %.1f s"
+        .formatted(
+            route.pair().from(), route.pair().to(), interval.begin() / 1e9, interval.end() / 1e9);
+  }
+
+  /** Reports late failures, if there are more than random loss explains. */
+  private Optional<String> lateFailures(List<Route> routes) {
+    var late = routes.stream().flatMap(route -> route.late(within).stream()).toList();
+    var failed = late.stream().filter(one -> !one.isReached()).toList();
+    double expected =
         routes.stream()
-            .flatMap(route -> longWait(route).stream())
-            .findFirst()
-            .or(() -> onlyFailures(routes))
-            .or(() -> lateFailures(routes, loss));
-    if (doubt.isPresent()) {
-      return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt.get());
-    }
-    var untested = faults.stream().flatMap(rest -> untested(rest).stream()).toList();
-    long changes = faults.size() - untested.size();
-    return changes == 0
-        ? Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, untested.get(0))
-        : Verdict.valid().withStats(Map.of("changes", changes));
-  }
-
-  private Stream<Route> routes(Rest rest) {
-    return tries.entrySet().stream()
-        .filter(own -> rest.connects(own.getKey()))
-        .map(own -> new Route(rest, own.getKey(), own.getValue()));
-  }
-
-  /**
-   * Finds a route that was not sampled because a client of its source waited for a response. The
-   * network may have found the path at any time during that wait.
-   */
-  private Optional<String> longWait(Route route) {
-    long begin = route.rest.begin();
-    long end = route.tries.firstSuccess(route.rest).orElse(route.rest.end());
-    if (end - begin <= LONGEST_WAIT * within) {
+            .mapToDouble(route -> route.late(within).size() * loss.excusing(route))
+            .sum();
+    if (Loss.probabilityOf(failed.size(), late.size(), expected / late.size()) >= PLAUSIBLE) {
       return Optional.empty();
     }
-    long wait =
-        tries.entrySet().stream()
-            .filter(own -> own.getKey().from().equals(route.pair.from()))
-            .mapToLong(own -> own.getValue().longestWait(begin, end))
-            .reduce(0, Math::max);
-    return wait <= LONGEST_WAIT * within
-        ? Optional.empty()
-        : Optional.of(
-            ("a client of %s waited %.1f s for one response, so the run cannot show that the route"
-                    + " to %s converged within %s s: give clients a timeout of at most that")
-                .formatted(route.pair.from(), wait / 1e9, route.pair.to(), within / 1e9));
+    Attempt first = failed.get(0);
+    return Optional.of(
+        ("%s failed to reach %s at %.1f s, when the route should have converged, but too rarely to"
+                + " prove a violation: %s")
+            .formatted(first.from(), first.to(), first.begin() / 1e9, SAMPLE_MORE));
   }
 
-  private static Optional<String> onlyFailures(List<Route> routes) {
-    return routes.stream()
-        .filter(route -> !route.isReached() && route.tries.hasFailedIn(route.rest))
-        .findFirst()
-        .map(
-            route ->
-                ("%s never reached %s %s, although a path was intact, but tried too rarely to prove"
-                        + " a violation: leave more time between changes, or shorten the clients'"
-                        + " timeout")
-                    .formatted(route.pair.from(), route.pair.to(), when(route.rest)));
-  }
-
-  /** Finds more failures after the time bound than random loss explains. */
-  private Optional<String> lateFailures(List<Route> routes, double loss) {
-    var late = routes.stream().flatMap(route -> route.tries.late(route.rest, within)).toList();
-    var failed = late.stream().filter(one -> !one.isReached()).toList();
-    return probabilityOf(failed.size(), late.size(), loss) >= PLAUSIBLE
-        ? Optional.empty()
-        : Optional.of(
-            ("%s failed to reach %s at %.1f s, when the route should have converged, but too rarely"
-                    + " to prove a violation: use more clients, or shorten their timeout")
-                .formatted(failed.get(0).from(), failed.get(0).to(), failed.get(0).begin() / 1e9));
-  }
-
-  /** Returns the probability that random loss causes at least this many failures. */
-  private static double probabilityOf(int failures, int attempts, double loss) {
-    double fewer = 0;
-    double logOfTerm = attempts * Math.log1p(-loss);
-    for (int i = 0; i < failures; i++) {
-      Budget.spend(1);
-      fewer += Math.exp(logOfTerm);
-      logOfTerm += Math.log((attempts - i) * loss / ((i + 1) * (1 - loss)));
+  /** Reports a route that, after the bound, fails again and again between successes. */
+  private Optional<String> intermittent(Route route, double significance) {
+    var attempts =
+        route.attempts().stream()
+            .filter(one -> one.begin() - route.rest().begin() > within)
+            .toList();
+    var afterSuccess =
+        IntStream.range(1, attempts.size())
+            .filter(i -> attempts.get(i - 1).isReached())
+            .mapToObj(attempts::get)
+            .toList();
+    int relapses = (int) afterSuccess.stream().filter(one -> !one.isReached()).count();
+    if (Loss.probabilityOf(relapses, afterSuccess.size(), baseline.atMost(route)) >= significance) {
+      return Optional.empty();
     }
-    return 1 - fewer;
-  }
-
-  /** Returns why a fault did not test every route, or empty if it did. */
-  private Optional<String> untested(Rest rest) {
-    return routes(rest)
-        .filter(route -> !route.isReached())
-        .findFirst()
-        .map(
-            route ->
-                ("no fault lasted until every connected pair of nodes had succeeded; %s did not"
-                        + " reach %s %s: use longer faults, or shorten the clients' timeout")
-                    .formatted(route.pair.from(), route.pair.to(), when(rest)));
-  }
-
-  private static String when(Rest rest) {
-    return "between %.1f s and %.1f s".formatted(rest.begin() / 1e9, rest.end() / 1e9);
+    return Optional.of(
+        ("%d of %d attempts of %s to reach %s failed between %.1f s and %.1f s, far more than"
+                + " random loss explains: check whether some traffic still takes a broken path")
+            .formatted(
+                attempts.stream().filter(one -> !one.isReached()).count(),
+                attempts.size(),
+                route.pair().from(),
+                route.pair().to(),
+                attempts.get(0).begin() / 1e9,
+                route.rest().end() / 1e9));
   }
 }

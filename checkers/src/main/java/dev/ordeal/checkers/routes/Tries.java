@@ -4,10 +4,7 @@ import dev.ordeal.checkers.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * All attempts, successful or not, by one node to reach one other node through the network under
@@ -33,7 +30,7 @@ final class Tries {
   }
 
   /** Returns the latest completion of a success that began at or before a time. */
-  private long reachedBefore(long time) {
+  long reachedBefore(long time) {
     Map.Entry<Long, Long> last = reached.floorEntry(time);
     return last == null ? Long.MIN_VALUE : last.getValue();
   }
@@ -55,52 +52,23 @@ final class Tries {
     return silences;
   }
 
-  /** Returns the earliest completion of a success that lies within a stable period. */
-  OptionalLong firstSuccess(Rest rest) {
-    return attempts()
-        .filter(Attempt::isReached)
-        .filter(rest::contains)
-        .mapToLong(Attempt::end)
-        .min();
+  boolean isEmpty() {
+    return all.isEmpty();
   }
 
-  /** Returns whether an attempt failed during a stable period, whenever it began. */
-  boolean hasFailedIn(Rest rest) {
-    return attempts()
-        .anyMatch(one -> !one.isReached() && one.end() > rest.begin() && one.end() <= rest.end());
+  /** Returns the attempts that lie within a stable period. */
+  List<Attempt> inside(Rest rest) {
+    Budget.spend(all.size());
+    return all.stream()
+        .filter(one -> one.begin() >= rest.begin() && one.end() <= rest.end())
+        .toList();
   }
 
   /** Returns the longest time in an interval for which one attempt was in flight. */
   long longestWait(long begin, long end) {
-    return attempts()
+    Budget.spend(all.size());
+    return all.stream()
         .mapToLong(one -> Math.min(one.end(), end) - Math.max(one.begin(), begin))
         .reduce(0, Math::max);
-  }
-
-  /**
-   * Returns the attempts in a stable period that began more than a time bound after both the start
-   * of the period and the latest success.
-   */
-  Stream<Attempt> late(Rest rest, long within) {
-    return attempts()
-        .filter(rest::contains)
-        .filter(
-            one -> one.begin() - Math.max(rest.begin(), reachedBefore(one.begin() - 1)) > within);
-  }
-
-  private Stream<Attempt> attempts() {
-    Budget.spend(all.size());
-    return all.stream();
-  }
-
-  /** Returns how many single failures lie between two successes while nothing changed. */
-  long sporadicFailures(Rest rest) {
-    Budget.spend(all.size());
-    return IntStream.range(1, all.size() - 1)
-        .filter(
-            i ->
-                !all.get(i).isReached() && all.get(i - 1).isReached() && all.get(i + 1).isReached())
-        .filter(i -> all.get(i - 1).begin() >= rest.begin() && all.get(i + 1).end() <= rest.end())
-        .count();
   }
 }
