@@ -29,7 +29,8 @@ import java.time.Duration;
  * (completeness). Once the same time has passed since the last fault, no node may keep suspecting a
  * live node (accuracy). Detection time and false suspicions are reported as metrics.
  *
- * <p>The fault plan must kill nodes for longer than the time bound.
+ * <p>The fault plan must kill nodes for longer than the time bound. The run is inconclusive if a
+ * running node never responds that long after a crash.
  *
  * <p>A restart may be slow, so for a restarted node the time bound is counted from its first
  * response. If a fault delays or repeats messages to a node, its bound is counted from when the

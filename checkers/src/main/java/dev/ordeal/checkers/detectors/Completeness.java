@@ -6,9 +6,11 @@ import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.timeline.internal.shared.LateMessages;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Checks a failure detector for strong completeness with a time bound: every crashed node must be
@@ -19,49 +21,54 @@ import java.util.stream.Stream;
 record Completeness(long within) {
 
   Verdict judge(Observations seen) {
-    long judged = 0;
+    var due = new TreeSet<String>();
+    var checked = new HashSet<String>();
     var findings = new Findings();
     var stale = LateMessages.in(seen.history());
     for (NodeFault death : seen.deaths()) {
-      for (Answer answer :
-          seen.answers().keySet().stream()
-              .flatMap(node -> late(seen, node, death, stale))
-              .toList()) {
-        judged++;
-        if (!answer.suspects(death.node())) {
-          findings.add(
-              List.of(answer.node(), death), "never-suspected", () -> anomaly(death, answer));
+      var meanwhile =
+          seen.answers().values().stream()
+              .flatMap(List::stream)
+              .filter(answer -> answer.begin() > death.done() && answer.end() < death.healing())
+              .toList();
+      for (String node : seen.answers().keySet()) {
+        for (Answer answer : meanwhile.stream().filter(isLate(seen, node, death, stale)).toList()) {
+          due.add(node);
+          if (answer.node().equals(node)) {
+            checked.add(node);
+            if (!answer.suspects(death.node())) {
+              findings.add(List.of(node, death), "never-suspected", () -> anomaly(death, answer));
+            }
+          }
         }
       }
     }
     if (!findings.isEmpty()) {
       return findings.verdict();
+    } else if (checked.isEmpty()) {
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no node was down for more than %s s while other nodes responded: kill nodes for longer"
+              .formatted(within / 1e9));
     }
-    return judged == 0
-        ? Verdict.unknown(
+    due.removeAll(checked);
+    return due.isEmpty()
+        ? Verdict.valid().withStats(Map.of("deaths", (long) seen.deaths().size()))
+        : Verdict.unknown(
             Gap.Cause.NOTHING_TO_CHECK,
-            ("no node was down for more than %s s while other nodes responded: kill nodes for"
-                    + " longer")
-                .formatted(within / 1e9))
-        : Verdict.valid().withStats(Map.of("deaths", (long) seen.deaths().size()));
+            ("%s never responded while another node had been down for more than %s s: check whether"
+                    + " it hangs during a crash, or kill nodes for longer")
+                .formatted(due.first(), within / 1e9));
   }
 
-  /**
-   * Returns a node's responses after its time bound had passed, while the other node was still
-   * down.
-   */
-  private Stream<Answer> late(Observations seen, String node, NodeFault death, LateMessages stale) {
+  /** Returns a test of whether a node's time bound had passed when a response was requested. */
+  private Predicate<Answer> isLate(
+      Observations seen, String node, NodeFault death, LateMessages stale) {
     var absences = seen.absences(node);
-    return node.equals(death.node())
-        ? Stream.empty()
-        : seen.answers().getOrDefault(node, List.of()).stream()
-            .filter(
-                answer ->
-                    answer.begin() - within
-                        > Observations.watchesSince(absences, death, answer.end()))
-            .filter(answer -> answer.end() < death.healing())
-            .filter(
-                answer -> answer.begin() - within > stale.until(node, death.done(), answer.end()));
+    return answer ->
+        !node.equals(death.node())
+            && answer.begin() - within > Observations.watchesSince(absences, death, answer.end())
+            && answer.begin() - within > stale.until(node, death.done(), answer.end());
   }
 
   private static Anomaly anomaly(NodeFault death, Answer answer) {

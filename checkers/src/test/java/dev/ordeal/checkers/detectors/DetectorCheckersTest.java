@@ -112,11 +112,22 @@ class DetectorCheckersTest {
   @Test
   void the_time_bound_starts_when_no_late_message_of_a_dead_node_can_arrive() {
     // The checker must not rely on a fault affecting most links of a node.
-    String third = "7500 n3: ; 8000 n3: ; ";
+    String third = "4100 n3:n2; 7500 n3: ; 8000 n3: ; ";
     String slow =
         STORY + third + "600 slow link {n1 [n2]} latency \"%s\"; 1200 heal-slow; 2400 n1: ; ";
     assertThat(judged(slow.formatted("900 ms") + GOOD).validity()).isEqualTo(Validity.VALID);
     assertThat(convicted(judged(slow.formatted("50 ms") + GOOD))).isEqualTo("never-suspected");
+  }
+
+  @Test
+  void a_running_node_that_never_responds_during_a_crash_is_inconclusive() {
+    String silent = STORY + "500 n3: ; 7500 n3: ; 8000 n3: ; ";
+    var verdict = judged(silent + GOOD);
+    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.reason()).contains("n3 never responded while another node had been down");
+
+    String paused = "1500 pause n3; 4500 resume n3; ";
+    assertThat(judged(silent + paused + GOOD).validity()).isEqualTo(Validity.VALID);
   }
 
   @Test
