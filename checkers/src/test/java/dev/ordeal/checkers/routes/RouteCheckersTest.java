@@ -117,6 +117,12 @@ class RouteCheckersTest {
   @Test
   void an_attempt_that_overlaps_a_change_proves_nothing() {
     assertValid(judged(STORY + FOUND + "4100 n1>n3 -; 4900 n1>n3 - 200; 4995 n1>n3 -; "));
+
+    String twoFailures = STORY + "1100 n1>n3 -; 3000 n1>n3 -; ";
+    assertThat(judged(twoFailures + "4995 n1>n3 -").anomalies()).isEmpty();
+    assertThat(judged(twoFailures + "4900 n1>n3 -").anomalies())
+        .extracting(Anomaly::name)
+        .containsExactly("unreachable");
   }
 
   @ParameterizedTest
