@@ -40,10 +40,10 @@ record Loss(long lost, long samples, long hops) {
   }
 
   /**
-   * Returns the probability with which failures on a route may be random: zero if nothing was lost,
-   * and at least the route's own rate, since one link may lose more than the others.
+   * Returns the loss rate that the checker assumes for a route. It is zero if the run lost nothing.
+   * Otherwise it is at least the route's own rate, since one link may lose more than the others.
    */
-  double excusing(Route route) {
+  double assumedRate(Route route) {
     Loss own = of(List.of(route));
     return lost == 0 ? 0 : Math.max(atMost(route), own.lost / (double) Math.max(1, own.samples));
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
@@ -53,9 +54,9 @@ record Mesh(Map<String, Set<String>> neighbours) {
   }
 
   /** Returns a link whose ends have another path between them, if there is one. */
-  Optional<Pair> spareLink() {
+  Optional<Link> spareLink() {
     return links()
-        .filter(link -> needsDetour(with((from, to) -> !link.equals(new Pair(from, to)))))
+        .filter(link -> needsDetour(with((from, to) -> !link.equals(new Link(from, to)))))
         .findFirst();
   }
 
@@ -71,9 +72,9 @@ record Mesh(Map<String, Set<String>> neighbours) {
   }
 
   /** Returns each link in both directions. */
-  private Stream<Pair> links() {
+  private Stream<Link> links() {
     return neighbours.entrySet().stream()
-        .flatMap(own -> own.getValue().stream().map(other -> new Pair(own.getKey(), other)));
+        .flatMap(own -> own.getValue().stream().map(other -> new Link(own.getKey(), other)));
   }
 
   /** Returns a shortest path, including both ends, or an empty list if there is none. */

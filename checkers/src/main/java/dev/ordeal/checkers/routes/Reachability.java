@@ -77,7 +77,7 @@ record Reachability(Mesh mesh, long within) {
     var probabilities = new HashMap<Long, Double>();
     for (Route route : routes) {
       for (Silence silence : silences(route)) {
-        double probability = occasions * Math.pow(loss.excusing(route), (double) silence.late);
+        double probability = occasions * Math.pow(loss.assumedRate(route), (double) silence.late);
         if (probability < 1) {
           unlikely.add(silence);
           probabilities.merge(route.rest().begin(), probability, (one, other) -> one * other);

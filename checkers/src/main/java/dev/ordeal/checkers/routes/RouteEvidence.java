@@ -3,6 +3,8 @@ package dev.ordeal.checkers.routes;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.routes.Route.Interval;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +30,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
   /** Returns the verdict, given the routes of all stable periods that outlast the time bound. */
   Verdict verdict(List<Route> all) {
     var routes = all.stream().filter(route -> route.hops() > 0).toList();
-    Optional<Pair> spare = mesh.spareLink();
+    Optional<Link> spare = mesh.spareLink();
     long changes =
         all.stream()
             .map(Route::rest)
@@ -38,7 +40,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
             .filter(left -> spare.isPresent() ? mesh.needsDetour(left) : !left.equals(mesh))
             .count();
     if (changes == 0) {
-      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, noChange(spare));
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, missingFault(spare));
     }
     return first(routes, this::unobserved)
         .or(() -> first(routes, this::waited))
@@ -48,7 +50,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
         .orElseGet(() -> Verdict.valid().withStats(Map.of("changes", changes)));
   }
 
-  private String noChange(Optional<Pair> spare) {
+  private String missingFault(Optional<Link> spare) {
     return "no fault %s for more than %s s without another change: cut one link%s for longer"
         .formatted(
             spare.isPresent() ? "forced a detour" : "broke a link between neighbours",
@@ -69,7 +71,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
     return within + within / 2;
   }
 
-  /** Reports a route that was not seen to converge in time, and to work after the bound. */
+  /** Reports a route that was not seen to converge in time, or not seen to work after the bound. */
   private Optional<String> unobserved(Route route) {
     if (route.tries().isEmpty()) {
       return Optional.of(
@@ -117,12 +119,14 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
 
   /** Reports late failures, if there are more than random loss explains. */
   private Optional<String> lateFailures(List<Route> routes) {
-    var late = routes.stream().flatMap(route -> route.late(within).stream()).toList();
+    var late = new ArrayList<Attempt>();
+    double expected = 0;
+    for (Route route : routes) {
+      List<Attempt> own = route.late(within);
+      late.addAll(own);
+      expected += own.isEmpty() ? 0 : own.size() * loss.assumedRate(route);
+    }
     var failed = late.stream().filter(one -> !one.isReached()).toList();
-    double expected =
-        routes.stream()
-            .mapToDouble(route -> route.late(within).size() * loss.excusing(route))
-            .sum();
     if (Loss.probabilityOf(failed.size(), late.size(), expected / late.size()) >= PLAUSIBLE) {
       return Optional.empty();
     }
@@ -144,8 +148,9 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
             .filter(i -> attempts.get(i - 1).isReached())
             .mapToObj(attempts::get)
             .toList();
-    int relapses = (int) afterSuccess.stream().filter(one -> !one.isReached()).count();
-    if (Loss.probabilityOf(relapses, afterSuccess.size(), baseline.atMost(route)) >= significance) {
+    int newFailures = (int) afterSuccess.stream().filter(one -> !one.isReached()).count();
+    if (Loss.probabilityOf(newFailures, afterSuccess.size(), baseline.atMost(route))
+        >= significance) {
       return Optional.empty();
     }
     return Optional.of(
