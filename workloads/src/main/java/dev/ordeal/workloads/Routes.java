@@ -38,9 +38,9 @@ import java.util.Map;
  * below one in a million. The verdict counts the unreachable pairs of nodes, and the distinct paths
  * with a loop.
  *
- * <p>The checker learns from the injected faults when each link was intact. Reachability is not
- * required while links are slow, or while nodes have faults other than a crash or a pause. A
- * restarted node counts as recovered when it accepts connections.
+ * <p>The checker learns from the injected faults when each link was intact. A restarted node counts
+ * as recovered when it accepts connections. During any fault other than a partition, a crash or a
+ * pause, the topology is unknown, and failures are no violation.
  *
  * <p>Clients only sample the routes, so the check has a resolution of half the time bound. The
  * <em>deadline</em> is one and a half times the bound. A valid verdict needs a fault that forces a
@@ -57,6 +57,11 @@ import java.util.Map;
  *       pair failed intermittently far more often than attempts did without faults. Both tests have
  *       a significance of 1 %.
  * </ul>
+ *
+ * <p>While the topology is unknown, a pair without a success for longer than the deadline makes the
+ * run inconclusive, unless an active fault explains it. A fault explains it if the fault can break
+ * links or stop nodes, and neighbours that it affects failed to reach each other at that time. A
+ * clock fault explains nothing.
  */
 public final class Routes {
   private static final Duration SLOWEST_PACE = Duration.ofMillis(5);

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -48,14 +49,15 @@ record Reachability(Mesh mesh, long within) {
         .forEach(
             one ->
                 tries.computeIfAbsent(new Pair(one.from(), one.to()), any -> new Tries()).add(one));
-    var all =
-        Rest.of(history, mesh).stream().flatMap(rest -> Route.of(rest, tries).stream()).toList();
+    List<AppliedFault> faults = FaultTimeline.inferred(history).faults();
+    List<Route> all = Route.of(Rest.of(history, faults, mesh), tries);
     var loss = Loss.of(all);
     var routes = all.stream().filter(route -> route.rest().length() > within).toList();
     List<Silence> proven = proven(routes, loss);
     if (proven.isEmpty()) {
       var baseline = Loss.of(all.stream().filter(one -> one.rest().faults().isEmpty()).toList());
-      return new RouteEvidence(mesh, within, loss, baseline).verdict(routes);
+      return new RouteEvidence(mesh, within, loss, baseline)
+          .verdict(routes, PartialFaults.of(history, faults, mesh, tries));
     }
     var findings = new Findings();
     proven.forEach(one -> findings.add(one.route.pair(), "unreachable", () -> anomaly(one)));

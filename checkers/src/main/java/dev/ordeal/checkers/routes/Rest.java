@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
-import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -20,9 +19,9 @@ import java.util.Set;
  * which nodes were connected.
  *
  * <p>A fault with a partial effect counts as a change for its whole duration: a slow link may be
- * used or avoided, and a node with a failing disk may or may not forward. The checker does not
- * require reachability during such a fault. A fault whose effect was not confirmed is still assumed
- * to break its links, which can only make the check more lenient.
+ * used or avoided, and a node with a failing disk may or may not forward. {@link PartialFaults}
+ * checks these times. A fault whose effect was not confirmed is still assumed to break its links,
+ * which can only make the check more lenient.
  *
  * @param begin when the previous change ended, in nanoseconds since the trial began
  * @param end when the next change began
@@ -33,18 +32,15 @@ import java.util.Set;
 record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFault> faults) {
   private static final String CLIENTS = "clients";
 
-  private record Change(long begin, long end) {}
-
-  /** Returns all stable periods of a history, in order. */
-  static List<Rest> of(History history, Mesh mesh) {
-    List<AppliedFault> faults = FaultTimeline.inferred(history).faults();
+  /** Returns the stable periods of a history under the given faults, in order. */
+  static List<Rest> of(History history, List<AppliedFault> faults, Mesh mesh) {
     var rests = new ArrayList<Rest>();
     long since = 0;
-    for (Change change : changes(history, faults)) {
-      if (change.begin > since) {
-        rests.add(between(since, change.begin, mesh, faults));
+    for (Interval change : changes(history, faults)) {
+      if (change.begin() > since) {
+        rests.add(between(since, change.begin(), mesh, faults));
       }
-      since = Math.max(since, change.end);
+      since = Math.max(since, change.end());
     }
     long last = history.size() == 0 ? 0 : history.time(history.size() - 1);
     if (last > since) {
@@ -53,17 +49,17 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
     return rests;
   }
 
-  private static List<Change> changes(History history, List<AppliedFault> faults) {
-    var changes = new ArrayList<Change>();
+  private static List<Interval> changes(History history, List<AppliedFault> faults) {
+    var changes = new ArrayList<Interval>();
     for (AppliedFault fault : faults) {
       if (isKnown(fault)) {
-        changes.add(new Change(fault.began().time(), fault.applied().time()));
-        changes.add(new Change(fault.healing().time(), restarted(history, fault)));
+        changes.add(new Interval(fault.began().time(), fault.applied().time()));
+        changes.add(new Interval(fault.healing().time(), restarted(history, fault)));
       } else {
-        changes.add(new Change(fault.began().time(), restarted(history, fault)));
+        changes.add(new Interval(fault.began().time(), restarted(history, fault)));
       }
     }
-    changes.sort(Comparator.comparingLong(Change::begin));
+    changes.sort(Comparator.comparingLong(Interval::begin));
     return changes;
   }
 
@@ -96,7 +92,8 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
     return hasRefused ? Long.MAX_VALUE : fault.healed().time();
   }
 
-  private static boolean isKnown(AppliedFault fault) {
+  /** Returns whether a fault breaks known links, or stops known nodes, until its heal. */
+  static boolean isKnown(AppliedFault fault) {
     boolean stopsUntilHeal =
         fault.has(FaultTrait.KEEPS_DOWN)
             || (fault.has(FaultTrait.SUSPENDS_PROCESS) && fault.expiry().isEmpty());

@@ -14,15 +14,12 @@ import java.util.stream.IntStream;
  */
 record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt> attempts) {
 
-  /** An interval in which no attempt succeeded. */
-  record Interval(long begin, long end) {
-    long length() {
-      return end - begin;
-    }
+  /** Returns the routes of stable periods, including those that were never tried. */
+  static List<Route> of(List<Rest> rests, Map<Pair, Tries> tries) {
+    return rests.stream().flatMap(rest -> of(rest, tries).stream()).toList();
   }
 
-  /** Returns the routes of a stable period, including those that were never tried. */
-  static List<Route> of(Rest rest, Map<Pair, Tries> tries) {
+  private static List<Route> of(Rest rest, Map<Pair, Tries> tries) {
     var routes = new ArrayList<Route>();
     var nodes = rest.whole().neighbours().keySet();
     for (String from : nodes) {
@@ -56,6 +53,12 @@ record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt>
                 new Interval(
                     i == 0 ? rest.begin() : ends[i - 1], i == ends.length ? rest.end() : ends[i]))
         .toList();
+  }
+
+  /** Describes an interval without a success. */
+  String describe(Interval outage) {
+    return "%s did not reach %s between %.1f s and %.1f s"
+        .formatted(pair.from(), pair.to(), outage.begin() / 1e9, outage.end() / 1e9);
   }
 
   /**

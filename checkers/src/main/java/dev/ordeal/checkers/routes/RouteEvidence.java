@@ -2,7 +2,6 @@ package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.routes.Route.Interval;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +20,11 @@ import java.util.stream.IntStream;
  * @param baseline the random loss while no fault was active
  */
 record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
-  /** Random loss explains failures if it causes as many with at least this probability. */
-  private static final double PLAUSIBLE = 0.01;
-
   private static final String SAMPLE_MORE =
       "give clients a timeout well below half the bound, or raise the concurrency or the pace";
 
   /** Returns the verdict, given the routes of all stable periods that outlast the time bound. */
-  Verdict verdict(List<Route> all) {
+  Verdict verdict(List<Route> all, PartialFaults partial) {
     var routes = all.stream().filter(route -> route.hops() > 0).toList();
     Optional<Link> spare = mesh.spareLink();
     long changes =
@@ -45,7 +41,8 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
     return first(routes, this::unobserved)
         .or(() -> first(routes, this::waited))
         .or(() -> lateFailures(routes))
-        .or(() -> first(routes, route -> intermittent(route, PLAUSIBLE / routes.size())))
+        .or(() -> first(routes, route -> intermittent(route, Loss.PLAUSIBLE / routes.size())))
+        .or(() -> partial.unexplainedOutage(deadline(), baseline))
         .map(doubt -> Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt))
         .orElseGet(() -> Verdict.valid().withStats(Map.of("changes", changes)));
   }
@@ -96,7 +93,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
 
   private static String tooRarely(Route route, Interval interval, String advice) {
     return "%s, although a path was intact, but tried too rarely to prove a violation: %s%s"
-        .formatted(describe(route, interval), advice, SAMPLE_MORE);
+        .formatted(route.describe(interval), advice, SAMPLE_MORE);
   }
 
   /** Reports a route that may have failed after it converged, while its clients waited. */
@@ -108,13 +105,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
         .map(
             interval ->
                 "%s, and waited longer than the bound for one response: %s"
-                    .formatted(describe(route, interval), SAMPLE_MORE));
-  }
-
-  private static String describe(Route route, Interval interval) {
-    return "%s did not reach %s between %.1f s and %.1f s"
-        .formatted(
-            route.pair().from(), route.pair().to(), interval.begin() / 1e9, interval.end() / 1e9);
+                    .formatted(route.describe(interval), SAMPLE_MORE));
   }
 
   /** Reports late failures, if there are more than random loss explains. */
@@ -127,7 +118,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
       expected += own.isEmpty() ? 0 : own.size() * loss.assumedRate(route);
     }
     var failed = late.stream().filter(one -> !one.isReached()).toList();
-    if (Loss.probabilityOf(failed.size(), late.size(), expected / late.size()) >= PLAUSIBLE) {
+    if (Loss.probabilityOf(failed.size(), late.size(), expected / late.size()) >= Loss.PLAUSIBLE) {
       return Optional.empty();
     }
     Attempt first = failed.get(0);

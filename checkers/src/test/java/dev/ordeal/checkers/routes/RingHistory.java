@@ -67,6 +67,11 @@ final class RingHistory {
     return events.toString();
   }
 
+  /** Returns the events of a pair that is tried every 100 ms, and always fails. */
+  static String failing(String pair, long from, long to) {
+    return lossy(pair, from, to).replace(pair.replace('>', '-'), "-");
+  }
+
   private static long time(String[] event) {
     return Long.parseLong(event[0]);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import static dev.ordeal.checkers.routes.RingHistory.failing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -81,6 +83,30 @@ class RouteCheckersTest {
       })
   void repeated_failures_are_no_violation_without_a_path_or_enough_time(String more) {
     assertThat(judged(STORY + SILENCE + more).anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "bump-clock, 900 bump-clock n4; 5500 reset-clock n4",
+    "bump-clock, 1900 bump-clock n4; 2500 reset-clock n4; 3400 bump-clock n4; 4200 reset-clock n4",
+    "slow, 900 slow n3|n4; 5500 heal-slow n3|n4",
+    "full-disk, 900 full-disk n4; 5500 free-disk n4"
+  })
+  void an_outage_during_a_fault_that_broke_no_link_is_inconclusive(String kind, String faults) {
+    String throughout = failing("n1>n3", 1100, 5000);
+    assertInconclusive(
+        judged(STORY + HARMLESS + throughout + faults),
+        "n1 did not reach n3 between 1.0 s and 5.0 s, although a path was intact; the " + kind);
+    assertValid(judged("1000 cut n1|n2; 5000 heal n1|n2; " + HARMLESS + faults));
+  }
+
+  @Test
+  void only_a_fault_that_can_break_a_link_explains_failures_between_neighbours() {
+    String outage = STORY + HARMLESS + failing("n1>n3", 1100, 5000) + failing("n4>n3", 1100, 5000);
+    assertValid(judged(outage + "900 slow n3|n4; 5500 heal-slow n3|n4"));
+    assertValid(judged(outage + "900 full-disk n4; 5500 free-disk n4"));
+    assertInconclusive(judged(outage + "900 full-disk n2; 5500 free-disk n2"), "the full-disk");
+    assertInconclusive(judged(outage + "900 bump-clock n4; 5500 reset-clock n4"), "the bump-clock");
   }
 
   @Test
