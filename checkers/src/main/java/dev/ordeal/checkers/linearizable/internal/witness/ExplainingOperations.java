@@ -107,7 +107,7 @@ final class ExplainingOperations<S> {
   }
 
   /** Returns the operations outside the witness, sorted by distance from its last operation. */
-  private int[] byDistance() {
+  int[] byDistance() {
     int[] begin = problem.intervals().begin();
     int last = IntStream.of(held).max().orElse(0);
     int[] inside = IntStream.of(witness).sorted().toArray();

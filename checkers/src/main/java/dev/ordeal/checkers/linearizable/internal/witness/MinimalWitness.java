@@ -137,7 +137,7 @@ final class MinimalWitness<S> {
     }
     var dropping = dropping(start, ANY, NONE);
     dropping.drop();
-    return told(dropping.operations(dropping.held()));
+    return told(withSupport(dropping.operations(dropping.held())));
   }
 
   /** Whether this is a minimal witness that nothing else explains. */
@@ -145,8 +145,7 @@ final class MinimalWitness<S> {
     if (few.length == 0 || few.length > Narrowing.ENOUGH) {
       return false;
     }
-    var dropping = dropping(few, ANY, NONE);
-    return dropping.isTight(dropping.held()) && outside(few, NONE).explaining() < 0;
+    return isTight(few) && outside(few, NONE).explaining() < 0;
   }
 
   /** Returns whether the operations already have the properties that {@code care} requires. */
@@ -219,6 +218,31 @@ final class MinimalWitness<S> {
       }
     }
     return minimal;
+  }
+
+  /**
+   * Returns a witness with the one further operation that makes it minimal, if it needs one. Two
+   * updates that both replace a value are illegal for the wrong reason without its write.
+   */
+  private int[] withSupport(int[] witness) {
+    if (witness.length > Narrowing.ENOUGH || isTight(witness)) {
+      return witness;
+    }
+    for (int one : outside(witness, NONE).byDistance()) {
+      if (budget.isSpent()) {
+        break;
+      }
+      int[] more = sorted(witness, one);
+      if (isTight(more)) {
+        return more;
+      }
+    }
+    return witness;
+  }
+
+  private boolean isTight(int[] witness) {
+    var dropping = dropping(witness, ANY, NONE);
+    return dropping.isTight(dropping.held());
   }
 
   private DeltaDebugging<S> dropping(int[] operations, Care care, int[] needed) {
