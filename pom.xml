@@ -105,6 +105,7 @@
     <!-- The tests that verify runs have none of these tags; other profiles run the others. -->
     <trials.groups/>
     <trials.excludedGroups>long | real | measurement | benchmark</trials.excludedGroups>
+    <tests.excludedGroups>long</tests.excludedGroups>
     <ordeal.again>mvn verify -Dit.test=</ordeal.again>
   </properties>
 
@@ -457,6 +458,7 @@
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${testForks}</forkCount>
             <runOrder>${testOrder}</runOrder>
+            <excludedGroups>${tests.excludedGroups}</excludedGroups>
             <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
@@ -727,6 +729,16 @@
       <modules>
         <module>systems/benchmark</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- A unit test class that is selected by name also runs its long tests. -->
+      <id>selected-by-name</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <tests.excludedGroups/>
+      </properties>
     </profile>
     <profile>
       <!-- Only Linux reports the short connections that could bypass a link. -->

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>ordeal.workloads</module.name>
+    <testOrder>reversealphabetical</testOrder>
   </properties>
 
   <dependencies>

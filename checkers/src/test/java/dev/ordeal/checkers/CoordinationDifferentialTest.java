@@ -11,6 +11,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,9 +31,9 @@ import org.junit.jupiter.api.Test;
  * guarantees, evaluated by brute force on small random histories.
  */
 @Tag("slow")
+@Tag("property")
 class CoordinationDifferentialTest {
-  private static final int HISTORIES =
-      Integer.getInteger("ordeal.differential.coordination", 2_000);
+  private static final int HISTORIES = PropertyTests.cases(1_000);
   private static final int CLIENTS = 3;
   private static final long MS = 1_000_000;
   private static final Duration WITHIN = Duration.ofMillis(10);

@@ -10,6 +10,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,14 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the recovery metrics of random histories with a naive, tick-by-tick implementation of
  * their definitions.
  */
+@Tag("property")
 class RecoveryFuzzTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.recovery", 2_000);
+  private static final int HISTORIES = PropertyTests.cases(2_000);
   private static final Map<String, String> KINDS = Map.of("cut", "join", "kill", "restart");
   private static final long TICK = 1_000_000;
 

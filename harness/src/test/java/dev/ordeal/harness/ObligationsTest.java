@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class ObligationsTest {
   }
 
   @Test
+  @Tag("long")
   void a_recheck_keeps_waivers_and_open_obligations() throws IOException {
     Run run =
         Registers.trial(store)
@@ -144,6 +146,7 @@ class ObligationsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_recheck_does_not_replace_the_violation_of_a_check_that_it_cannot_repeat()
       throws IOException {
     Checker custom = history -> Verdict.of(List.of(Anomaly.of("odd", "it is odd", history.get(0))));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests crashes during the first start of a real JVM. */
-@Tag("slow")
+@Tag("long")
 class CrashFirstStartTest {
   @TempDir private Path runs;
 

@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the verdict on nodes that fail to restart. Also tests the trial's setup hook. */
+@Tag("long")
 @Timeout(180)
-@Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class FailedRestartTest {
   private static final String CAUSE = "bad checksum in " + "a/very/long/path/".repeat(10) + "wal";

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -96,6 +97,7 @@ class RealProcessFaultsTest extends RealFaults {
   }
 
   @Test
+  @Tag("slow")
   void a_crash_loop_kills_again_and_again() throws Exception {
     var fault = Fault.crashLoop(Targets.named("n1"));
     var nemesis = nemesis(fault);

@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@link Plan#everything()} on a stack of services, in virtual time. */
+@Tag("slow")
 class StackPlanTest {
   @TempDir private Path folder;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests sweeps and triggers at the points of a real JVM. */
+@Tag("slow")
 class SweepTest {
   private static final String CREATE = "after file create at Counting.java";
 
@@ -52,7 +53,7 @@ class SweepTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_sweep_injects_each_fault_once_also_during_a_start_and_then_ends() {
     // The sweep ends the trial, so the time only has to suffice on a busy machine.
     Run run = trial(false, Plan.sweep()).time(ofMinutes(10)).run();
@@ -150,7 +151,7 @@ class SweepTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_sweep_names_a_file_whose_writes_it_does_not_see() {
     Run run =
         CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(8)).run();

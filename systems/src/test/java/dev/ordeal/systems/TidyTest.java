@@ -94,17 +94,6 @@ class TidyTest {
   }
 
   @Test
-  void no_unit_test_has_the_tag_long_which_would_not_exclude_it() throws IOException {
-    for (Path file : sources("src/test/java")) {
-      if (file.toString().endsWith("Test.java")) {
-        assertThat(Files.readString(file).contains("@Tag(\"long\")"))
-            .as("%s: move the long tests to a class named *IT or *Trial", file)
-            .isFalse();
-      }
-    }
-  }
-
-  @Test
   void only_the_platform_package_asks_which_platform_this_is() throws IOException {
     var offences = new ArrayList<String>();
     for (Path file : sources("src/main/java")) {

@@ -133,7 +133,7 @@ class LocksTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_lock_that_never_answers_is_never_acquitted() {
     var mute = MemoryLock.withoutLease(Flaw.NEVER_ANSWERS);
     for (Workload workload :

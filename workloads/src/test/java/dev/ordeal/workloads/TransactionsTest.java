@@ -102,7 +102,7 @@ class TransactionsTest {
     "registers in snapshots, WRITES_WHAT_IT_READ_BEFORE, lost-update",
     "bank in snapshots, COMMITS_BY_HALF, wrong-total"
   })
-  @Tag("slow")
+  @Tag("long")
   void flawed_transactions_are_convicted(String workload, Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       run(workload, flaw, seed).assertAnomaly(anomaly);

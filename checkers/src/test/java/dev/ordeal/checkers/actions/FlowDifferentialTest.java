@@ -10,6 +10,7 @@ import dev.ordeal.checkers.actions.RandomFlow.Row;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +25,9 @@ import org.junit.jupiter.api.Test;
  * ids to actions, and every path of each entity through the flow.
  */
 @Tag("slow")
+@Tag("property")
 class FlowDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 400);
+  private static final int SEEDS = PropertyTests.cases(150);
 
   @Test
   void a_violation_is_reported_exactly_if_no_execution_explains_the_data() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,11 +18,13 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checks of event order, jobs and views with their definitions. */
+@Tag("property")
 class LogDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 150);
+  private static final int SEEDS = PropertyTests.cases(150);
   private static final List<Object> NAMES = List.of("a", "b", "c");
   private static final Declaration JOB =
       new Declaration("job", Rule.RECURRENCE, "", List.of(1_000L));

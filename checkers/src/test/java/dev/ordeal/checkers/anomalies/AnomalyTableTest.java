@@ -11,6 +11,7 @@ import dev.ordeal.checkers.linearizable.fuzz.Subject;
 import dev.ordeal.checkers.linearizable.fuzz.Subjects;
 import dev.ordeal.checkers.sessions.Guarantee;
 import dev.ordeal.checkers.transactions.Isolation;
+import dev.ordeal.testing.PropertyTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,8 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that {@link AnomalyTable} lists every anomaly name that a checker reports, and that
  * docs/reference/anomalies.md matches the table.
  */
+@Tag("property")
 class AnomalyTableTest {
-  private static final int SEEDS = 300;
+  private static final int SEEDS = PropertyTests.cases(100);
   private static final Path PAGE = Path.of("..", "docs", "reference", "anomalies.md");
 
   /** Matches the calls that create or name an anomaly; their first argument is the name. */

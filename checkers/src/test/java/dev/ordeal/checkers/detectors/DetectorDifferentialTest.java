@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,12 +15,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the failure detector checker with its documented guarantee, evaluated for every tick of
  * a random history.
  */
+@Tag("property")
 class DetectorDifferentialTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final long TICK = 1_000_000;
@@ -41,7 +44,7 @@ class DetectorDifferentialTest {
 
   @Test
   void the_checker_finds_exactly_the_violations_of_the_guarantee() {
-    int histories = Integer.getInteger("ordeal.differential", 300);
+    int histories = PropertyTests.cases(300);
     var seen = new TreeMap<String, Integer>();
     for (int seed = 0; seed < histories; seed++) {
       draw(new SplittableRandom(seed));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets.Move;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("property")
 class FlowSubsetsTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 2_000);
+  private static final int SEEDS = PropertyTests.cases(2_000);
 
   @Test
   void agrees_with_trying_every_subset() {

@@ -9,8 +9,10 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.Comparator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests histories in which most operations begin in the tick in which their client's last ended.
  */
+@Tag("property")
 class CoarseClockTest {
   private static final long MILLISECOND = 1_000_000;
 
@@ -62,7 +65,7 @@ class CoarseClockTest {
   void a_long_log_with_ticks_of_ten_operations_is_valid(int values) {
     var log = new OrdinaryLog(10_000, 16, 10, 10 * MILLISECOND, values, 0.05);
     var checker = Linearizable.of(Independent.casRegisters());
-    for (long seed = 1; seed <= 10; seed++) {
+    for (long seed = 1; seed <= PropertyTests.cases(2); seed++) {
       var verdict = checker.check(log.history(seed, false));
       assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.VALID);
     }

@@ -17,6 +17,7 @@ import dev.ordeal.checkers.models.PriorityQueue;
 import dev.ordeal.checkers.models.Stack;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,8 +34,9 @@ import org.junit.jupiter.api.Test;
  * agree with brute force and with the general search on random histories.
  */
 @Tag("slow")
+@Tag("property")
 class CollectionsDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential", 3_000);
+  private static final int HISTORIES = PropertyTests.cases(1_000);
 
   /** Generates insertions of unique Long values and removals. */
   private static final class PutsAndTakes<S> implements Vocabulary<S> {

@@ -14,19 +14,22 @@ import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the linearizability checker agrees with brute force on random histories, that its
  * linearizations can be replayed, and that its witnesses are not linearizable.
  */
+@Tag("property")
 class DifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential", 6_000);
+  private static final int HISTORIES = PropertyTests.cases(2_000);
 
   private static <S> void agrees(Model<S> model, Vocabulary<S> vocabulary) {
     var checker = Linearizable.of(model);

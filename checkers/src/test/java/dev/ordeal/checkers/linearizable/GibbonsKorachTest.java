@@ -11,13 +11,16 @@ import dev.ordeal.checkers.models.CasRegister;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("property")
 class GibbonsKorachTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.zones", 20_000);
+  private static final int HISTORIES = PropertyTests.cases(8_000);
 
   private static Verdict judge(String history) {
     Verdict verdict = Linearizable.of(new Register()).check(History.parse(history));

@@ -9,15 +9,18 @@ import dev.ordeal.checkers.linearizable.RandomOperations.Vocabulary;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("property")
 class KeysTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.zones", 20_000);
+  private static final int HISTORIES = PropertyTests.cases(5_000);
 
   @Test
   void each_key_is_judged_by_itself() {

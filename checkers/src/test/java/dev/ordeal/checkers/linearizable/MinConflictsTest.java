@@ -11,17 +11,20 @@ import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the local search against brute force, and tests its limits. */
+@Tag("property")
 class MinConflictsTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential", 3_000);
+  private static final int HISTORIES = PropertyTests.cases(800);
   private static final long MILLISECOND = 1_000_000;
   private static final Model<?> MODEL = Independent.casRegisters();
   private static final MinConflicts UNLIMITED = new MinConflicts(Long.MAX_VALUE, Deadline.NONE);

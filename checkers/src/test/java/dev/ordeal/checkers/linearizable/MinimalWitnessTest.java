@@ -17,6 +17,7 @@ import dev.ordeal.checkers.models.Semaphore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.PropertyTests;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * itself, but becomes so when any of its essential operations is left unconstrained.
  */
 @Tag("slow")
+@Tag("property")
 class MinimalWitnessTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.witnesses", 1_000);
+  private static final int HISTORIES = PropertyTests.cases(1_000);
 
   /**
    * Anomalies whose witness includes the writer of the value that was read, even if the violation
@@ -194,15 +196,24 @@ class MinimalWitnessTest {
 
   @Test
   void of_a_cas_register() {
-    proves(
-        new CasRegister(),
-        random ->
-            switch (random.nextInt(4)) {
-              case 0 -> exchange(Op.invoke("read"), random.nextInt(3));
-              case 1 -> exchange(Op.invoke("write", random.nextInt(3)), null);
-              default ->
-                  exchange(Op.invoke("cas", List.of(random.nextInt(3), random.nextInt(3))), null);
-            });
+    proves(new CasRegister(), MinimalWitnessTest::casOrOther);
+  }
+
+  @Test
+  void of_two_updates_of_one_value_includes_its_write() {
+    long seed = 4888;
+    History history = random(seed, MinimalWitnessTest::casOrOther);
+    Anomaly anomaly = Linearizable.of(new CasRegister()).check(history).anomalies().get(0);
+    isMinimal(new CasRegister(), history, anomaly, seed);
+    assertThat(anomaly.witness()).extracting(Op::f).contains("write");
+  }
+
+  private static Exchange casOrOther(Random random) {
+    return switch (random.nextInt(4)) {
+      case 0 -> exchange(Op.invoke("read"), random.nextInt(3));
+      case 1 -> exchange(Op.invoke("write", random.nextInt(3)), null);
+      default -> exchange(Op.invoke("cas", List.of(random.nextInt(3), random.nextInt(3))), null);
+    };
   }
 
   /**
@@ -329,6 +340,7 @@ class MinimalWitnessTest {
   }
 
   @Test
+  @Tag("long")
   void of_thousands_of_operations_is_a_few() {
     for (String name : List.of("register", "cas-register", "mutex", "owner-aware-mutex")) {
       var subject = Subject.named(name);

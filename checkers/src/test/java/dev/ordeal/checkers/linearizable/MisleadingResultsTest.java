@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,6 +178,7 @@ class MisleadingResultsTest {
   /** A correct collection with indeterminate operations returns one value once too often. */
   @ParameterizedTest
   @CsvSource({"fifo-queue, enqueue, dequeue", "stack, push, pop", "priority-queue, insert, poll"})
+  @Tag("long")
   void a_value_that_is_taken_too_often_is_named_so(String model, String put, String take) {
     for (int seed = 0; seed < 24; seed++) {
       var random = new SplittableRandom(seed);

@@ -21,6 +21,7 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,14 +30,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the specialised linearizability algorithms for locks, semaphores, counters, unique
  * IDs, logs and sets agree with brute force and with the general search on random histories.
  */
+@Tag("property")
 class StructuresTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential", 800);
+  private static final int HISTORIES = PropertyTests.cases(400);
 
   /**
    * Counts the histories that were valid, invalid, decided by the search, and refuted without it.

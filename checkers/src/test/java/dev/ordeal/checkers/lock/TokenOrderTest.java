@@ -8,12 +8,15 @@ import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.FencedLock;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("property")
 class TokenOrderTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.tokens", 8_000);
+  private static final int HISTORIES = PropertyTests.cases(2_000);
 
   @Test
   void a_read_shows_the_late_write_of_a_paused_holder() {

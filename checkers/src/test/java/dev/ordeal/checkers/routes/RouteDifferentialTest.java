@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,12 +17,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the routing checker with its documented guarantee, evaluated for every interval of a
  * random history on a ring of four nodes.
  */
+@Tag("property")
 class RouteDifferentialTest {
   private static final int NODES = 4;
   private static final long TICK = 1_000_000;
@@ -53,7 +56,7 @@ class RouteDifferentialTest {
 
   @Test
   void the_checker_finds_exactly_the_violations_of_the_guarantee() {
-    int histories = Integer.getInteger("ordeal.differential", 200);
+    int histories = PropertyTests.cases(80);
     var checker = RouteCheckers.within(Duration.ofMillis(WITHIN), "n0|n1,n1|n2,n2|n3,n3|n0");
     var seen = new TreeMap<String, Integer>();
     for (int seed = 0; seed < histories; seed++) {

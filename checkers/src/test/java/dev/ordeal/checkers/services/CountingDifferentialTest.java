@@ -12,18 +12,21 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the exact counter checker and the counter model both agree with an enumeration of all
  * orders on small random histories.
  */
+@Tag("property")
 class CountingDifferentialTest {
 
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
+  private static final int HISTORIES = PropertyTests.cases(1_500);
 
   /**
    * A buggy counter that occasionally loses an update, applies it twice, or returns a count that is
@@ -103,6 +106,7 @@ class CountingDifferentialTest {
   }
 
   @Test
+  @Tag("long")
   void a_count_that_goes_back_is_found_although_the_search_is_undecided() {
     var random = new SplittableRandom(7);
     var text = new StringBuilder("p0 invoke add 1\np0 ok add 1\n");

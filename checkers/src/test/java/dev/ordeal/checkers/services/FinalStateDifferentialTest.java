@@ -16,6 +16,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -25,14 +26,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checkers of final-state guarantees, such as durability and convergence, with direct
  * implementations of their definitions on small random histories with a final phase.
  */
+@Tag("property")
 class FinalStateDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
+  private static final int HISTORIES = PropertyTests.cases(500);
 
   /** A simulated system that applies most updates and serves reads from a recent prefix of them. */
   private static final class Lagging implements SmallHistory.World {

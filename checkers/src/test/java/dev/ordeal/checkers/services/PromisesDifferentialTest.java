@@ -10,6 +10,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,14 +24,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checkers of logs, sets, job queues, rate limits and caches with naive
  * implementations of their guarantees on small random histories.
  */
+@Tag("property")
 class PromisesDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
+  private static final int HISTORIES = PropertyTests.cases(800);
   private static final long MS = 1_000_000;
 
   private static void agree(

@@ -6,17 +6,20 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
+import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the sequential consistency checker agrees with brute force on random histories, and
  * that its witnesses are correct and minimal.
  */
+@Tag("property")
 class SequentialDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential.sequential", 10_000);
+  private static final int HISTORIES = PropertyTests.cases(10_000);
 
   @Test
   void every_decision_agrees_with_all_interleavings() {

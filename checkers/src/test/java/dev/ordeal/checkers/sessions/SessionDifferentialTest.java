@@ -6,17 +6,20 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
+import dev.ordeal.testing.PropertyTests;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the session guarantee checker, which uses a constraint graph, agrees with the textbook
  * definitions on random histories, and that its witnesses are correct and minimal.
  */
+@Tag("property")
 class SessionDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential.sessions", 3_000);
+  private static final int HISTORIES = PropertyTests.cases(3_000);
   private static final Set<Guarantee> ALL = EnumSet.allOf(Guarantee.class);
 
   @Test

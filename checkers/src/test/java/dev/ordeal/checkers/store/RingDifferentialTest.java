@@ -6,20 +6,23 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checkers of replica convergence and key placement with direct implementations of
  * their definitions on random responses.
  */
+@Tag("property")
 class RingDifferentialTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.histories", 1_000);
+  private static final int HISTORIES = PropertyTests.cases(1_000);
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final int SAMPLE = 400;
 

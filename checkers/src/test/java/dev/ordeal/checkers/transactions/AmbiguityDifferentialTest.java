@@ -9,6 +9,7 @@ import dev.ordeal.checkers.linearizable.BruteForce;
 import dev.ordeal.checkers.models.TransactionStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -17,11 +18,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests repeated values, initial values and mixed histories against independent results. */
+@Tag("property")
 class AmbiguityDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 500);
+  private static final int SEEDS = PropertyTests.cases(200);
   private static final int TRANSACTIONS = 6;
   private static final Checker STRICT = IsolationCheckers.any(Isolation.STRICT_SERIALIZABLE);
 

@@ -12,6 +12,7 @@ import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,8 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the bank checker detects lost transfers and missing accounts. A brute-force oracle
  * covers the weaker isolation levels.
  */
+@Tag("property")
 class BankDurabilityTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 1_000);
+  private static final int SEEDS = PropertyTests.cases(1_000);
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");
 
   /**

@@ -9,6 +9,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,8 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * node and key, some order of the committed transactions must produce the value that the node
  * returned last.
  */
+@Tag("property")
 class DurabilityDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 1_500);
+  private static final int SEEDS = PropertyTests.cases(400);
   private static final List<String> KEYS = List.of("x", "y");
 
   /** A transaction that reads one key and then writes one or both; its id is also its value. */

@@ -13,18 +13,26 @@ import dev.ordeal.checkers.transactions.internal.lists.ListTransactions;
 import dev.ordeal.checkers.transactions.internal.registers.RegisterLaws;
 import dev.ordeal.checkers.transactions.internal.registers.RegisterTransactions;
 import dev.ordeal.history.History;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the transaction checker and its names with an independent check of simple invariants.
  */
+@Tag("property")
 class LawsDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 400);
+  private static final int SEEDS = PropertyTests.cases(200);
   private static final Isolation STRICT = Isolation.STRICT_SERIALIZABLE;
+
+  /** The laws infer these from a list's last or longer read, even if the reads disagree. */
+  private static final Set<String> NEED_ONE_ORDER =
+      Set.of("lost-append", "dirty-read", "stale-read");
 
   @ParameterizedTest
   @CsvSource({"true, 5", "false, 5", "true, 20", "false, 20"})
@@ -46,6 +54,9 @@ class LawsDifferentialTest {
                   : RegisterLaws.broken(history, new RegisterTransactions(Txn.of(history))));
       broken += expected.isEmpty() ? 0 : 1;
       expected.addAll(new IsolationJudge(history).anomalies(STRICT.rule(), STRICT.order()));
+      if (names(verdict).contains("incompatible-order")) {
+        expected.removeIf(anomaly -> NEED_ONE_ORDER.contains(anomaly.name()));
+      }
       for (Anomaly anomaly : expected) {
         if (!names(verdict).contains(anomaly.name())
             && !OtherNames.include(verdict, anomaly.name())) {

@@ -15,11 +15,13 @@ import dev.ordeal.checkers.transactions.internal.bank.BankLaws;
 import dev.ordeal.checkers.transactions.internal.bank.Ledger;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.testing.PropertyTests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests that banks and counters are decided despite timeouts, and are not valid if they are not.
  */
+@Tag("property")
 class UndecidedTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 600);
+  private static final int SEEDS = PropertyTests.cases(600);
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
 
   @ParameterizedTest

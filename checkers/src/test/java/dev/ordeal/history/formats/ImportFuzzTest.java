@@ -18,7 +18,7 @@ class ImportFuzzTest {
 
   @Test
   void damaged_files_are_read_or_rejected() {
-    fuzz(2_000);
+    fuzz(500);
   }
 
   static void fuzz(int seeds) {

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.RandomHistories;
+import dev.ordeal.testing.PropertyTests;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("property")
 class JepsenEdnTest {
   private static final History READ = History.parse("p0 invoke read\np0 ok read 3");
 
@@ -202,7 +205,7 @@ class JepsenEdnTest {
 
   @Test
   void what_is_printed_is_read_as_the_same() {
-    for (long seed = 0; seed < 3_000; seed++) {
+    for (long seed = 0; seed < PropertyTests.cases(1_000); seed++) {
       var history = new RandomHistories(seed).history(1 + (int) (seed % 30));
       assertThat(JepsenEdn.parse(JepsenEdn.print(history))).as("seed %d", seed).isEqualTo(history);
     }

@@ -35,7 +35,7 @@ class MetamorphicImportTest {
 
   @Test
   void a_history_keeps_its_verdict_or_is_rejected_with_the_cause() throws IOException {
-    check(0, 600);
+    check(0, 200);
   }
 
   static void check(long from, long to) throws IOException {

@@ -22,11 +22,13 @@ import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a proxy that terminates TLS, and what it reports if it cannot. */
+@Tag("slow")
 class TlsTest {
   private static final SSLContext TRUSTING = RealApi.context();
 
@@ -56,6 +58,7 @@ class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  @Tag("long")
   void the_server_sees_the_offer_of_the_client_and_all_its_data(String version) throws Exception {
     var offer = new CompletableFuture<List<Object>>();
     Consumer<SSLSocket> settings =

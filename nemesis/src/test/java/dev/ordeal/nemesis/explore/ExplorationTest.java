@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the search. Its runs are limited by their number, so the machine's speed has no effect. */
+@Tag("slow")
 class ExplorationTest {
   static final Duration UNLIMITED = ofHours(1);
 
@@ -126,7 +127,7 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void faults_stay_inside_the_model() {
     var model = FaultModel.of(PARTITION).atMost(1, CRASH, POWER_LOSS).exempting("n3");
     var kinds = new HashSet<String>();
@@ -153,6 +154,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("long")
   void two_paused_rivals_resume_just_after_the_other_node_has_restarted() {
     assertThat(histories(FaultModel.of(CRASH, PAUSE), 40)).anyMatch(ExplorationTest::hasRace);
   }
@@ -183,6 +185,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("long")
   void what_never_happened_is_reported_as_not_covered() {
     var trial = Tally.trial(false, runs).on(Tally.backend(3, false).sometimes("compacts"));
     var result = exploration(trial, 20).tolerating(FaultModel.of(CRASH, MEMBERSHIP)).run(UNLIMITED);
@@ -223,6 +226,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("long")
   void a_checker_that_throws_in_some_runs_makes_the_search_inconclusive() {
     Checker fragile =
         history -> {

@@ -25,6 +25,7 @@ class ExecutableJarIT {
   @TempDir private Path temp;
 
   @Test
+  @Tag("long")
   void a_killed_run_is_listed_judged_and_judged_the_same_again() throws Exception {
     Samples.store(RunStore.at(temp), "lock", History.parse(Samples.VIOLATION));
     assertThat(ordeal("list", "--store", temp.toString()).code()).isZero();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -58,6 +59,7 @@ class LauncherIT {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
+  @Tag("long")
   void the_first_check_stores_an_archive_that_works_with_any_collector() throws Exception {
     // Java 17 archives no classes of a jar whose path has a space.
     Path plain = copy(launcher, temp.resolve("plain").resolve(NAME));

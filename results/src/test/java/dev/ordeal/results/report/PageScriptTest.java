@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,11 +53,13 @@ class PageScriptTest {
           """);
 
   @Test
+  @Tag("slow")
   void the_names_on_the_page_of_a_run_are_known_and_types_fit() throws IOException {
     assertThat(errors(ReportPage.SCRIPTS)).isEmpty();
   }
 
   @Test
+  @Tag("slow")
   void the_names_on_the_page_of_a_store_are_known_and_types_fit() throws IOException {
     assertThat(errors(StorePage.SCRIPTS)).isEmpty();
   }

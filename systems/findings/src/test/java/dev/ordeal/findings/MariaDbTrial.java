@@ -53,6 +53,7 @@ class MariaDbTrial {
   }
 
   @Test
+  @Tag("real")
   void repeatable_read_loses_updates(Trial trial) {
     Seeds.configured(1).attempts(3).assertAnomaly(trial(trial, "OFF"), "lost-update", 0.8);
   }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the way from {@code Service.https()} to a verdict, with WireMock and the JDK's client. */
+@Tag("long")
 @ExtendWith(OrdealExtension.class)
-@Tag("slow")
 class HttpsDependencyTest {
   static final Plan ERRORS = Plan.parse("http-error app->pay 503 after 0.5, 800 ms of every 1 s");
 

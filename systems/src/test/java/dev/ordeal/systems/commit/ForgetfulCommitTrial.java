@@ -4,8 +4,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import dev.ordeal.systems.RealNodes;
+import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-forgetful}: its coordinator has no log, so a
@@ -24,6 +26,7 @@ class ForgetfulCommitTrial extends ConvictedInEveryWorld {
   /** Runs in every CI build. */
   @Test
   @RequiresContainers
+  @ExtendWith(WholeMachine.class)
   @Override
   @Tag("slow")
   protected void containers(Trial trial) {

@@ -6,8 +6,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
+import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests {@code 2pc-replicated}, which replicates its decisions so that a single crash leaves no
@@ -29,6 +31,7 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
 
   @Test
   @RequiresContainers
+  @ExtendWith(WholeMachine.class)
   @Tag("slow")
   void containers(Trial trial) {
     RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "bank"));

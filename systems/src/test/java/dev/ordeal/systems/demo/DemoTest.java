@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scenarios of the demo in simulation. */
@@ -19,6 +20,7 @@ class DemoTest {
   private final PrintStream out = new PrintStream(output, true, UTF_8);
 
   @Test
+  @Tag("long")
   void prints_each_expected_verdict_and_its_report() {
     assertThat(new Demo(Clusters::simulated, out).run(Demo.SCENARIOS)).as("%s", output).isTrue();
     List<String> lines = output.toString(UTF_8).lines().toList();

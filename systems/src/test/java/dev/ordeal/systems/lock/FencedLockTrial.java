@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.ClusterFaults;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
+import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,6 +36,7 @@ class FencedLockTrial {
 
   @Test
   @RequiresContainers
+  @ExtendWith(WholeMachine.class)
   void containers(Trial trial) {
     // On a busy machine the other faults can leave no leader to pause, so one pause runs alone
     // first.

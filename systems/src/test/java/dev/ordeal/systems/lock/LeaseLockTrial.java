@@ -5,6 +5,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
+import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ class LeaseLockTrial {
 
   @Test
   @RequiresContainers
+  @ExtendWith(WholeMachine.class)
   void containers(Trial trial) {
     RealNodes.assertAnomaly(
         LockTrials.lease(trial.on(Clusters.containers(SYSTEM))), "stale-token-write");

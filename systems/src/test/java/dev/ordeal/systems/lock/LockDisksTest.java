@@ -8,6 +8,7 @@ import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests in simulation that a lock that syncs its write-ahead log survives disk faults, and that
  * Ordeal detects a lock that does not sync.
  */
+@Tag("slow")
 class LockDisksTest {
   private static final String SYSTEM = "lock-fenced";
   private static final int SEEDS = Integer.getInteger("ordeal.disks", 1);

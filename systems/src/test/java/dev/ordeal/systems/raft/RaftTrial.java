@@ -44,6 +44,7 @@ class RaftTrial {
   }
 
   @Test
+  @Tag("long")
   void simulated_on_disks_that_lose_power(Trial trial) {
     RaftTrials.onDisks(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Regression tests of the replicated store, as exploration printed them. */
+@Tag("long")
 @ExtendWith(OrdealExtension.class)
-@Tag("slow")
 class ExploredFailuresTest {
 
   @Test

@@ -48,11 +48,20 @@ class AtomicRingTrial {
     RealNodes.seed().assertValid(RingTrials.atomic(ring, plan));
   }
 
+  /** Applies the partitions under which the sloppy ring fails. */
   @Test
   @RequiresContainers
   @ExtendWith(WholeMachine.class)
   @Tag("slow")
   void containers(Trial trial) {
+    RealNodes.seed().assertValid(RingTrials.sloppy(trial.on(Clusters.containers(SYSTEM))));
+  }
+
+  @Test
+  @RequiresContainers
+  @ExtendWith(WholeMachine.class)
+  @Tag("long")
+  void containers_under_overlapping_faults(Trial trial) {
     var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
     RealNodes.seed().assertValid(onRealNodes(ring));
   }
@@ -71,17 +80,20 @@ class AtomicRingTrial {
   }
 
   @Test
+  @Tag("long")
   void simulated_with_members_that_change_behind_the_back_of_others(Trial trial) {
     var ring = Clusters.simulated(SYSTEM, RingTrials.SELDOM_GOSSIP);
     RingTrials.comings(trial.on(RingTrials.changingMeanwhile(ring))).run().assertValid();
   }
 
   @Test
+  @Tag("long")
   void simulated_with_proposers_that_learn_late_what_became_of_it(Trial trial) {
     RingTrials.retries(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }
 
   @Test
+  @Tag("long")
   void simulated_on_disks_that_lose_power(Trial trial) {
     RingTrials.onDisks(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }

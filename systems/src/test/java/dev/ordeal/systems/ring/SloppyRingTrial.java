@@ -7,6 +7,7 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
+import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,12 +33,14 @@ class SloppyRingTrial {
 
   @Test
   @RequiresContainers
+  @ExtendWith(WholeMachine.class)
   @Tag("slow")
   void containers(Trial trial) {
     RealNodes.assertAnomaly(exposing(trial, Clusters.containers(SYSTEM)), "stale-read");
   }
 
   @Test
+  @Tag("long")
   void simulated_with_clocks_that_differ(Trial trial) {
     convictOfClocks(trial.on(Clusters.simulated(SYSTEM)));
   }

@@ -120,6 +120,7 @@ class PastTheProxiesTest {
   }
 
   @Test
+  @Tag("long")
   void one_node_alone_that_does_so_is_told_by_name(Trial trial) {
     var halves = partitioned(trial, partition(Shape.HALVES));
     assertThat(message(halves.on(nodes(Set.of("n3")))))
@@ -136,6 +137,7 @@ class PastTheProxiesTest {
   }
 
   @Test
+  @Tag("long")
   void a_plan_may_say_that_it_is_meant(Trial trial) {
     var meant = partition(Shape.HALVES).withoutTraffic();
     RealNodes.seed().assertValid(partitioned(trial, meant).on(nodes(Set.of("n2", "n3"))));

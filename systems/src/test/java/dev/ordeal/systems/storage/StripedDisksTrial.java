@@ -3,6 +3,7 @@ package dev.ordeal.systems.storage;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ class StripedDisksTrial extends ConvictedInEveryWorld {
   }
 
   @Test
+  @Tag("long")
   void simulated_flipped_bytes_are_read_as_data(Trial trial) {
     DiskTrials.rot(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("thin-air-read");
   }

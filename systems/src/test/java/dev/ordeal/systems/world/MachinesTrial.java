@@ -106,6 +106,7 @@ class MachinesTrial {
   }
 
   @Test
+  @Tag("long")
   void simulated(Trial trial) {
     all_simulated(Kind.LOCK, trial);
   }

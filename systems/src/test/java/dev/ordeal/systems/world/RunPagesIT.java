@@ -27,6 +27,7 @@ import org.openqa.selenium.logging.LogType;
  * Opens the HTML report of one simulated run of each family of systems in a real browser. It is
  * skipped if the browser is missing.
  */
+@Tag("long")
 @Tag("browser")
 class RunPagesIT {
   private static final long SEED = 1;
@@ -95,7 +96,6 @@ class RunPagesIT {
     look(report(trial, folder));
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Copies each project in {@code examples}, as a user would, and runs it on this build's jars. The
@@ -20,16 +22,40 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExamplesIT {
   private static final List<String> APPLICATIONS = List.of("booking", "shop");
 
-  static List<String> examples() throws IOException {
+  /** The manual's tutorials take their code from these, so every CI build runs them. */
+  private static final List<String> TUTORIALS = List.of("orders", "simulation");
+
+  static List<String> others() throws IOException {
     try (Stream<Path> files = Files.list(Example.ALL)) {
       var names = files.filter(Files::isDirectory).map(f -> "" + f.getFileName());
-      return names.filter(name -> !APPLICATIONS.contains(name)).sorted().toList();
+      return names
+          .filter(name -> !APPLICATIONS.contains(name) && !TUTORIALS.contains(name))
+          .sorted()
+          .toList();
     }
   }
 
   @ParameterizedTest
-  @MethodSource("examples")
-  void every_test_of_an_example_passes(String name) throws IOException, InterruptedException {
+  @FieldSource("TUTORIALS")
+  void every_test_of_a_tutorial_passes(String name) throws IOException, InterruptedException {
+    assertPasses(name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("others")
+  @Tag("long")
+  void every_test_of_another_example_passes(String name) throws IOException, InterruptedException {
+    assertPasses(name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"counter", "shop"})
+  void an_example_that_the_guide_quotes_compiles(String name)
+      throws IOException, InterruptedException {
+    Example.copy(name).assertCompiles();
+  }
+
+  private static void assertPasses(String name) throws IOException, InterruptedException {
     var example = Example.copy(name);
     String tests = example.sources("Test");
     if (tests.contains("@RequiresContainers")) {
@@ -39,11 +65,5 @@ class ExamplesIT {
       Programs.assumeInstalled();
     }
     example.assertTestsPass(Map.of());
-  }
-
-  @ParameterizedTest
-  @FieldSource("APPLICATIONS")
-  void an_application_compiles(String name) throws IOException, InterruptedException {
-    Example.copy(name).assertCompiles();
   }
 }

@@ -21,8 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * the module's test class path. Maven cannot run one class without building its module again.
  */
 public final class LongTests {
-  /** The same tags as in the profile {@code trials}. */
-  private static final String TAGS = "long | real";
+  private static final String TAGS = "long | real | property";
 
   private LongTests() {}
 
@@ -54,7 +53,7 @@ public final class LongTests {
     var request =
         request()
             .selectors(selectClasspathRoots(Set.of(folder)))
-            .filters(includeClassNamePatterns("[^$]*(IT|Trial)"));
+            .filters(includeClassNamePatterns("[^$]*(IT|Trial|Test)"));
     TestPlan plan = LauncherFactory.create().discover(request.build());
     return plan.getRoots().stream()
         .flatMap(engine -> plan.getChildren(engine).stream())

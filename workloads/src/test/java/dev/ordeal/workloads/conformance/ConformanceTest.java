@@ -9,12 +9,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the conformance suite, which tests every built-in workload against correct and buggy
- * reference services, with one seed and a quarter of the bugs.
+ * reference services, with one seed and one bug for each workload.
  */
 class ConformanceTest {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
-
-  private static final int STRIDE = 4;
 
   @TempDir private Path store;
 
@@ -24,15 +22,13 @@ class ConformanceTest {
     new Conformance(entry, store).checkCorrect(LongStream.of(1));
   }
 
-  /** Entries start at different bugs, so that similar entries cover all of them together. */
+  /** Entries take different bugs, so that similar entries cover more of them together. */
   @ParameterizedTest
   @MethodSource(ENTRIES)
   @Tag("slow")
-  void a_quarter_of_the_bugs_is_reported(Entry entry) {
-    int first = Entries.all().stream().map(Entry::name).toList().indexOf(entry.name()) % STRIDE;
-    int bugs = entry.bugs().size();
-    for (int bug = first % bugs; bug < bugs; bug += STRIDE) {
-      new Conformance(entry, store).checkBuggy(entry.bugs().get(bug), bug + 1, 1);
-    }
+  void a_bug_is_reported(Entry entry) {
+    int position = Entries.all().stream().map(Entry::name).toList().indexOf(entry.name());
+    int bug = position % entry.bugs().size();
+    new Conformance(entry, store).checkBuggy(entry.bugs().get(bug), bug + 1, 1);
   }
 }

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class RecoveryChecksTest {
 
   @ParameterizedTest
   @MethodSource("entries")
+  @Tag("long")
   void the_checks_do_not_disturb_a_correct_service(Entry entry) {
     Entry stepped =
         entry.adjusting(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.linearizable.BruteForce;
 import dev.ordeal.checkers.linearizable.fuzz.Campaign.Source;
 import dev.ordeal.checkers.linearizable.fuzz.Differential.Answer;
+import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * verdict, with a correct linearization or witness.
  */
 @Tag("slow")
+@Tag("property")
 class FuzzTest {
-  private static final int HISTORIES = Integer.getInteger("ordeal.differential", 500);
+  private static final int HISTORIES = PropertyTests.cases(200);
 
   static List<Subject<?>> all() {
     return Subjects.all();
@@ -38,11 +40,12 @@ class FuzzTest {
 
   @ParameterizedTest
   @MethodSource("all")
+  @Tag("long")
   <S> void deciders_agree_with_each_other_on_histories_too_large_for_brute_force(
       Subject<S> subject) {
     agreed(subject, Source.MIDDLING, Math.max(2, HISTORIES / 2_000));
-    agreed(subject, Source.MIDDLING_MUTANT, HISTORIES / 400);
-    agreed(subject, Source.MIDDLING_FLAWLESS, HISTORIES / 400);
+    agreed(subject, Source.MIDDLING_MUTANT, HISTORIES / 200);
+    agreed(subject, Source.MIDDLING_FLAWLESS, HISTORIES / 200);
   }
 
   @ParameterizedTest

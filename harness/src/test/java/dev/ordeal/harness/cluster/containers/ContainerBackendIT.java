@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests behaviour specific to the container backend, such as mapped ports, container logs and
  * startup failures.
  */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class ContainerBackendIT {

@@ -30,6 +30,7 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Tests the images, user-defined containers and files from which container nodes are created. */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class ContainerImagesIT {

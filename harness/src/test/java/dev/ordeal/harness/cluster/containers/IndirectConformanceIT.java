@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
  * Runs the conformance tests in indirect mode, in which the test cannot reach the addresses of
  * containers, as with Docker Desktop and with rootless and remote engines.
  */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class IndirectConformanceIT extends ContainersConformance {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the containers and the network of a killed test process are removed, by its reaper or
  * by a later sweep.
  */
+@Tag("long")
 @RequiresContainers
 @ExtendWith(Alone.class)
 @Tag("engine")

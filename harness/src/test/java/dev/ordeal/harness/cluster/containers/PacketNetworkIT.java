@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests on the container backend. */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class PacketNetworkIT extends PacketConformance {
@@ -20,7 +21,6 @@ class PacketNetworkIT extends PacketConformance {
   }
 
   @Test
-  @Tag("long")
   void a_partition_takes_effect_after_each_of_twenty_restarts() throws Exception {
     assertNoGapInRestarts(20);
   }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
 /** Tests the sidecars of {@code packets()} with unusual nodes, images and failures. */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class SidecarIT {

@@ -93,6 +93,7 @@ class DiskOrphansTest {
   }
 
   @Test
+  @Tag("long")
   void killing_the_server_and_then_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter(
         (owner, server) -> {
@@ -121,6 +122,7 @@ class DiskOrphansTest {
   }
 
   @Test
+  @Tag("long")
   void terminating_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter(
         (owner, server) -> {
@@ -131,6 +133,7 @@ class DiskOrphansTest {
   }
 
   @Test
+  @Tag("long")
   void interrupting_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter(
         (owner, server) -> {

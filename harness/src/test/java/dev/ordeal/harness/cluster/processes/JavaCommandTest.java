@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class JavaCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_classes_of_a_program_are_archived_once_and_mapped_whatever_its_properties_say()
       throws Exception {
     var command = fresh();
@@ -90,6 +92,7 @@ class JavaCommandTest {
   }
 
   @Test
+  @Tag("long")
   void a_damaged_archive_keeps_no_node_from_starting() throws Exception {
     var command = fresh();
     logOfARun(command);
@@ -101,6 +104,7 @@ class JavaCommandTest {
   }
 
   @Test
+  @Tag("long")
   void a_cache_that_was_cleared_keeps_no_node_from_starting() throws Exception {
     var command = fresh();
     logOfARun(command);

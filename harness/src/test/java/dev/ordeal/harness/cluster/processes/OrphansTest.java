@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -109,6 +110,7 @@ class OrphansTest {
   }
 
   @Test
+  @Tag("long")
   void terminating_the_owner_leaves_no_node_and_no_data() throws Exception {
     assertGone(
         childrenAfter(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the packet filter conformance tests on child processes that each have their own network
  * address.
  */
+@Tag("slow")
 class ProcessPacketsTest extends PacketConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(ProcessBackend.of(3, TestNodes.command()).packets());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests in a user namespace, even if the user is root. */
-@Tag("slow")
+@Tag("long")
 class UserNamespacePacketsTest extends PacketConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(ProcessBackend.of(3, TestNodes.command()).packets());

@@ -24,6 +24,7 @@ import org.springframework.boot.loader.launch.JarLauncher;
 import org.xerial.snappy.Snappy;
 
 /** Runs an application in each of the forms in which it may be built. */
+@Tag("long")
 @Tag("engine")
 class ApplicationIT {
   private static final List<Path> LIBRARIES =
@@ -41,7 +42,6 @@ class ApplicationIT {
 
   @Test
   @RequiresContainers
-  @Tag("long")
   void a_jar_runs_with_the_libraries_and_folders_that_its_manifest_names() throws IOException {
     Path lib = Files.createDirectories(folder.resolve("lib"));
     var entries = new ArrayList<>(List.of("classes/"));
@@ -61,7 +61,6 @@ class ApplicationIT {
 
   @Test
   @RequiresContainers
-  @Tag("long")
   void a_main_class_runs_in_a_container_with_its_class_path() throws IOException {
     var image = JavaImage.of(NativeCaller.class).without("h2");
 

@@ -104,6 +104,7 @@ class ComposeIT {
   }
 
   @Test
+  @Tag("long")
   void a_trial_changes_only_its_own_copy_of_a_bind_mount() throws IOException {
     Path data = Files.createDirectories(folder.resolve("files/inner")).getParent();
     Files.writeString(data.resolve("inner/kept.txt"), "original");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the keys of a Compose file on the running containers of one cluster. */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

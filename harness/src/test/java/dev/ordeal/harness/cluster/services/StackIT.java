@@ -107,6 +107,7 @@ class StackIT {
   }
 
   @Test
+  @Tag("long")
   void a_restart_runs_the_wait_strategy_and_a_failed_wait_keeps_the_log() throws IOException {
     var responses = new CopyOnWriteArrayList<String>();
     var strategy =
@@ -139,6 +140,7 @@ class StackIT {
   }
 
   @Test
+  @Tag("long")
   void a_jvm_is_dumped_in_an_image_without_tools() throws IOException {
     var reduced = Callers.container("reduced", 8081).environment("JAVA_TOOL_OPTIONS", "-Xrs");
     var stack = Stack.of(Callers.container("app", 8080), reduced);

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests supplied certificates, and the mistakes in declaring an HTTPS service. */
+@Tag("slow")
 class TlsCertificateTest {
   private static final TlsCertificate OF_STUB = TlsCertificate.generate();
   private static final TlsCertificate OF_LINK = TlsCertificate.generate("pay");

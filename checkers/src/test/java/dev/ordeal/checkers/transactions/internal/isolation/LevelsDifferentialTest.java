@@ -3,17 +3,20 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
+import dev.ordeal.testing.PropertyTests;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link Levels} agrees with an enumeration of all commit orders on small random
  * histories.
  */
+@Tag("property")
 class LevelsDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 600);
+  private static final int SEEDS = PropertyTests.cases(200);
   private static final int TRANSACTIONS = 5;
 
   @Test

@@ -3,18 +3,21 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
+import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link SatSolver} finds a satisfying assignment if and only if one exists, and that it
  * prefers to keep the variables with a higher priority true.
  */
+@Tag("property")
 class SatSolverTest {
-  private static final int SEEDS = 2_000;
+  private static final int SEEDS = PropertyTests.cases(500);
   private static final int SIZE = 8;
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pulls from a slow registry on loopback, which requires an engine on this machine. */
+@Tag("long")
 @RequiresContainers
 @Tag("engine")
 class SlowPullIT {
@@ -44,7 +45,6 @@ class SlowPullIT {
   }
 
   @Test
-  @Tag("long")
   void a_pull_outlasts_the_default_timeout() throws IOException {
     assertPulled(new Images(Engine.find()), ofSeconds(45));
   }
