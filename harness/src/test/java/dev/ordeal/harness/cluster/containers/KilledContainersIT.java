@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,11 +49,14 @@ class KilledContainersIT extends KilledTrials {
           await("namespaces whose packets are dropped")
               .atMost(RunningTrial.PATIENCE)
               .until(() -> filteredNamespaces(trial, docker), found -> !found.isEmpty());
+      // The kernel reuses the number of a namespace, so identify each by its processes.
+      var processes = processesIn(filtered);
+      assertThat(processes).isNotEmpty();
       trial.end(signal);
       await()
           .atMost(RunningTrial.PATIENCE)
           .untilAsserted(() -> assertThat(left(trial, docker)).isEmpty());
-      assertThat(namespaces()).doesNotContainAnyElementsOf(filtered);
+      assertThat(processes).noneMatch(ProcessHandle::isAlive);
     }
   }
 
@@ -108,20 +112,20 @@ class KilledContainersIT extends KilledTrials {
   }
 
   /**
-   * Returns all network namespaces in use. Filter rules disappear with their namespace, and a
-   * namespace disappears with its last process.
+   * Returns the processes in some network namespaces. Filter rules disappear with their namespace,
+   * and a namespace disappears with its last process.
    */
-  private static Set<String> namespaces() throws IOException {
-    var all = new TreeSet<String>();
-    try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
-      for (Path process : processes) {
-        try {
-          all.add(namespace(process));
-        } catch (IOException gone) {
-          // The process has exited.
+  private static List<ProcessHandle> processesIn(Set<String> namespaces) {
+    var found = new ArrayList<ProcessHandle>();
+    for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+      try {
+        if (namespaces.contains(namespace(Path.of("/proc/" + process.pid())))) {
+          found.add(process);
         }
+      } catch (IOException gone) {
+        // The process has exited.
       }
     }
-    return all;
+    return found;
   }
 }
