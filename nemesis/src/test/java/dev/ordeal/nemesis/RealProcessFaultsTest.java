@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class RealProcessFaultsTest extends RealFaults {
 
@@ -97,7 +98,6 @@ class RealProcessFaultsTest extends RealFaults {
   }
 
   @Test
-  @Tag("slow")
   void a_crash_loop_kills_again_and_again() throws Exception {
     var fault = Fault.crashLoop(Targets.named("n1"));
     var nemesis = nemesis(fault);

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the timing and targets of Poisson, mixed, rolling, flapping, swizzle and phased plans. */
+@Tag("slow")
 class RhythmTest {
   @TempDir private Path folder;
   private Rehearsal rehearsal;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that history files from other tools, with their own operation names, formats and encodings,
  * get the right verdict or an error that explains what could not be read.
  */
+@Tag("slow")
 class FilesOfOthersTest {
   private static final Path FILES = Path.of("src/test/resources/files");
 
