@@ -39,7 +39,8 @@ import java.util.Map;
  * with a loop.
  *
  * <p>The checker learns from the injected faults when each link was intact. A restarted node counts
- * as recovered when it accepts connections. During any fault other than a partition, a crash or a
+ * as recovered when it accepts connections. Only partitions, and faults that stop or pause nodes
+ * until their heal, have a known effect. During any other fault, including a bounce and a timed
  * pause, the topology is unknown, and failures are no violation.
  *
  * <p>Clients only sample the routes, so the check has a resolution of half the time bound. The
@@ -59,9 +60,10 @@ import java.util.Map;
  * </ul>
  *
  * <p>While the topology is unknown, a pair without a success for longer than the deadline makes the
- * run inconclusive, unless an active fault explains it. A fault explains it if the fault can break
- * links or stop nodes, and neighbours that it affects failed to reach each other at that time. A
- * clock fault explains nothing.
+ * run inconclusive, unless the faults visibly broke every path. A link is visibly broken while a
+ * fault acts on it or can stop one of its nodes, and these nodes fail to reach each other. Any
+ * delay can break a link in this sense, because the checker does not know the system's timeouts. A
+ * clock fault breaks no link.
  */
 public final class Routes {
   private static final Duration SLOWEST_PACE = Duration.ofMillis(5);

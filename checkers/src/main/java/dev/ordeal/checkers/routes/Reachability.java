@@ -57,7 +57,7 @@ record Reachability(Mesh mesh, long within) {
     if (proven.isEmpty()) {
       var baseline = Loss.of(all.stream().filter(one -> one.rest().faults().isEmpty()).toList());
       return new RouteEvidence(mesh, within, loss, baseline)
-          .verdict(routes, PartialFaults.of(history, faults, mesh, tries));
+          .verdict(routes, new PartialFaults(history, faults, mesh, tries));
     }
     var findings = new Findings();
     proven.forEach(one -> findings.add(one.route.pair(), "unreachable", () -> anomaly(one)));

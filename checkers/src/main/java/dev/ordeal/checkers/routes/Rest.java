@@ -30,7 +30,7 @@ import java.util.Set;
  * @param faults the active faults, in the order in which they began
  */
 record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFault> faults) {
-  private static final String CLIENTS = "clients";
+  static final String CLIENTS = "clients";
 
   /** Returns the stable periods of a history under the given faults, in order. */
   static List<Rest> of(History history, List<AppliedFault> faults, Mesh mesh) {
@@ -56,11 +56,16 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
         changes.add(new Interval(fault.began().time(), fault.applied().time()));
         changes.add(new Interval(fault.healing().time(), restarted(history, fault)));
       } else {
-        changes.add(new Interval(fault.began().time(), restarted(history, fault)));
+        changes.add(span(history, fault));
       }
     }
     changes.sort(Comparator.comparingLong(Interval::begin));
     return changes;
+  }
+
+  /** Returns the time from the start of a fault's injection until its heal was complete. */
+  static Interval span(History history, AppliedFault fault) {
+    return new Interval(fault.began().time(), restarted(history, fault));
   }
 
   /**

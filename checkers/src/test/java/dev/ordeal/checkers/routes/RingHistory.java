@@ -72,6 +72,12 @@ final class RingHistory {
     return lossy(pair, from, to).replace(pair.replace('>', '-'), "-");
   }
 
+  /** Returns the events of a pair that is tried every 100 ms, and always succeeds. */
+  static String succeeding(String pair, long from, long to) {
+    String path = pair.substring(pair.indexOf('>') + 1);
+    return failing(pair, from, to).replace(" -;", " " + path + ";");
+  }
+
   private static long time(String[] event) {
     return Long.parseLong(event[0]);
   }

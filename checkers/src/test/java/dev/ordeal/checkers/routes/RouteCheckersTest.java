@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.routes;
 
 import static dev.ordeal.checkers.routes.RingHistory.failing;
+import static dev.ordeal.checkers.routes.RingHistory.succeeding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -107,6 +108,51 @@ class RouteCheckersTest {
     assertValid(judged(outage + "900 full-disk n4; 5500 free-disk n4"));
     assertInconclusive(judged(outage + "900 full-disk n2; 5500 free-disk n2"), "the full-disk");
     assertInconclusive(judged(outage + "900 bump-clock n4; 5500 reset-clock n4"), "the bump-clock");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The slow link is next to the one that fails.
+    "n4>n1, 900 slow n3|n4; 5500 heal-slow n3|n4",
+    // A slow client link breaks no link between nodes.
+    "n4>n1, 900 slow n4|clients; 5500 heal-slow n4|clients",
+    // The link is broken, but the route does not need it.
+    "n2>n3, 900 slow n2|n3; 5500 heal-slow n2|n3",
+    "n2>n3, 900 full-disk n2; 5500 free-disk n2",
+    // The fault that can break the link covers only a part of the outage.
+    "n4>n3, 900 bump-clock n4; 1000 slow n3|n4; 2000 heal-slow n3|n4; 5500 reset-clock n4"
+  })
+  void a_fault_explains_only_the_paths_and_times_that_it_broke(String neighbours, String faults) {
+    String outage = failing("n1>n3", 1100, 5000) + failing(neighbours, 1100, 5000);
+    assertInconclusive(judged(STORY + HARMLESS + outage + faults), "n1 did not reach n3");
+  }
+
+  @Test
+  void a_link_that_works_again_no_longer_explains_an_outage() {
+    String events = STORY + HARMLESS + "900 full-disk n4; 5500 free-disk n4; ";
+    String link = failing("n4>n3", 1100, 2500) + succeeding("n4>n3", 2500, 5000);
+    assertInconclusive(judged(events + link + failing("n1>n3", 1100, 5000)), "the full-disk");
+    assertValid(
+        judged(events + link + failing("n1>n3", 1100, 3500) + succeeding("n1>n3", 3500, 5000)));
+  }
+
+  @Test
+  void a_broken_link_explains_no_outage_while_a_detour_works() {
+    String events =
+        HARMLESS + failing("n1>n2", 1100, 5000) + "1000 slow n1|n2; 5000 heal-slow n1|n2; ";
+    assertInconclusive(judged(events), "n1 did not reach n2");
+    String detour = failing("n4>n3", 1100, 5000) + "1002 slow n3|n4; 5002 heal-slow n3|n4";
+    assertValid(judged(events + detour));
+  }
+
+  @Test
+  void a_slow_client_link_explains_outages_only_if_the_node_does_not_respond() {
+    String events =
+        HARMLESS
+            + failing("n1>n3", 1100, 5000)
+            + "1000 slow n1|clients; 5000 heal-slow n1|clients; ";
+    assertValid(judged(events + failing("n1>n1", 1100, 5000)));
+    assertInconclusive(judged(events + succeeding("n1>n1", 1100, 5000)), "n1 did not reach n3");
   }
 
   @Test
