@@ -38,6 +38,9 @@ final class SimulatedRestarts implements Supervision {
   public void beginFinalHeal(Duration recovery) {
     isFinalHeal = true;
     cluster.links().flush();
+    cluster
+        .nodes()
+        .forEach(node -> cluster.member(node).connections().forEach(SimulatedRpc::flush));
   }
 
   @Override

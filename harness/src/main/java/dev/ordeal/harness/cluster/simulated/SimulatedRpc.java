@@ -23,9 +23,11 @@ final class SimulatedRpc implements Rpc {
   private final Member node;
   private final String name;
   private final List<Call> waiting = new ArrayList<>(2);
+  private final List<Transit> inFlight = new ArrayList<>(2);
   private long lastId;
   private long lastRequestAt;
   private long lastAnswerAt;
+  private boolean wasSlowed;
   private boolean closed;
 
   SimulatedRpc(SimulatedCluster cluster, Member node, String name) {
@@ -58,7 +60,7 @@ final class SimulatedRpc implements Rpc {
     long now = cluster.now();
     cluster.links().clientsSpeak(node, false);
     var cut = cluster.links().clientsCut(node, false);
-    long slowness = cluster.links().clientsDelay(node, false, request);
+    long slowness = slowness(false, request);
     lastRequestAt = Math.max(lastRequestAt, now + cluster.clientLatency() + slowness);
     var sent = cluster.tracer().sends(name, node.name(), request);
     if (life == null || cut != null) {
@@ -67,7 +69,7 @@ final class SimulatedRpc implements Rpc {
     if (life == null || cut == Cut.REFUSE) {
       back(lastRequestAt, new Lost(null, ErrorCodes.TEMPORARILY_UNAVAILABLE, call));
     } else if (cut == null) {
-      cluster.schedule(lastRequestAt - now, new Request(life, request, sent));
+      transmit(lastRequestAt, new Request(life, request, sent));
     }
     return call.answer;
   }
@@ -75,7 +77,34 @@ final class SimulatedRpc implements Rpc {
   /** Schedules an event for the client, after all that is already in flight to it. */
   private void back(long from, Event event) {
     lastAnswerAt = Math.max(lastAnswerAt, from + cluster.clientLatency());
-    cluster.schedule(lastAnswerAt - cluster.now(), event);
+    transmit(lastAnswerAt, event);
+  }
+
+  private long slowness(boolean back, PlainMap body) {
+    long delay = cluster.links().clientsDelay(node, back, body);
+    wasSlowed |= delay > 0;
+    return delay;
+  }
+
+  private void transmit(long arrival, Event event) {
+    var transit = new Transit(event);
+    inFlight.add(transit);
+    cluster.schedule(arrival - cluster.now(), transit);
+  }
+
+  /** Delivers everything in flight now, if a fault has slowed it; see {@link Links#flush}. */
+  void flush() {
+    if (wasSlowed) {
+      wasSlowed = false;
+      lastRequestAt = cluster.now();
+      lastAnswerAt = cluster.now();
+      var slowed = List.copyOf(inFlight);
+      inFlight.clear();
+      for (Transit transit : slowed) {
+        cluster.cancel(transit);
+        transmit(cluster.now(), transit.event);
+      }
+    }
   }
 
   /** Delivers a response. It is dropped if it comes from a node other than the connected one. */
@@ -83,8 +112,7 @@ final class SimulatedRpc implements Rpc {
     cluster.links().clientsSpeak(from, true);
     var sent = cluster.tracer().sends(from.name(), name, body);
     if (from == node && cluster.links().clientsCut(node, true) == null) {
-      long slowness = cluster.links().clientsDelay(node, true, body);
-      back(cluster.now() + slowness, new Answer(body, sent));
+      back(cluster.now() + slowness(true, body), new Answer(body, sent));
     } else {
       cluster
           .tracer()
@@ -124,6 +152,21 @@ final class SimulatedRpc implements Rpc {
     boolean isUnsent = code == ErrorCodes.TEMPORARILY_UNAVAILABLE;
     var cause = isUnsent ? FailureCause.NOT_SENT : FailureCause.NO_RESPONSE;
     return new RpcException(isUnsent, code, cause, text);
+  }
+
+  /** An event on its way through the connection. */
+  private final class Transit extends Event {
+    private final Event event;
+
+    Transit(Event event) {
+      this.event = event;
+    }
+
+    @Override
+    void fire() {
+      inFlight.remove(this);
+      event.fire();
+    }
   }
 
   /** A call in flight. As an event, it is the call's timeout. */

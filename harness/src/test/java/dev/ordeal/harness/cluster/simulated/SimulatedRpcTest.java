@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.client.RpcException;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +104,23 @@ class SimulatedRpcTest {
     }
     nodes.run(SECOND);
     assertThat(nodes.seen("n1")).isEqualTo(sent);
+  }
+
+  @Test
+  void the_final_heal_delivers_slowed_requests_in_order() {
+    var rpc = nodes.node("n1").rpc();
+    var network = nodes.cluster().capability(Network.class).orElseThrow();
+    network.impose(
+        Set.of(new Link(Network.CLIENTS, "n1")),
+        new Network.Disturbance.Slowed(Duration.ofHours(1), Duration.ZERO));
+    rpc.call(Map.of("type", "say", "text", "slowed"), SECOND);
+    nodes.run(SECOND);
+    nodes.cluster().capability(Supervision.class).orElseThrow().beginFinalHeal(SECOND);
+    network.heal();
+    var next = rpc.call(Map.of("type", "say", "text", "next"), SECOND);
+    nodes.run(SECOND);
+    assertThat(next.toCompletableFuture()).isCompleted();
+    assertThat(nodes.seen("n1")).containsExactly("slowed", "next");
   }
 
   @Test
