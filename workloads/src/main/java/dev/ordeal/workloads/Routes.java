@@ -39,9 +39,10 @@ import java.util.Map;
  * with a loop.
  *
  * <p>The checker learns from the injected faults when each link was intact. A restarted node counts
- * as recovered when it accepts connections. Only partitions, and faults that stop or pause nodes
- * until their heal, have a known effect. During any other fault, including a bounce and a timed
- * pause, the topology is unknown, and failures are no violation.
+ * as recovered when it accepts connections, and a delayed link when its ends reach each other
+ * again. Only partitions, and faults that stop or pause nodes until their heal, have a known
+ * effect. During any other fault, including a bounce and a stall, the topology is unknown, and
+ * failures are no violation.
  *
  * <p>Clients only sample the routes, so the check has a resolution of half the time bound. The
  * <em>deadline</em> is one and a half times the bound. A valid verdict needs a fault that forces a
@@ -59,11 +60,10 @@ import java.util.Map;
  *       a significance of 1 %.
  * </ul>
  *
- * <p>While the topology is unknown, a pair without a success for longer than the deadline makes the
- * run inconclusive, unless the faults visibly broke every path. A link is visibly broken while a
- * fault acts on it or can stop one of its nodes, and these nodes fail to reach each other. Any
- * delay can break a link in this sense, because the checker does not know the system's timeouts. A
- * clock fault breaks no link.
+ * <p>While the topology is unknown or keeps changing, an outage makes the run inconclusive if one
+ * path seemed intact for as long as the deadline. Apart from the known effects, a path counts as
+ * broken only while a fault visibly keeps one of its nodes from responding to clients. A slow or
+ * lossy link between nodes never counts as broken, because a routing bug looks the same.
  */
 public final class Routes {
   private static final Duration SLOWEST_PACE = Duration.ofMillis(5);

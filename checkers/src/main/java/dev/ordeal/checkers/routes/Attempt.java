@@ -43,8 +43,8 @@ record Attempt(String from, String to, boolean isReached, List<String> way, Op a
     return way.stream().filter(node -> !seen.add(node)).findFirst();
   }
 
-  boolean overlaps(Interval interval) {
-    return interval.overlaps(new Interval(begin(), end()));
+  Interval time() {
+    return new Interval(begin(), end());
   }
 
   long begin() {

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
-import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -49,15 +48,17 @@ record Reachability(Mesh mesh, long within) {
         .forEach(
             one ->
                 tries.computeIfAbsent(new Pair(one.from(), one.to()), any -> new Tries()).add(one));
-    List<AppliedFault> faults = FaultTimeline.inferred(history).faults();
-    List<Route> all = Route.of(Rest.of(history, faults, mesh), tries);
+    var run = new Interval(0, history.time(history.size() - 1));
+    List<ActiveFault> faults = ActiveFault.in(history, tries);
+    List<Rest> rests = Rest.of(run, faults, mesh);
+    List<Route> all = Route.of(rests, tries);
     var loss = Loss.of(all);
     var routes = all.stream().filter(route -> route.rest().length() > within).toList();
     List<Silence> proven = proven(routes, loss);
     if (proven.isEmpty()) {
       var baseline = Loss.of(all.stream().filter(one -> one.rest().faults().isEmpty()).toList());
       return new RouteEvidence(mesh, within, loss, baseline)
-          .verdict(routes, new PartialFaults(history, faults, mesh, tries));
+          .verdict(routes, new UnstablePeriods(run, rests, faults, mesh, tries));
     }
     var findings = new Findings();
     proven.forEach(one -> findings.add(one.route.pair(), "unreachable", () -> anomaly(one)));

@@ -21,11 +21,11 @@ record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt>
 
   private static List<Route> of(Rest rest, Map<Pair, Tries> tries) {
     var routes = new ArrayList<Route>();
-    var nodes = rest.whole().neighbours().keySet();
+    var nodes = rest.topology().whole().neighbours().keySet();
     for (String from : nodes) {
       for (String to : nodes) {
         var pair = new Pair(from, to);
-        List<String> path = rest.way(pair);
+        List<String> path = rest.topology().way(pair);
         if (!path.isEmpty()) {
           Tries own = tries.getOrDefault(pair, new Tries());
           routes.add(new Route(rest, pair, path, own, own.inside(rest)));
@@ -53,12 +53,6 @@ record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt>
                 new Interval(
                     i == 0 ? rest.begin() : ends[i - 1], i == ends.length ? rest.end() : ends[i]))
         .toList();
-  }
-
-  /** Describes an interval without a success. */
-  String describe(Interval outage) {
-    return "%s did not reach %s between %.1f s and %.1f s"
-        .formatted(pair.from(), pair.to(), outage.begin() / 1e9, outage.end() / 1e9);
   }
 
   /**

@@ -24,7 +24,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
       "give clients a timeout well below half the bound, or raise the concurrency or the pace";
 
   /** Returns the verdict, given the routes of all stable periods that outlast the time bound. */
-  Verdict verdict(List<Route> all, PartialFaults partial) {
+  Verdict verdict(List<Route> all, UnstablePeriods unstable) {
     var routes = all.stream().filter(route -> route.hops() > 0).toList();
     Optional<Link> spare = mesh.spareLink();
     long changes =
@@ -32,7 +32,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
             .map(Route::rest)
             .filter(rest -> rest.length() > deadline())
             .distinct()
-            .map(Rest::whole)
+            .map(rest -> rest.topology().whole())
             .filter(left -> spare.isPresent() ? mesh.needsDetour(left) : !left.equals(mesh))
             .count();
     if (changes == 0) {
@@ -42,13 +42,14 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
         .or(() -> first(routes, this::waited))
         .or(() -> lateFailures(routes))
         .or(() -> first(routes, route -> intermittent(route, Loss.PLAUSIBLE / routes.size())))
-        .or(() -> partial.unexplainedOutage(deadline(), baseline))
+        .or(() -> unstable.unexplainedOutage(deadline(), within / 2))
         .map(doubt -> Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt))
         .orElseGet(() -> Verdict.valid().withStats(Map.of("changes", changes)));
   }
 
   private String missingFault(Optional<Link> spare) {
-    return "no fault %s for more than %s s without another change: cut one link%s for longer"
+    return ("no fault %s for more than %s s without another change: partition one link%s for"
+            + " longer, while no other fault is active")
         .formatted(
             spare.isPresent() ? "forced a detour" : "broke a link between neighbours",
             deadline() / 1e9,
@@ -93,7 +94,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
 
   private static String tooRarely(Route route, Interval interval, String advice) {
     return "%s, although a path was intact, but tried too rarely to prove a violation: %s%s"
-        .formatted(route.describe(interval), advice, SAMPLE_MORE);
+        .formatted(route.pair().describe(interval), advice, SAMPLE_MORE);
   }
 
   /** Reports a route that may have failed after it converged, while its clients waited. */
@@ -105,7 +106,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
         .map(
             interval ->
                 "%s, and waited longer than the bound for one response: %s"
-                    .formatted(route.describe(interval), SAMPLE_MORE));
+                    .formatted(route.pair().describe(interval), SAMPLE_MORE));
   }
 
   /** Reports late failures, if there are more than random loss explains. */

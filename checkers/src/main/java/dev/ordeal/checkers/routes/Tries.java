@@ -52,6 +52,34 @@ final class Tries {
     return silences;
   }
 
+  /** Returns the completion of the first success that began after a time, or never. */
+  long reachedAfter(long time) {
+    Map.Entry<Long, Long> next = reached.higherEntry(time);
+    return next == null ? Long.MAX_VALUE : next.getValue();
+  }
+
+  /** Returns the intervals from an attempt to the next success, or else to the end of the run. */
+  List<Interval> outages(Interval run) {
+    Budget.spend(all.size());
+    var successes =
+        all.stream().filter(Attempt::isReached).map(one -> new Interval(one.end(), one.end()));
+    var outages = new ArrayList<Interval>();
+    int next = 0;
+    for (Interval gap : run.without(successes.toList())) {
+      while (next < all.size() && all.get(next).begin() < gap.begin()) {
+        next++;
+      }
+      if (next < all.size() && all.get(next).begin() < gap.end()) {
+        outages.add(new Interval(all.get(next).begin(), gap.end()));
+      }
+    }
+    return outages;
+  }
+
+  List<Attempt> all() {
+    return all;
+  }
+
   boolean isEmpty() {
     return all.isEmpty();
   }

@@ -97,62 +97,68 @@ class RouteCheckersTest {
     String throughout = failing("n1>n3", 1100, 5000);
     assertInconclusive(
         judged(STORY + HARMLESS + throughout + faults),
-        "n1 did not reach n3 between 1.0 s and 5.0 s, although a path was intact; the " + kind);
+        "n1 did not reach n3 between 1.0 s and 5.1 s, although a path seemed intact; the " + kind);
     assertValid(judged("1000 cut n1|n2; 5000 heal n1|n2; " + HARMLESS + faults));
-  }
-
-  @Test
-  void only_a_fault_that_can_break_a_link_explains_failures_between_neighbours() {
-    String outage = STORY + HARMLESS + failing("n1>n3", 1100, 5000) + failing("n4>n3", 1100, 5000);
-    assertValid(judged(outage + "900 slow n3|n4; 5500 heal-slow n3|n4"));
-    assertValid(judged(outage + "900 full-disk n4; 5500 free-disk n4"));
-    assertInconclusive(judged(outage + "900 full-disk n2; 5500 free-disk n2"), "the full-disk");
-    assertInconclusive(judged(outage + "900 bump-clock n4; 5500 reset-clock n4"), "the bump-clock");
   }
 
   @ParameterizedTest
   @CsvSource({
-    // The slow link is next to the one that fails.
+    // A routing bug can cause the same failures between neighbours as a broken link.
+    "n4>n3, 900 slow n3|n4; 5500 heal-slow n3|n4",
     "n4>n1, 900 slow n3|n4; 5500 heal-slow n3|n4",
-    // A slow client link breaks no link between nodes.
-    "n4>n1, 900 slow n4|clients; 5500 heal-slow n4|clients",
-    // The link is broken, but the route does not need it.
-    "n2>n3, 900 slow n2|n3; 5500 heal-slow n2|n3",
-    "n2>n3, 900 full-disk n2; 5500 free-disk n2",
-    // The fault that can break the link covers only a part of the outage.
-    "n4>n3, 900 bump-clock n4; 1000 slow n3|n4; 2000 heal-slow n3|n4; 5500 reset-clock n4"
+    "n4>n3, 900 full-disk n4; 5500 free-disk n4",
+    // The node does not respond, but the fault cannot stop it.
+    "n4>n4, 900 slow n4|clients; 5500 heal-slow n4|clients",
+    "n4>n4, 900 bump-clock n4; 5500 reset-clock n4",
+    // The node has stopped, but the route does not need it.
+    "n2>n2, 900 full-disk n2; 5500 free-disk n2",
+    // The fault that can stop the node covers only a part of the outage.
+    "n4>n4, 900 bump-clock n4; 1000 full-disk n4; 2000 free-disk n4; 5500 reset-clock n4"
   })
-  void a_fault_explains_only_the_paths_and_times_that_it_broke(String neighbours, String faults) {
-    String outage = failing("n1>n3", 1100, 5000) + failing(neighbours, 1100, 5000);
+  void other_failures_do_not_explain_an_outage(String pair, String faults) {
+    String outage = failing("n1>n3", 1100, 5000) + failing(pair, 1100, 5000);
+    outage += succeeding(pair, 5600, 10_000);
     assertInconclusive(judged(STORY + HARMLESS + outage + faults), "n1 did not reach n3");
   }
 
   @Test
-  void a_link_that_works_again_no_longer_explains_an_outage() {
+  void a_node_explains_an_outage_only_while_it_does_not_respond() {
     String events = STORY + HARMLESS + "900 full-disk n4; 5500 free-disk n4; ";
-    String link = failing("n4>n3", 1100, 2500) + succeeding("n4>n3", 2500, 5000);
-    assertInconclusive(judged(events + link + failing("n1>n3", 1100, 5000)), "the full-disk");
+    String node = failing("n4>n4", 1100, 2500) + succeeding("n4>n4", 2500, 5000);
+    assertInconclusive(judged(events + node + failing("n1>n3", 1100, 5000)), "the full-disk");
     assertValid(
-        judged(events + link + failing("n1>n3", 1100, 3500) + succeeding("n1>n3", 3500, 5000)));
+        judged(events + node + failing("n1>n3", 1100, 3500) + succeeding("n1>n3", 3500, 5000)));
   }
 
   @Test
-  void a_broken_link_explains_no_outage_while_a_detour_works() {
-    String events =
-        HARMLESS + failing("n1>n2", 1100, 5000) + "1000 slow n1|n2; 5000 heal-slow n1|n2; ";
-    assertInconclusive(judged(events), "n1 did not reach n2");
-    String detour = failing("n4>n3", 1100, 5000) + "1002 slow n3|n4; 5002 heal-slow n3|n4";
-    assertValid(judged(events + detour));
-  }
-
-  @Test
-  void a_slow_client_link_explains_outages_only_if_the_node_does_not_respond() {
+  void a_slow_client_link_explains_outages_only_if_nothing_succeeds() {
     String events =
         HARMLESS
+            + "1000 slow n1|clients; 5000 heal-slow n1|clients; "
+            + failing("n1>n1", 1100, 5000)
+            + failing("n1>n2", 1100, 5000)
             + failing("n1>n3", 1100, 5000)
-            + "1000 slow n1|clients; 5000 heal-slow n1|clients; ";
-    assertValid(judged(events + failing("n1>n1", 1100, 5000)));
-    assertInconclusive(judged(events + succeeding("n1>n1", 1100, 5000)), "n1 did not reach n3");
+            + succeeding("n1>n1", 5100, 10_000);
+    assertValid(judged(events + failing("n1>n4", 1100, 5000)));
+    assertInconclusive(judged(events), "n1 did not reach n1");
+  }
+
+  @Test
+  void changes_of_another_link_do_not_hide_an_outage() {
+    String flapping = "1900 cut n2|n3; 2700 heal n2|n3; 3500 cut n2|n3; 4300 heal n2|n3; ";
+    assertValid(judged("1000 cut n1|n2; 5000 heal n1|n2; " + HARMLESS + flapping));
+    assertInconclusive(
+        judged(STORY + HARMLESS + flapping + failing("n1>n3", 1100, 5000)),
+        "while the topology changed elsewhere");
+  }
+
+  @Test
+  void a_delayed_link_is_not_intact_before_its_ends_reach_each_other() {
+    String events = STORY + HARMLESS + "500 slow n3|n4; 900 heal-slow n3|n4; ";
+    String outage = failing("n1>n3", 1100, 5000);
+    String backlog = failing("n4>n3", 910, 5000);
+    assertThat(judged(events + outage).validity()).isEqualTo(Validity.INVALID);
+    assertInconclusive(judged(events + outage + backlog), "the slow fault");
   }
 
   @Test

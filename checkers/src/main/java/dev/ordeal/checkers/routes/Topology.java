@@ -1,0 +1,42 @@
+package dev.ordeal.checkers.routes;
+
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The part of a network that faults have left intact.
+ *
+ * @param whole the intact links
+ * @param unavailable the nodes that no client can contact
+ */
+record Topology(Mesh whole, Set<String> unavailable) {
+  static final String CLIENTS = "clients";
+
+  /** Returns what is left of a mesh if the targeted nodes stop and the targeted links break. */
+  static Topology of(Mesh mesh, List<FaultTargets> targets) {
+    var stopped = new HashSet<String>();
+    var broken = new HashSet<Link>();
+    for (FaultTargets one : targets) {
+      stopped.addAll(one.nodes());
+      broken.addAll(one.links());
+    }
+    var unavailable = new HashSet<>(mesh.neighbours().keySet());
+    unavailable.removeIf(node -> !stopped.contains(node) && !hasClientLink(broken, node));
+    return new Topology(
+        mesh.with((from, to) -> !stopped.contains(from) && !broken.contains(new Link(from, to))),
+        unavailable);
+  }
+
+  /** Returns whether the links include a direction between a node and its clients. */
+  static boolean hasClientLink(Set<Link> links, String node) {
+    return links.contains(new Link(CLIENTS, node)) || links.contains(new Link(node, CLIENTS));
+  }
+
+  /** Returns a shortest path that a client can test, or an empty list if there is none. */
+  List<String> way(Pair pair) {
+    return unavailable.contains(pair.from()) ? List.of() : whole.way(pair.from(), pair.to());
+  }
+}
