@@ -34,12 +34,25 @@ import java.time.Duration;
  *
  * <p>Some node must lead within the time bound, but a follower that is still restarting has the
  * whole recovery time to respond. The final phase ends early once the nodes have agreed for the
- * stability period. A run in which no fault hit a leader is inconclusive.
+ * stability period.
  *
  * <p>It does not prove a split brain if two nodes each report themselves as leader once, because
  * the first may have stepped down before the second took over. Two nodes led at once if node A
  * reports itself as leader both before and after node B does. Both of A's reports must have the
- * same term or, in a system without terms, lie within half a second of each other.
+ * same term or, in a system without terms, lie within half a second of each other. The latter
+ * assumes that two elections take longer, and does not apply if the history shows faster ones.
+ *
+ * <p>A run without a proven violation is inconclusive if:
+ *
+ * <ul>
+ *   <li>there are fewer clients than nodes, or faults were injected but forced no election;
+ *   <li>without terms, A's reports enclose B's but are too far apart for a proof;
+ *   <li>a follower repeatedly names a second leader for a term;
+ *   <li>after the final heal, the responding nodes did not agree for a second longer than the time
+ *       bound, or do not agree at the end.
+ * </ul>
+ *
+ * <p>A leader that no client can reach makes no reports, so a split brain at that time goes unseen.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);

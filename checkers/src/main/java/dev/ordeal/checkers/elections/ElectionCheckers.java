@@ -108,7 +108,7 @@ public final class ElectionCheckers {
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("safety", safety.apply(answers));
     parts.put("in the end", new LeaderInTheEnd(within).judge(reading.plain(), answers));
-    return Verdict.compose(parts).withEvidence(LeadersMet.evidence(reading.plain(), answers));
+    return Verdict.compose(parts).withEvidence(ElectionEvidence.of(reading.plain(), answers));
   }
 
   private static boolean isAnswer(@Nullable Object value) {

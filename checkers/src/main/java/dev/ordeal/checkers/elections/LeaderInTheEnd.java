@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,10 +31,13 @@ import java.util.stream.Stream;
  * after the deadline. A node that reports no leader does not disagree, because some systems notify
  * only the leader.
  *
+ * <p>A slow node delays that decision. The verdict is therefore inconclusive if the nodes that did
+ * respond lacked an agreement for longer than the bound, or at the end of the history.
+ *
  * @param within the time bound in nanoseconds
  */
 record LeaderInTheEnd(long within) {
-  /** For how long after the deadline requests to the leader may fail, in nanoseconds. */
+  /** How long after the deadline clients may first see the leader, in nanoseconds. */
   private static final long GRACE = Duration.ofSeconds(1).toNanos();
 
   Verdict judge(History history, List<Answer> answers) {
@@ -45,31 +49,26 @@ record LeaderInTheEnd(long within) {
     }
     Op heal = history.get(begin.getAsInt());
     var nodes = answers.stream().map(Answer::node).collect(Collectors.toCollection(TreeSet::new));
-    var unreachable = unreachableLeader(history, heal, answers);
-    if (unreachable.isPresent()) {
-      // With fewer clients than nodes, a client may have moved to the leader only then.
-      return FinalHeal.in(history).filter(recorded -> recorded.nodes().isEmpty()).isPresent()
-          ? Verdict.unknown(
-              Gap.Cause.FINAL_STATE_UNKNOWN,
-              ("no client reached the leader within %s after the final heal: use a client for each"
-                      + " node")
-                  .formatted(seconds()))
-          : Verdict.of(List.of(unreachable.get()));
+    // Without recorded nodes, as in an imported history, the responding nodes are all there are.
+    int size = FinalHeal.in(history).map(recorded -> recorded.nodes().size()).orElse(nodes.size());
+    boolean isComplete = size > 0 && nodes.size() >= size;
+    var afterHeal = answers.stream().filter(one -> one.asked().index() > heal.index()).toList();
+    var tooLate = lateLeader(history, heal, afterHeal);
+    if (tooLate.isPresent() && isComplete) {
+      return Verdict.of(List.of(tooLate.get()));
     }
     var latest = new TreeMap<String, Answer>();
     var late = new TreeSet<String>();
-    for (Answer answer : answers) {
-      Budget.spend(1);
-      if (answer.asked().index() > heal.index()) {
-        // A slow response may arrive after the response to a later request.
-        latest.merge(answer.node(), answer, (one, next) -> next.begin() < one.begin() ? one : next);
-        if (latest.size() == nodes.size() && isAgreed(latest.values())) {
-          return agreed(answer.end() - heal.time());
-        }
-        boolean isNew = answer.begin() > heal.time() + within && late.add(answer.node());
-        if (isNew && late.size() == nodes.size()) {
-          return disagreed(heal, latest);
-        }
+    for (Answer answer : afterHeal) {
+      update(latest, answer);
+      if (latest.size() == nodes.size() && isAgreed(latest.values())) {
+        return longDisagreement(heal, afterHeal)
+            .map(doubt -> Verdict.unknown(Gap.Cause.FINAL_STATE_UNKNOWN, doubt))
+            .orElseGet(() -> agreed(answer.end() - heal.time()));
+      }
+      boolean isNew = answer.begin() > heal.time() + within && late.add(answer.node());
+      if (isNew && late.size() == nodes.size()) {
+        return disagreed(heal, latest, isComplete);
       }
     }
     nodes.removeAll(late);
@@ -80,29 +79,68 @@ record LeaderInTheEnd(long within) {
             .formatted(nodes.isEmpty() ? "any node" : String.join(", ", nodes), seconds()));
   }
 
-  /** A leader that appears long after the deadline is too late, even if all agree on it at once. */
-  private Optional<Anomaly> unreachableLeader(History history, Op heal, List<Answer> answers) {
+  /** Keeps a node's latest response. A slow one may arrive after that to a later request. */
+  private static void update(Map<String, Answer> latest, Answer answer) {
+    Budget.spend(1);
+    latest.merge(answer.node(), answer, (one, next) -> next.begin() < one.begin() ? one : next);
+  }
+
+  /** Describes a time without agreement among the responding nodes that is too long, or final. */
+  private Optional<String> longDisagreement(Op heal, List<Answer> afterHeal) {
+    var latest = new TreeMap<String, Answer>();
+    long since = heal.time();
+    boolean isAgreed = false;
+    for (Answer answer : afterHeal) {
+      if (isAgreed) {
+        since = answer.end();
+      } else if (answer.end() - since > within + GRACE) {
+        return Optional.of(
+            ("clients saw no agreement on a leader from %s until at least %s, longer than the bound"
+                    + " of %s, but some nodes responded too late to prove a violation: read the"
+                    + " nodes' logs, and give clients a timeout well below the bound")
+                .formatted(Notation.moment(since), Notation.moment(answer.end()), seconds()));
+      }
+      update(latest, answer);
+      isAgreed = isAgreed(latest.values());
+    }
+    return isAgreed
+        ? Optional.empty()
+        : Optional.of(
+            ("the nodes agreed on a leader after the final heal, but no longer from %s to the end"
+                    + " of the run: look in their logs for why the leader changed without a fault")
+                .formatted(Notation.moment(since)));
+  }
+
+  /**
+   * Reports a first leader that appears long after the deadline. It is too late, even if all agree
+   * on it at once, if it denied leading after the deadline. It also is if it failed a request then,
+   * unless a follower had already named it.
+   */
+  private Optional<Anomaly> lateLeader(History history, Op heal, List<Answer> afterHeal) {
     long deadline = heal.time() + within;
-    var first =
-        answers.stream()
-            .filter(answer -> answer.isClaim() && answer.asked().index() > heal.index())
-            .min(Comparator.comparing(Answer::begin))
-            .filter(claim -> claim.begin() > deadline + GRACE);
-    if (first.isEmpty()) {
+    var first = afterHeal.stream().filter(Answer::isClaim).min(Comparator.comparing(Answer::begin));
+    if (first.isEmpty() || first.get().begin() <= deadline + GRACE) {
       return Optional.empty();
     }
     Answer claim = first.get();
+    boolean wasNamed =
+        afterHeal.stream()
+            .anyMatch(one -> claim.node().equals(one.leader()) && one.begin() <= deadline + GRACE);
+    // Clients use the same node if their process numbers are equal modulo the number of nodes.
+    int nodes = FinalHeal.in(history).map(recorded -> recorded.nodes().size()).orElse(0);
+    var failures =
+        history
+            .clientOps()
+            .filter(op -> op.cause() != null && !wasNamed)
+            .filter(op -> nodes == 0 || (op.process() - claim.asked().process()) % nodes == 0);
+    var denials = afterHeal.stream().filter(one -> one.node().equals(claim.node()));
     String because =
-        ("there is no leader %s after the final heal: requests failed until %s led at %s")
+        "there is no leader %s after the final heal: the first is %s, at %s"
             .formatted(seconds(), claim.node(), Notation.moment(claim.end()));
-    return history
-        .clientOps()
-        .filter(op -> op.cause() != null && op.time() < claim.begin())
-        .filter(op -> history.invocation(op).time() > deadline)
+    return Stream.concat(denials.map(Answer::told), failures)
+        .filter(op -> op.time() < claim.begin() && history.invocation(op).time() > deadline)
         .findFirst()
-        .map(
-            failed ->
-                List.of(heal, history.invocation(failed), failed, claim.asked(), claim.told()))
+        .map(late -> List.of(heal, history.invocation(late), late, claim.asked(), claim.told()))
         .map(witness -> new Anomaly("no-leader", because, witness));
   }
 
@@ -123,27 +161,31 @@ record LeaderInTheEnd(long within) {
         Map.of());
   }
 
-  /** Reports the disagreement, unless a reported leader never responded and so may really lead. */
-  private Verdict disagreed(Op heal, Map<String, Answer> latest) {
-    return latest.values().stream()
-        .filter(answer -> answer.leader() != null && !latest.containsKey(answer.leader()))
-        .findFirst()
-        .map(
-            answer ->
-                Verdict.unknown(
-                    Gap.Cause.CHECK_UNDECIDED,
-                    ("%s reports %s as leader, but no node of that name responded: use a client"
-                                + " for")
-                            .formatted(answer.node(), answer.leader())
-                        + " each node, and the same node names in the node and leader fields"))
-        .orElseGet(() -> Verdict.of(List.of(anomaly(heal, latest.values()))));
+  /** Reports the disagreement, unless a node that never responded may be the leader. */
+  private Verdict disagreed(Op heal, Map<String, Answer> latest, boolean isComplete) {
+    for (Answer answer : latest.values()) {
+      if (answer.leader() != null && !latest.containsKey(answer.leader())) {
+        return Verdict.unknown(
+            Gap.Cause.CHECK_UNDECIDED,
+            ("%s reports %s as leader, but no node of that name responded: check that a client"
+                    + " reaches it, and that the fields node and leader use the same names")
+                .formatted(answer.node(), answer.leader()));
+      }
+    }
+    return isComplete || latest.values().stream().anyMatch(Answer::isClaim)
+        ? Verdict.of(List.of(anomaly(heal, latest.values())))
+        : Verdict.unknown(
+            Gap.Cause.CHECK_UNDECIDED,
+            ("none of %s leads %s after the final heal, but a node that never responded may: check"
+                    + " that a client reaches every node")
+                .formatted(String.join(", ", latest.keySet()), seconds()));
   }
 
   private Anomaly anomaly(Op heal, Collection<Answer> answers) {
     var leaders = answers.stream().filter(Answer::isClaim).map(Answer::node).toList();
     String told =
         answers.stream()
-            .map(answer -> answer.node() + " reports " + Notation.value(answer.leader()))
+            .map(answer -> answer.node() + " reports " + Objects.toString(answer.leader(), "none"))
             .collect(Collectors.joining(", "));
     String after = " " + seconds() + " after the final heal: " + told;
     var witness = Stream.concat(Stream.of(heal), Answer.witness(answers.stream()).stream());

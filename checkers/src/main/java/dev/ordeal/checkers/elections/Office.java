@@ -24,10 +24,14 @@ import java.util.stream.Stream;
  */
 record Office(Answer first, Answer last) {
   /** The minimum time that two consecutive elections are assumed to take. */
-  private static final long TWO_ELECTIONS = Duration.ofMillis(500).toNanos();
+  static final long TWO_ELECTIONS = Duration.ofMillis(500).toNanos();
 
-  /** Returns the periods of leadership that these responses show. */
-  static List<Office> in(List<Answer> answers) {
+  /**
+   * Returns the periods of leadership that these responses show.
+   *
+   * @param maxGap the nanoseconds within which two responses without a term belong to one period
+   */
+  static List<Office> in(List<Answer> answers, long maxGap) {
     var offices = new ArrayList<Office>();
     var open = new HashMap<String, Office>();
     var denials = new Denials(answers);
@@ -35,7 +39,7 @@ record Office(Answer first, Answer last) {
       Budget.spend(1);
       if (answer.isClaim()) {
         Office office = open.get(answer.node());
-        if (office != null && office.isContinuedBy(answer, denials)) {
+        if (office != null && office.isContinuedBy(answer, denials, maxGap)) {
           open.put(answer.node(), new Office(office.first, answer));
         } else {
           Stream.ofNullable(office).forEach(offices::add);
@@ -48,9 +52,9 @@ record Office(Answer first, Answer last) {
     return offices;
   }
 
-  private boolean isContinuedBy(Answer next, Denials denials) {
+  private boolean isContinuedBy(Answer next, Denials denials, long maxGap) {
     return Objects.equals(last.term(), next.term())
-        && (last.term() != null || next.end() - last.begin() < TWO_ELECTIONS)
+        && (last.term() != null || next.end() - last.begin() < maxGap)
         && !denials.mayLieBetween(last, next);
   }
 

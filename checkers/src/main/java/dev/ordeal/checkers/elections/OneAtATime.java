@@ -1,7 +1,9 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.history.Notation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +18,36 @@ import java.util.stream.Stream;
  * response. One response from each of two nodes therefore proves nothing, because the first may
  * have stepped down before the second took over. Two nodes definitely led at once if one reports
  * itself as leader both before and after the other does, within one uninterrupted period of
- * leadership ({@link Office}).
+ * leadership ({@link Office}). If the responses lack a term and are too far apart to show that, the
+ * verdict is inconclusive.
  */
 final class OneAtATime {
 
   private OneAtATime() {}
 
+  private record Overlap(Office one, Office other) {}
+
   static Verdict judge(List<Answer> answers) {
-    List<Office> offices = Office.in(answers);
+    List<Office> offices = Office.in(answers, Office.TWO_ELECTIONS);
+    var proven = overlap(hasFastElections(offices) ? Office.in(answers, 0) : offices);
+    if (proven.isPresent()) {
+      return Verdict.of(List.of(anomaly(answers, proven.get().one, proven.get().other)));
+    }
+    return overlap(Office.in(answers, Long.MAX_VALUE))
+        .map(
+            possible ->
+                Verdict.unknown(
+                    Gap.Cause.CHECK_UNDECIDED,
+                    ("%s reports itself as leader before and after %s does at %s, but may have lost"
+                            + " and won an election in between: return the term, or poll faster")
+                        .formatted(
+                            possible.one.node(),
+                            possible.other.node(),
+                            Notation.moment(possible.other.first().end()))))
+        .orElseGet(() -> Verdict.valid().withStats(Map.of("offices", (long) offices.size())));
+  }
+
+  private static Optional<Overlap> overlap(List<Office> offices) {
     var latest = new HashMap<String, Office>();
     for (Office office : offices) {
       // The offices of one node are consecutive, so only its latest can overlap this one.
@@ -32,11 +56,26 @@ final class OneAtATime {
               .filter(other -> !other.node().equals(office.node()) && other.overlaps(office))
               .findFirst();
       if (rival.isPresent()) {
-        return Verdict.of(List.of(anomaly(answers, rival.get(), office)));
+        return Optional.of(new Overlap(rival.get(), office));
       }
       latest.put(office.node(), office);
     }
-    return Verdict.valid().withStats(Map.of("offices", (long) offices.size()));
+    return Optional.empty();
+  }
+
+  /** Returns whether a node visibly lost its leadership to another and regained it too quickly. */
+  private static boolean hasFastElections(List<Office> offices) {
+    var latest = new HashMap<String, Office>();
+    for (int at = 0; at < offices.size(); at++) {
+      Office office = offices.get(at);
+      Office earlier = latest.put(office.node(), office);
+      if (earlier != null
+          && office.first().end() - earlier.last().begin() < Office.TWO_ELECTIONS
+          && offices.get(at - 1).first().begin() > earlier.last().end()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Anomaly anomaly(List<Answer> answers, Office one, Office other) {

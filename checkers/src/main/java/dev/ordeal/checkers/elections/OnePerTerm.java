@@ -7,11 +7,13 @@ import dev.ordeal.checkers.Verdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Checks that no two nodes ever led in the same term, which Raft calls election safety. Only a
- * node's reports about itself count, because other nodes may learn of an election late.
+ * node's reports about itself prove a violation, because a follower may combine a new term with the
+ * previous leader.
  */
 final class OnePerTerm {
 
@@ -38,6 +40,37 @@ final class OnePerTerm {
         }
       }
     }
-    return Verdict.valid().withStats(Map.of("terms", (long) leaders.size()));
+    var valid = Verdict.valid().withStats(Map.of("terms", (long) leaders.size()));
+    return contradiction(answers, leaders)
+        .map(doubt -> Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt))
+        .orElse(valid);
+  }
+
+  /**
+   * Describes a follower that names a second leader for a term. It must do so twice, since a client
+   * may read the leader and the term at different times.
+   */
+  private static Optional<String> contradiction(List<Answer> answers, Map<Long, Answer> claims) {
+    var leaders = new HashMap<>(claims);
+    var firstReports = new HashMap<List<Object>, Answer>();
+    for (Answer answer : answers) {
+      String leader = answer.leader();
+      Long term = answer.term();
+      if (leader == null || term == null) {
+        continue;
+      }
+      Answer first = firstReports.putIfAbsent(List.of(answer.node(), leader, term), answer);
+      if (first == null || first.end() >= answer.begin()) {
+        continue;
+      }
+      Answer other = leaders.putIfAbsent(term, answer);
+      if (other != null && !leader.equals(other.leader())) {
+        return Optional.of(
+            ("%s reports %s as leader of term %d, but %s reports %s: let clients reach both"
+                    + " leaders, and return the term in which the reported leader was elected")
+                .formatted(answer.node(), leader, term, other.node(), other.leader()));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import java.time.Duration;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +60,11 @@ class ElectionCheckersTest {
     lines.put(time, line);
   }
 
+  private static void assertInconclusive(Verdict verdict, String reason) {
+    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.reason()).contains(reason);
+  }
+
   private static String convicted(Verdict verdict) {
     assertThat(verdict.anomalies()).as("%s", verdict).isNotEmpty();
     return verdict.anomalies().get(0).name();
@@ -79,8 +87,6 @@ class ElectionCheckersTest {
         "0-10 n1:n1; 20-50 n2:n2; 40-50 n1:n1",
         // n1 itself reports that it may have stepped down in between.
         "0-10 n1:n1; 20-30 n2:n2; 15-35 n1:n2; 40-50 n1:n1",
-        // The interval is long enough for n1 to lose one election and win another.
-        "0-10 n1:n1; 20-30 n2:n2; 600-610 n1:n1",
         // The terms show that n1 was elected again.
         "0-10 n1:n1/1; 20-30 n2:n2/2; 40-50 n1:n1/3",
         // A third node's view does not prove that n2 considered itself the leader.
@@ -88,6 +94,28 @@ class ElectionCheckersTest {
       })
   void two_that_may_have_led_in_turn_prove_nothing(String answers) {
     assertThat(judged(EXCLUSIVE, answers).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // The interval is long enough for n1 to lose one election and win another.
+        "0-10 n1:n1; 20-30 n2:n2; 600-610 n1:n1",
+        // This system visibly holds two elections in less than half a second.
+        "0-10 n1:n1; 20-30 n2:n2; 22-32 n1:n2; 35-38 n2:n1; 40-50 n1:n1; 60-70 n2:n2; 80-90 n1:n1"
+      })
+  void a_possible_overlap_without_terms_is_inconclusive(String answers) {
+    assertInconclusive(
+        judged(EXCLUSIVE, answers), "n1 reports itself as leader before and after n2");
+  }
+
+  @Test
+  void a_follower_that_repeatedly_names_a_second_leader_of_a_term_is_inconclusive() {
+    String once = "0-10 n1:n1/2; 20-30 n3:n2/2";
+    assertThat(judged(TERMS, once).validity()).isEqualTo(Validity.VALID);
+    assertInconclusive(
+        judged(TERMS, once + "; 40-50 n3:n2/2"),
+        "n3 reports n2 as leader of term 2, but n1 reports n1");
   }
 
   @Test
@@ -119,23 +147,60 @@ class ElectionCheckersTest {
     assertThat(convicted(atOnce)).isEqualTo("split-brain");
   }
 
+  /** The clients with odd numbers use n2, if every node has a client. */
   @ParameterizedTest
-  @CsvSource({"n1 n2, INVALID", "'', UNKNOWN"})
-  void a_late_leader_is_a_violation_only_if_every_node_had_a_client(String nodes, Validity is) {
+  @CsvSource({
+    "n1 n2, nil, p1, INVALID",
+    // Clients may have moved to n2 only then.
+    "'', nil, p1, UNKNOWN",
+    // The request that failed went to a follower.
+    "n1 n2, nil, p0, UNKNOWN",
+    // The follower knew the leader in time.
+    "n1 n2, n2, p1, UNKNOWN"
+  })
+  void a_late_leader_is_a_violation_only_if_it_failed_a_request_and_no_node_named_it(
+      String nodes, String named, String failed, Validity is) {
     var history =
         History.parse(
             """
             0.1s nemesis invoke heal {clients [%s] recovery-ms 20000}
             0.1s nemesis info heal
             0.2s p0 invoke leader
-            0.3s p0 ok leader node n1 leader n2
-            1.5s p0 invoke leader
-            2.5s p0 info leader
-            3.0s p1 invoke leader
-            3.1s p1 ok leader node n2 leader n2
+            0.3s p0 ok leader node n1 leader %s
+            1.5s %s invoke leader
+            2.5s %3$s info leader
+            3.0s p3 invoke leader
+            3.1s p3 ok leader node n2 leader n2
+            """
+                .formatted(nodes, named, failed));
+    assertThat(Checkers.named(EXCLUSIVE).orElseThrow().check(history).validity()).isEqualTo(is);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, INVALID", "n1 n2, UNKNOWN", "'', UNKNOWN"})
+  void the_lack_of_a_leader_is_a_violation_only_if_every_node_responded(String nodes, Validity is) {
+    var history =
+        History.parse(
+            """
+            0.1s nemesis invoke heal {clients [%s] recovery-ms 20000}
+            0.1s nemesis info heal
+            2.0s p0 invoke leader
+            2.1s p0 ok leader node n1 leader nil
             """
                 .formatted(nodes));
     assertThat(Checkers.named(EXCLUSIVE).orElseThrow().check(history).validity()).isEqualTo(is);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // Two nodes disagree while the third restarts.
+    "200-210 n1:n1/1; 200-210 n2:n2/2; 5000-5010 n1:n2/2; 5100-5110 n3:n2/2, from 0.210s",
+    // The request blocks until there is a leader.
+    "200-5000 n1:n1/1, from 0.100s",
+    "200-210 n1:n1/1; 300-310 n1:nil; 1200-1210 n1:nil, no longer from 0.310s"
+  })
+  void an_agreement_that_is_late_or_lost_is_inconclusive(String answers, String reason) {
+    assertInconclusive(judged(TERMS, "100 heal; " + answers), reason);
   }
 
   @Test
@@ -149,6 +214,8 @@ class ElectionCheckersTest {
     "no-leader, 0-10 n1:n1; 0-10 n2:n1; 100 heal; 200-210 n1:nil; 2000-2010 n1:nil; 2000-2010"
         + " n2:nil",
     "no-leader, 0-10 n1:n1; 0-10 n2:n1; 100 heal; 2000-2010 n1:n2; 2000-2010 n2:n1",
+    // The slow follower n2 does not postpone the deadline.
+    "no-leader, 100 heal; 2000-2010 n1:nil; 5000-5010 n1:n1; 200-5100 n2:n1",
     "divergent-leaders, 0-10 n1:n1; 0-10 n2:n1; 100 heal; 2000-2010 n1:n1; 2000-2010 n2:n2"
   })
   void after_the_heal_the_nodes_must_agree_in_time(String anomaly, String answers) {
@@ -162,7 +229,9 @@ class ElectionCheckersTest {
         // Followers need not know the leader.
         "0-10 n1:n1; 100 heal; 200-210 n1:nil; 210-220 n2:n2",
         // The nodes agreed in time; the later responses belong to another election.
-        "0-10 n1:n1; 100 heal; 200-210 n1:n1; 210-220 n2:n1; 3000-3010 n1:nil; 3000-3010 n2:nil"
+        "100 heal; 200-210 n1:n1; 210-220 n2:n1; 3000-3010 n1:nil; 3100-3110 n2:n2",
+        // A follower may restart slowly.
+        "100 heal; 200-210 n1:n1; 5000-5010 n2:n1"
       })
   void nodes_that_agree_in_time_are_acquitted(String answers) {
     var verdict = judged(EXCLUSIVE, answers);
@@ -185,25 +254,34 @@ class ElectionCheckersTest {
         .contains("n1 reports n3 as leader, but no node of that name responded");
   }
 
-  /** Node n1 is the leader, and either n1 or the follower n2 is paused. */
   @ParameterizedTest
-  @CsvSource({"n1, 0", "n2, 1"})
-  void faults_that_spare_every_leader_show_nothing(String paused, int gaps) {
+  @CsvSource({
+    "n1 n2, n2 leader n2 term 2, ",
+    "n1 n2, n1 leader n1 term 2, ",
+    "n1 n2, n1 leader n1 term 1, FAULT_TOO_WEAK",
+    "'', n2 leader n2 term 2, NODE_UNUSED"
+  })
+  void a_valid_run_needs_an_election_and_a_client_for_every_node(
+      String nodes, String response, Gap.@Nullable Cause gap) {
     var history =
         """
         0.000s p0 invoke leader
-        0.001s p0 ok leader node n1 leader n1
-        0.002s p1 invoke leader
-        0.003s p1 ok leader node n2 leader n1
+        0.001s p0 ok leader node n1 leader n1 term 1
         1.000s nemesis invoke pause id a
-        1.001s nemesis info pause nodes [%s] bit true
-        2.000s nemesis invoke resume id a
-        2.001s nemesis info resume nodes [%1$s]
+        1.001s nemesis info pause nodes [n1] bit true
+        2.000s nemesis invoke heal {clients [%s] recovery-ms 20000}
+        2.001s nemesis info heal
+        2.010s p0 invoke leader
+        2.011s p0 ok leader node n1 leader nil
+        2.100s p0 invoke leader
+        2.101s p0 ok leader node %s
         """;
     var verdict =
         ElectionCheckers.exclusive(Duration.ofSeconds(1))
-            .check(History.parse(history.formatted(paused)));
-    assertThat(verdict.evidence().gaps()).hasSize(gaps);
+            .check(History.parse(history.formatted(nodes, response)));
+    assertThat(verdict.evidence().causes())
+        .extracting(Gap::cause)
+        .isEqualTo(Stream.ofNullable(gap).toList());
   }
 
   @Test
