@@ -221,8 +221,9 @@ final class MinimalWitness<S> {
   }
 
   /**
-   * Returns a witness with the one further operation that makes it minimal, if it needs one. Two
-   * updates that both replace a value are illegal for the wrong reason without its write.
+   * Adds one operation as support if that makes a witness minimal. Unlike {@link
+   * DeltaDebugging#supported}, this also considers operations that narrowing dropped. For example,
+   * two updates that both replace 1 need the write of 1, or the witness blames the initial value.
    */
   private int[] withSupport(int[] witness) {
     if (witness.length > Narrowing.ENOUGH || isTight(witness)) {
