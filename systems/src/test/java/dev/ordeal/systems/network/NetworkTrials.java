@@ -80,16 +80,16 @@ public final class NetworkTrials {
         .faults(
             Plan.together(
                 otherLink("n2", "n1", "n3", 0),
-                otherLink("n4", "n3", "n5", 8000),
-                otherLink("n5", "n1", "n4", 16000)))
-        .time(ofSeconds(24));
+                otherLink("n4", "n3", "n5", 10_000),
+                otherLink("n5", "n1", "n4", 20_000)))
+        .time(ofSeconds(30));
   }
 
   private static Plan otherLink(String node, String one, String other, int from) {
     return Plan.together(
         once(partition(Shape.pair(node, one)), 3500, from + 500),
         once(kill(named(node)), 100, from + 3800),
-        once(partition(Shape.pair(node, other)), 3500, from + 4050));
+        once(partition(Shape.pair(node, other)), 5500, from + 4050));
   }
 
   private static Plan once(Fault fault, int lasting, int after) {
