@@ -47,7 +47,7 @@ import java.time.Duration;
  * <ul>
  *   <li>there are fewer clients than nodes, or faults were injected but forced no election;
  *   <li>without terms, A's reports enclose B's but are too far apart for a proof;
- *   <li>a follower repeatedly names a second leader for a term;
+ *   <li>for half a second, a follower names a second leader for a term, which does not respond;
  *   <li>after the final heal, the responding nodes did not agree for a second longer than the time
  *       bound, or do not agree at the end.
  * </ul>

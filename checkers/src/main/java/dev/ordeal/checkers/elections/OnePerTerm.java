@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that no two nodes ever led in the same term, which Raft calls election safety. Only a
- * node's reports about itself prove a violation, because a follower may combine a new term with the
- * previous leader.
+ * node's reports about itself prove a violation, because a follower may name a candidate, or
+ * combine a new term with the previous leader.
  */
 final class OnePerTerm {
 
@@ -47,20 +47,25 @@ final class OnePerTerm {
   }
 
   /**
-   * Describes a follower that names a second leader for a term. It must do so twice, since a client
-   * may read the leader and the term at different times.
+   * Describes a follower that keeps naming a second leader for a term, while that leader does not
+   * respond. A brief report may name a candidate that lost.
    */
   private static Optional<String> contradiction(List<Answer> answers, Map<Long, Answer> claims) {
     var leaders = new HashMap<>(claims);
-    var firstReports = new HashMap<List<Object>, Answer>();
+    // For each leader: the first report of each follower and term since its latest response.
+    var unconfirmed = new HashMap<String, Map<List<Object>, Answer>>();
     for (Answer answer : answers) {
+      unconfirmed.remove(answer.node());
       String leader = answer.leader();
       Long term = answer.term();
       if (leader == null || term == null) {
         continue;
       }
-      Answer first = firstReports.putIfAbsent(List.of(answer.node(), leader, term), answer);
-      if (first == null || first.end() >= answer.begin()) {
+      Answer first =
+          unconfirmed
+              .computeIfAbsent(leader, any -> new HashMap<>())
+              .computeIfAbsent(List.of(answer.node(), term), any -> answer);
+      if (answer.begin() - first.end() < Office.TWO_ELECTIONS) {
         continue;
       }
       Answer other = leaders.putIfAbsent(term, answer);

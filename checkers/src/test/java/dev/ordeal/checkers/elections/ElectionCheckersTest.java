@@ -110,12 +110,13 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void a_follower_that_repeatedly_names_a_second_leader_of_a_term_is_inconclusive() {
-    String once = "0-10 n1:n1/2; 20-30 n3:n2/2";
-    assertThat(judged(TERMS, once).validity()).isEqualTo(Validity.VALID);
+  void a_second_leader_of_a_term_that_only_a_follower_keeps_naming_is_inconclusive() {
+    String brief = "0-10 n1:n1/2; 20-30 n3:n2/2; 40-50 n3:n2/2";
+    String lasting = brief + "; 600-610 n3:n2/2";
+    assertThat(judged(TERMS, brief).validity()).isEqualTo(Validity.VALID);
+    assertThat(judged(TERMS, lasting + "; 300-310 n2:nil").validity()).isEqualTo(Validity.VALID);
     assertInconclusive(
-        judged(TERMS, once + "; 40-50 n3:n2/2"),
-        "n3 reports n2 as leader of term 2, but n1 reports n1");
+        judged(TERMS, lasting), "n3 reports n2 as leader of term 2, but n1 reports n1");
   }
 
   @Test
