@@ -132,6 +132,7 @@ class CoordinationDifferentialTest {
   private static boolean neverAgrees(History history) {
     var oks = oks(history);
     var nodes = oks.stream().map(one -> field(one, "node")).distinct().toList();
+    boolean wasAgreedAtDeadline = false;
     for (Op now : history) {
       var known =
           oks.stream().filter(one -> one.completion().get().index() <= now.index()).toList();
@@ -142,13 +143,16 @@ class CoordinationDifferentialTest {
               .map(one -> field(one, "leader"))
               .filter(Objects::nonNull)
               .toList();
+      boolean isAgreed =
+          named.stream().distinct().count() == 1
+              && latest.values().stream().anyMatch(CoordinationDifferentialTest::isClaim);
+      wasAgreedAtDeadline = now.time() <= WITHIN.toNanos() ? isAgreed : wasAgreedAtDeadline;
       if (!nodes.isEmpty() && latest.size() == nodes.size()) {
-        if (named.stream().distinct().count() == 1
-            && latest.values().stream().anyMatch(CoordinationDifferentialTest::isClaim)) {
+        if (isAgreed) {
           return false;
         }
         if (latest.values().stream().allMatch(one -> begin(one) > WITHIN.toNanos())) {
-          return nodes.containsAll(named);
+          return nodes.containsAll(named) && !wasAgreedAtDeadline;
         }
       }
     }

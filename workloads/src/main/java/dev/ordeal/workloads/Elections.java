@@ -45,8 +45,9 @@ import java.time.Duration;
  * <p>A run without a proven violation is inconclusive if:
  *
  * <ul>
- *   <li>there are fewer clients than nodes, or faults were injected but forced no election;
- *   <li>without terms, A's reports enclose B's but are too far apart for a proof;
+ *   <li>there are fewer clients than nodes, or faults were injected but no election followed;
+ *   <li>without terms, A's reports enclose B's but are too far apart for a proof, and no fault on A
+ *       began between them;
  *   <li>for half a second, a follower names a second leader for a term, which does not respond;
  *   <li>after the final heal, the responding nodes did not agree for a second longer than the time
  *       bound, or do not agree at the end.

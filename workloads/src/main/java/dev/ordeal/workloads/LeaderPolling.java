@@ -18,16 +18,25 @@ import org.jspecify.annotations.Nullable;
  * The goal of the final phase of the leader election workload, which polls every node for the
  * current leader. Polling ends early once the nodes have agreed on a leader for the time {@code
  * stability}. Otherwise it ends when every client has received a response to a request sent after
- * {@code deadline}. A node that does not respond is polled until the recovery time is over.
+ * {@code deadline}. A lost agreement postpones that end by at most {@code within}. A node that does
+ * not respond, and a leader whose requests fail, are polled until the recovery time is over.
  *
  * @param pause the nanoseconds between two requests of a client
+ * @param within the nanoseconds that an election may take
  * @param deadline when the nodes must agree, in nanoseconds since the trial began
  * @param stability for how many nanoseconds an agreement must last to end the phase early
  * @param views the state of each client, by process number modulo the number of clients
  * @param agreedSince when the current agreement began, or {@link #NEVER}
+ * @param lastAgreed when the nodes that had responded by then last agreed
  */
 record LeaderPolling(
-    long pause, long deadline, long stability, Map<Integer, View> views, long agreedSince)
+    long pause,
+    long within,
+    long deadline,
+    long stability,
+    Map<Integer, View> views,
+    long agreedSince,
+    long lastAgreed)
     implements Goal {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -47,18 +56,22 @@ record LeaderPolling(
       boolean isCovered = FinalHeal.in(history).filter(heal -> !heal.nodes().isEmpty()).isPresent();
       return new LeaderPolling(
           pause.toNanos(),
+          within.toNanos(),
           window.start() + within.toNanos(),
           isCovered ? window.stability() : NEVER,
           Map.of(),
-          NEVER);
+          NEVER,
+          window.start());
     };
   }
 
   private boolean isComplete(Context context, Schedule schedule) {
     boolean isStable = agreedSince != NEVER && context.time() - agreedSince >= stability;
-    return context.processes().stream()
-        .mapToObj(process -> view(process, schedule))
-        .allMatch(view -> view.result != null && (isStable || view.isLate));
+    boolean isElecting = !isAgreed(views) && context.time() - lastAgreed <= within;
+    return !isElecting
+        && context.processes().stream()
+            .mapToObj(process -> view(process, schedule))
+            .allMatch(view -> view.result != null && (isStable || view.isLate));
   }
 
   @Override
@@ -95,14 +108,18 @@ record LeaderPolling(
         schedule.client(view.process),
         completion.type() == Op.Type.OK
             ? new View(view.process, next, result, invocation.time() > deadline)
-            : new View(view.process, next, view.result, view.isLate));
-    boolean isAgreed = after.size() == schedule.clients() && isAgreed(after);
+            : new View(view.process, next, isClaim(view.result) ? null : view.result, view.isLate));
+    boolean isAgreed = isAgreed(after);
     return new LeaderPolling(
         pause,
+        within,
         deadline,
         stability,
         after,
-        isAgreed ? Math.min(agreedSince, completion.time()) : NEVER);
+        isAgreed && after.size() == schedule.clients()
+            ? Math.min(agreedSince, completion.time())
+            : NEVER,
+        isAgreed ? completion.time() : lastAgreed);
   }
 
   /** A process that replaces another one starts without a result. */
@@ -116,8 +133,12 @@ record LeaderPolling(
     var results = views.values().stream().map(View::result).filter(Objects::nonNull).toList();
     var named =
         results.stream().map(one -> one.get("leader")).filter(Objects::nonNull).distinct().toList();
-    return named.size() == 1
-        && results.stream()
-            .anyMatch(one -> named.contains(one.get("node")) && named.contains(one.get("leader")));
+    return named.size() == 1 && results.stream().anyMatch(LeaderPolling::isClaim);
+  }
+
+  private static boolean isClaim(@Nullable Map<?, ?> result) {
+    return result != null
+        && result.get("leader") != null
+        && Objects.equals(result.get("node"), result.get("leader"));
   }
 }

@@ -4,6 +4,8 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
 import dev.ordeal.checkers.vocabulary.Shapes;
@@ -14,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,10 @@ public final class ElectionCheckers {
               Holds.NOTHING,
               ElectionCheckers::isAnswer));
 
+  private interface Safety {
+    Verdict judge(List<Answer> answers, List<AppliedFault> faults);
+  }
+
   private ElectionCheckers() {}
 
   /**
@@ -62,7 +67,7 @@ public final class ElectionCheckers {
    * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker terms(Duration within) {
-    return checker("terms", within, OnePerTerm::judge);
+    return checker("terms", within, (answers, faults) -> OnePerTerm.judge(answers));
   }
 
   /**
@@ -76,15 +81,14 @@ public final class ElectionCheckers {
     return checker("exclusive-terms", within, ElectionCheckers::both);
   }
 
-  private static Verdict both(List<Answer> answers) {
+  private static Verdict both(List<Answer> answers, List<AppliedFault> faults) {
     var parts = new LinkedHashMap<String, Verdict>();
-    parts.put("at a time", OneAtATime.judge(answers));
+    parts.put("at a time", OneAtATime.judge(answers, faults));
     parts.put("in a term", OnePerTerm.judge(answers));
     return Verdict.compose(parts);
   }
 
-  private static Checker checker(
-      String promise, Duration within, Function<List<Answer>, Verdict> safety) {
+  private static Checker checker(String promise, Duration within, Safety safety) {
     if (within.toMillis() < 1) {
       throw new IllegalArgumentException("within must be at least 1 ms, but was " + within);
     }
@@ -98,17 +102,18 @@ public final class ElectionCheckers {
     return Checker.compose(parts);
   }
 
-  private static Verdict judge(
-      Reading reading, long within, Function<List<Answer>, Verdict> safety) {
+  private static Verdict judge(Reading reading, long within, Safety safety) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK, "no request for the current leader ever succeeded");
     }
+    var faults = FaultTimeline.inferred(reading.plain()).faults();
     var parts = new LinkedHashMap<String, Verdict>();
-    parts.put("safety", safety.apply(answers));
+    parts.put("safety", safety.judge(answers, faults));
     parts.put("in the end", new LeaderInTheEnd(within).judge(reading.plain(), answers));
-    return Verdict.compose(parts).withEvidence(ElectionEvidence.of(reading.plain(), answers));
+    return Verdict.compose(parts)
+        .withEvidence(ElectionEvidence.of(reading.plain(), answers, faults));
   }
 
   private static boolean isAnswer(@Nullable Object value) {

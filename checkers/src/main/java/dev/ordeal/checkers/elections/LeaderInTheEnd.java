@@ -28,11 +28,12 @@ import java.util.stream.Stream;
  *
  * <p>The nodes agree when, according to their latest responses, one node leads and no node reports
  * a different leader. Agreement comes too late once every node has responded to a request sent
- * after the deadline. A node that reports no leader does not disagree, because some systems notify
- * only the leader.
+ * after the deadline, unless the nodes that responded in time agreed at the deadline. A node that
+ * reports no leader does not disagree, because some systems notify only the leader.
  *
  * <p>A slow node delays that decision. The verdict is therefore inconclusive if the nodes that did
- * respond lacked an agreement for longer than the bound, or at the end of the history.
+ * respond lacked an agreement for longer than the bound, or at the end of the history. An agreement
+ * lasts only while the leader confirms it.
  *
  * @param within the time bound in nanoseconds
  */
@@ -59,24 +60,32 @@ record LeaderInTheEnd(long within) {
     }
     var latest = new TreeMap<String, Answer>();
     var late = new TreeSet<String>();
+    boolean wasAgreedAtDeadline = false;
     for (Answer answer : afterHeal) {
       update(latest, answer);
+      if (answer.end() <= heal.time() + within) {
+        wasAgreedAtDeadline = isAgreed(latest.values());
+      }
       if (latest.size() == nodes.size() && isAgreed(latest.values())) {
         return longDisagreement(heal, afterHeal)
             .map(doubt -> Verdict.unknown(Gap.Cause.FINAL_STATE_UNKNOWN, doubt))
             .orElseGet(() -> agreed(answer.end() - heal.time()));
       }
       boolean isNew = answer.begin() > heal.time() + within && late.add(answer.node());
-      if (isNew && late.size() == nodes.size()) {
+      if (isNew && late.size() == nodes.size() && !wasAgreedAtDeadline) {
         return disagreed(heal, latest, isComplete);
       }
     }
     nodes.removeAll(late);
+    if (nodes.isEmpty()) {
+      return Verdict.unknown(
+          Gap.Cause.FINAL_STATE_UNKNOWN, longDisagreement(heal, afterHeal).orElseThrow());
+    }
     return Verdict.unknown(
         Gap.Cause.FINAL_STATE_UNKNOWN,
         ("the nodes have not yet agreed on a leader, and there is no response from %s more than %s"
                 + " after the final heal")
-            .formatted(nodes.isEmpty() ? "any node" : String.join(", ", nodes), seconds()));
+            .formatted(String.join(", ", nodes), seconds()));
   }
 
   /** Keeps a node's latest response. A slow one may arrive after that to a later request. */
@@ -91,9 +100,7 @@ record LeaderInTheEnd(long within) {
     long since = heal.time();
     boolean isAgreed = false;
     for (Answer answer : afterHeal) {
-      if (isAgreed) {
-        since = answer.end();
-      } else if (answer.end() - since > within + GRACE) {
+      if (answer.end() - since > within + GRACE) {
         return Optional.of(
             ("clients saw no agreement on a leader from %s until at least %s, longer than the bound"
                     + " of %s, but some nodes responded too late to prove a violation: read the"
@@ -102,6 +109,13 @@ record LeaderInTheEnd(long within) {
       }
       update(latest, answer);
       isAgreed = isAgreed(latest.values());
+      if (isAgreed) {
+        since =
+            latest.values().stream()
+                .filter(Answer::isClaim)
+                .mapToLong(Answer::end)
+                .reduce(since, Math::max);
+      }
     }
     return isAgreed
         ? Optional.empty()

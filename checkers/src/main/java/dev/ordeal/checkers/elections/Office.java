@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +28,34 @@ record Office(Answer first, Answer last) {
   /** The minimum time that two consecutive elections are assumed to take. */
   static final long TWO_ELECTIONS = Duration.ofMillis(500).toNanos();
 
+  /** Returns the periods of leadership that these responses prove. */
+  static List<Office> proven(List<Answer> answers) {
+    return in(answers, (one, next) -> next.end() - one.begin() < TWO_ELECTIONS);
+  }
+
   /**
-   * Returns the periods of leadership that these responses show.
-   *
-   * @param maxGap the nanoseconds within which two responses without a term belong to one period
+   * Returns the longest periods of leadership that these responses allow. Without terms, a period
+   * ends only if the node denies leading, or a fault begins to affect it.
    */
-  static List<Office> in(List<Answer> answers, long maxGap) {
+  static List<Office> possible(List<Answer> answers, List<AppliedFault> faults) {
+    return in(
+        answers,
+        (one, next) -> {
+          Budget.spend(faults.size());
+          return faults.stream()
+              .filter(fault -> fault.targets().mayAffect(one.node()))
+              .noneMatch(
+                  fault ->
+                      one.begin() <= fault.applied().time() && fault.began().time() <= next.end());
+        });
+  }
+
+  /**
+   * Returns the periods of leadership, in the order in which they began.
+   *
+   * @param continues whether two consecutive responses without a term belong to one period
+   */
+  static List<Office> in(List<Answer> answers, BiPredicate<Answer, Answer> continues) {
     var offices = new ArrayList<Office>();
     var open = new HashMap<String, Office>();
     var denials = new Denials(answers);
@@ -39,7 +63,7 @@ record Office(Answer first, Answer last) {
       Budget.spend(1);
       if (answer.isClaim()) {
         Office office = open.get(answer.node());
-        if (office != null && office.isContinuedBy(answer, denials, maxGap)) {
+        if (office != null && office.isContinuedBy(answer, denials, continues)) {
           open.put(answer.node(), new Office(office.first, answer));
         } else {
           Stream.ofNullable(office).forEach(offices::add);
@@ -52,9 +76,10 @@ record Office(Answer first, Answer last) {
     return offices;
   }
 
-  private boolean isContinuedBy(Answer next, Denials denials, long maxGap) {
+  private boolean isContinuedBy(
+      Answer next, Denials denials, BiPredicate<Answer, Answer> continues) {
     return Objects.equals(last.term(), next.term())
-        && (last.term() != null || next.end() - last.begin() < maxGap)
+        && (last.term() != null || continues.test(last, next))
         && !denials.mayLieBetween(last, next);
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.elections;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.Notation;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +28,14 @@ final class OneAtATime {
 
   private record Overlap(Office one, Office other) {}
 
-  static Verdict judge(List<Answer> answers) {
-    List<Office> offices = Office.in(answers, Office.TWO_ELECTIONS);
-    var proven = overlap(hasFastElections(offices) ? Office.in(answers, 0) : offices);
+  static Verdict judge(List<Answer> answers, List<AppliedFault> faults) {
+    List<Office> offices = Office.proven(answers);
+    var proven =
+        overlap(hasFastElections(offices) ? Office.in(answers, (one, next) -> false) : offices);
     if (proven.isPresent()) {
       return Verdict.of(List.of(anomaly(answers, proven.get().one, proven.get().other)));
     }
-    return overlap(Office.in(answers, Long.MAX_VALUE))
+    return overlap(Office.possible(answers, faults))
         .map(
             possible ->
                 Verdict.unknown(

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
 import java.util.HashSet;
@@ -41,6 +42,12 @@ record Attempt(String from, String to, boolean isReached, List<String> way, Op a
   Optional<String> repeated() {
     var seen = new HashSet<String>();
     return way.stream().filter(node -> !seen.add(node)).findFirst();
+  }
+
+  /** Returns whether the source node sent no response, rather than a failure. */
+  boolean isUnanswered() {
+    FailureCause cause = told.cause();
+    return cause != null && !cause.isResponse();
   }
 
   Interval time() {

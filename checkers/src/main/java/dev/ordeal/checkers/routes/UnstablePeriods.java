@@ -42,13 +42,13 @@ record UnstablePeriods(
         .filter(ActiveFault::isKnown)
         .forEach(known -> breaks.add(new Break(known.span(), known.fault().targets())));
     mesh.neighbours().keySet().forEach(node -> breaks.addAll(observedBreaks(node, resolution)));
-    var pairs = Comparator.comparing(Pair::from).thenComparing(Pair::to);
-    for (Pair pair : tries.keySet().stream().sorted(pairs).toList()) {
-      for (Interval outage : tries.getOrDefault(pair, new Tries()).outages(run)) {
+    var byName = Comparator.comparing(Pair::from).thenComparing(Pair::to);
+    for (var own : tries.entrySet().stream().sorted(Map.Entry.comparingByKey(byName)).toList()) {
+      for (Interval outage : own.getValue().outages(run)) {
         if (outage.length() > deadline
             && rests.stream().noneMatch(rest -> rest.contains(outage))
-            && hadPath(pair, outage, breaks, deadline)) {
-          return Optional.of(describe(pair, outage));
+            && hadPath(own.getKey(), outage, breaks, deadline)) {
+          return Optional.of(describe(own.getKey(), outage));
         }
       }
     }
@@ -75,7 +75,7 @@ record UnstablePeriods(
     var unanswered =
         own.stream()
             .filter(one -> one.to().equals(node))
-            .filter(one -> !one.isReached() || one.time().length() > resolution)
+            .filter(one -> one.isUnanswered() || one.time().length() > resolution)
             .map(Attempt::time)
             .toList();
     var responses =

@@ -198,7 +198,9 @@ class ElectionCheckersTest {
     "200-210 n1:n1/1; 200-210 n2:n2/2; 5000-5010 n1:n2/2; 5100-5110 n3:n2/2, from 0.210s",
     // The request blocks until there is a leader.
     "200-5000 n1:n1/1, from 0.100s",
-    "200-210 n1:n1/1; 300-310 n1:nil; 1200-1210 n1:nil, no longer from 0.310s"
+    "200-210 n1:n1/1; 300-310 n1:nil; 1200-1210 n1:nil, no longer from 0.210s",
+    // The leader no longer responds.
+    "200-210 n1:n1/1; 300-310 n2:nil; 5000-5010 n2:nil, from 0.210s"
   })
   void an_agreement_that_is_late_or_lost_is_inconclusive(String answers, String reason) {
     assertInconclusive(judged(TERMS, "100 heal; " + answers), reason);
@@ -230,9 +232,11 @@ class ElectionCheckersTest {
         // Followers need not know the leader.
         "0-10 n1:n1; 100 heal; 200-210 n1:nil; 210-220 n2:n2",
         // The nodes agreed in time; the later responses belong to another election.
-        "100 heal; 200-210 n1:n1; 210-220 n2:n1; 3000-3010 n1:nil; 3100-3110 n2:n2",
+        "100 heal; 200-210 n1:n1; 210-220 n2:n1; 1500-1510 n1:nil; 1600-1610 n2:n2",
         // A follower may restart slowly.
-        "100 heal; 200-210 n1:n1; 5000-5010 n2:n1"
+        "100 heal; 200-210 n1:n1; 2000-2010 n1:n1; 3000-3010 n2:n1",
+        // It may then take over.
+        "100 heal; 200-210 n1:n1; 2000-2010 n1:n1; 3000-3010 n2:n2; 3020-3030 n1:n2"
       })
   void nodes_that_agree_in_time_are_acquitted(String answers) {
     var verdict = judged(EXCLUSIVE, answers);
@@ -283,6 +287,28 @@ class ElectionCheckersTest {
     assertThat(verdict.evidence().causes())
         .extracting(Gap::cause)
         .isEqualTo(Stream.ofNullable(gap).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n2", "nil"})
+  void without_terms_a_leader_may_win_again_after_its_crash(String meanwhile) {
+    var history =
+        """
+        0.000s p0 invoke leader
+        0.001s p0 ok leader node n1 leader n1
+        1.000s nemesis invoke kill id a
+        1.001s nemesis info kill nodes [n1] bit true
+        1.500s p1 invoke leader
+        1.501s p1 ok leader node n2 leader %s
+        2.000s nemesis invoke restart id a
+        2.001s nemesis info restart nodes [n1]
+        2.100s p0 invoke leader
+        2.101s p0 ok leader node n1 leader n1
+        """;
+    var verdict =
+        Checkers.named(EXCLUSIVE).orElseThrow().check(History.parse(history.formatted(meanwhile)));
+    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
+    assertThat(verdict.evidence().gaps()).isEmpty();
   }
 
   @Test

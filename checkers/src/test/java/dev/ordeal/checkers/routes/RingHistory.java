@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -13,9 +14,9 @@ import java.util.Map;
  * Builds a routing history of the nodes n1 to n4 from events with times in milliseconds.
  *
  * <p>{@code 500 n1>n3 n1-n2-n3} means that n1 tried to reach n3 at 500 ms, and succeeded by that
- * path. A dash instead of a path is a failure. A fourth word replaces the duration of 10 ms. All
- * other events are nemesis operations. Between two of those, a pair without an event succeeds every
- * 200 ms.
+ * path. Instead of a path, a dash is a timeout, and {@code error} is an error response. A fourth
+ * word replaces the duration of 10 ms. All other events are nemesis operations. Between two of
+ * those, a pair without an event succeeds every 200 ms.
  */
 final class RingHistory {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
@@ -102,10 +103,11 @@ final class RingHistory {
             .withProcess(ops.size())
             .withTime(at * MILLISECOND);
     var result = new HashMap<String, Object>(Map.of("from", ends[0], "to", ends[1]));
-    if (!path.equals("-")) {
+    var cause = Map.of("-", FailureCause.NO_RESPONSE, "error", FailureCause.ERROR).get(path);
+    if (cause == null) {
       result.put("way", List.of(path.split("-")));
     }
-    Op completion = path.equals("-") ? invoke.fail("timeout").withValue(result) : invoke.ok(result);
+    Op completion = cause == null ? invoke.ok(result) : invoke.fail(cause, path).withValue(result);
     ops.addAll(List.of(invoke, completion.withTime((at + duration) * MILLISECOND)));
   }
 

@@ -131,6 +131,16 @@ class RouteCheckersTest {
   }
 
   @Test
+  void a_node_that_responds_with_errors_has_not_stopped() {
+    String events =
+        STORY + HARMLESS + "900 full-disk n4; 5500 free-disk n4; " + failing("n1>n3", 1100, 5000);
+    String timeouts = failing("n4>n4", 1100, 5000);
+    String recovery = "5050 n4>n4 n4; ";
+    assertValid(judged(events + timeouts + recovery));
+    assertInconclusive(judged(events + timeouts.replace("-", "error") + recovery), "the full-disk");
+  }
+
+  @Test
   void a_slow_client_link_explains_outages_only_if_nothing_succeeds() {
     String events =
         HARMLESS

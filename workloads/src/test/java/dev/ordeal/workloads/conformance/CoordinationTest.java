@@ -165,6 +165,21 @@ class CoordinationTest {
   }
 
   @Test
+  void a_leader_that_begins_to_fail_does_not_end_the_election_early() {
+    Client.Connector connector =
+        node ->
+            op -> {
+              boolean hasFailed = world.now() > World.TIME.plusMillis(300).toNanos();
+              return hasFailed && node.name().equals("n1")
+                  ? op.fail(FailureCause.ERROR, "failed")
+                  : Clients.leader(node, () -> "n1").invoke(op);
+            };
+    var run = run(Elections.exclusive(world.inVirtualTime(connector), ofSeconds(1)));
+    assertThat(run.verdict().validity()).as(run.text()).isNotEqualTo(Validity.VALID);
+    assertThat(run.text()).contains("clients saw no agreement");
+  }
+
+  @Test
   void consecutive_ids_above_2_to_the_64_are_unique() {
     var first = BigInteger.TWO.pow(64);
     var connector =
