@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * library, or by the line that started its thread. On an outgoing connection they also name the
  * service, as in {@code before socket read at AbstractEpollChannel.java:349 with payments}. There,
  * {@code peers} are the nodes of a single backend, and {@code others} are addresses that Ordeal did
- * not assign. A sweep can miss a rare request that shares these points with frequent ones.
+ * not assign. All requests to a service share these points, so a sweep only samples them. It can
+ * miss any kind of request, and especially a rare one.
  *
  * <p>A helper such as {@code save(file)} may be safe for one caller and not for another. So a call
  * is a new point if one of its eight innermost callers in the application is new: {@code after file
@@ -55,8 +56,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Exceptions and delays come first, because they need no restart. A node that is starting
  *       gets none. An exception is injected four times after an update, a commit or an HTTP
- *       request, and at each of eight successive reads of an event loop from one service. Delays
- *       precede the call.
+ *       request, and at eight different reads of an event loop from one service. Delays precede the
+ *       call.
  *   <li>Crashes after an effect, which is any call except a query, go breadth first: the first step
  *       on each file and the first point of each other site, then the next two, the next four, and
  *       so on. The many appends to a log thus do not delay the few writes to the data file. A write

@@ -18,8 +18,8 @@ record SweepActions(Set<Action> actions) {
   private static final int LOST_RESPONSES = 4;
 
   /**
-   * How many successive reads of an event loop get an exception. They serve different requests, and
-   * some of them only find that no more data has arrived.
+   * How many reads of an event loop get an exception. They serve different requests, and some of
+   * them only find that no more data has arrived.
    */
   private static final int SHARED_READS = 8;
 

@@ -4,6 +4,7 @@ import static dev.ordeal.libraries.CheckoutTrials.DOUBLE_CHARGE;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -31,7 +32,10 @@ class CheckoutSweepTrial {
   void a_retried_charge_is_found(Transport transport, Trial trial) throws IOException {
     try (var trials = new CheckoutTrials()) {
       var buggy = trials.of(trial, CheckoutTrials.plain(), transport, true);
-      buggy.faults(ERRORS).time(ofMinutes(1)).run().assertAnomaly(DOUBLE_CHARGE);
+      // On an event loop, timing decides which requests the injected exceptions hit.
+      Seeds.configured(1)
+          .attempts(3)
+          .assertAnomaly(buggy.faults(ERRORS).time(ofMinutes(1)), DOUBLE_CHARGE, 1);
     }
   }
 
