@@ -79,8 +79,10 @@ record UnstablePeriods(
             .map(Attempt::time)
             .toList();
     var responses =
-        own.stream().filter(Attempt::isReached).map(one -> new Interval(one.end(), one.end()));
-    // A lossy client link also fails single attempts, so it counts only if nothing succeeds.
+        own.stream()
+            .filter(one -> !one.isUnanswered())
+            .map(one -> new Interval(one.end(), one.end()));
+    // A lossy client link also fails single attempts, so it counts only if no response arrives.
     var cutOff =
         longGaps(responses, resolution).stream()
             .filter(gap -> unanswered.stream().anyMatch(gap::overlaps))

@@ -141,7 +141,7 @@ class RouteCheckersTest {
   }
 
   @Test
-  void a_slow_client_link_explains_outages_only_if_nothing_succeeds() {
+  void a_slow_client_link_explains_outages_only_if_no_response_arrives() {
     String events =
         HARMLESS
             + "1000 slow n1|clients; 5000 heal-slow n1|clients; "
@@ -151,6 +151,8 @@ class RouteCheckersTest {
             + succeeding("n1>n1", 5100, 10_000);
     assertValid(judged(events + failing("n1>n4", 1100, 5000)));
     assertInconclusive(judged(events), "n1 did not reach n1");
+    String errors = failing("n1>n4", 1100, 5000).replace("-", "error");
+    assertInconclusive(judged(events + errors), "n1 did not reach n1");
   }
 
   @Test
