@@ -1,7 +1,7 @@
 package dev.ordeal.harness.client;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class TimedClientTest {
   private static final Op WRITE = Op.invoke("write", 1).withProcess(0);
   private static final Op READ = Op.invoke("read").withProcess(0);
-  private static final Outcomes SHORT = Outcomes.standard().reads("read").within(ofMillis(50));
+  private static final Outcomes SHORT = Outcomes.standard().reads("read").within(ofSeconds(1));
 
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
@@ -37,7 +37,7 @@ class TimedClientTest {
   @Test
   void of_an_operation_that_hangs_nobody_knows_unless_it_reads() throws Exception {
     var client = SHORT.connector(node -> op -> op.ok(hang())).connect(new Somewhere());
-    var why = "TimeoutException: no response within 0.05 s";
+    var why = "TimeoutException: no response within 1.0 s";
     assertThat(client.invoke(WRITE)).isEqualTo(WRITE.info(why));
     assertThat(client.invoke(READ)).isEqualTo(READ.fail(why));
     assertThat(events.take()).isEqualTo("interrupted");
@@ -88,7 +88,7 @@ class TimedClientTest {
     Client.Connector connector = node -> Client.does("write", op -> {}).closing(this::hang);
     var client = SHORT.connector(connector).connect(new Somewhere());
     assertThat(client.invoke(WRITE)).isEqualTo(WRITE.ok());
-    assertThatThrownBy(client::close).hasMessageContaining("no response within 0.05 s");
+    assertThatThrownBy(client::close).hasMessageContaining("no response within 1.0 s");
     assertThat(events.take()).isEqualTo("interrupted");
   }
 
