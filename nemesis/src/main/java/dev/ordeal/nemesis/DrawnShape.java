@@ -19,6 +19,10 @@ import java.util.random.RandomGenerator;
 /**
  * The predefined ways to select the links that a network fault affects, such as isolating one node;
  * see the constants of {@link Shape}.
+ *
+ * <p>Use this class only through {@code Shape} or {@link ShapeParser#predefined}. If it is
+ * initialised first, the JVM initialises that interface before these constants exist, and the
+ * interface's constants stay null.
  */
 enum DrawnShape implements Shape {
   ISOLATE_ONE {

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ final class ShapeParser {
       return Optional.of(
           Shape.link(word.substring(0, arrow), word.substring(arrow + LinkShape.ARROW.length())));
     }
-    return Stream.<Shape>of(DrawnShape.values())
+    return predefined().stream()
         .filter(shape -> shape.word().equals(word.toLowerCase(Locale.ROOT)))
         .findFirst();
   }
@@ -63,7 +64,14 @@ final class ShapeParser {
         "unknown shape '"
             + word
             + "'; the valid shapes are "
-            + Stream.of(DrawnShape.values()).map(DrawnShape::word).toList()
+            + predefined().stream().map(Shape::word).toList()
             + ", n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
+  }
+
+  /** Returns the constants of {@link Shape}. */
+  static List<Shape> predefined() {
+    // This initialises Shape before DrawnShape.
+    Objects.requireNonNull(Shape.HALVES);
+    return List.of(DrawnShape.values());
   }
 }

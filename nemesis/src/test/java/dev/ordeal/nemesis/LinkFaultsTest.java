@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -58,7 +57,7 @@ class LinkFaultsTest extends SimulatedFaults {
   }
 
   @ParameterizedTest
-  @EnumSource(DrawnShape.class)
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
   void every_shape_is_seen_to_bite(Shape shape) throws Exception {
     assertThat(inject(Fault.slow(shape, LATE), world.cluster())).containsEntry("bit", true);
   }

@@ -10,14 +10,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that each partition shape cuts exactly its links, and that healing restores them. */
 class PartitionTest extends SimulatedFaults {
   private static final int DRAWS = 10;
 
   @ParameterizedTest
-  @EnumSource(DrawnShape.class)
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
   void a_shape_cuts_exactly_its_links_and_its_healing_restores_all(Shape shape) throws Exception {
     for (Cut cut : Cut.values()) {
       var fault = Fault.partition(shape, cut).withoutTraffic();

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShapeTest {
@@ -84,13 +84,13 @@ class ShapeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(DrawnShape.class)
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
   void the_same_draw_gives_the_same_grudge(Shape shape) {
     assertThat(drawn(shape, FIVE, 7)).isEqualTo(drawn(shape, FIVE, 7));
   }
 
   @ParameterizedTest
-  @EnumSource(DrawnShape.class)
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
   void a_shape_is_found_by_its_word(Shape shape) {
     assertThat(Shape.of(shape.word())).isEqualTo(shape);
   }
