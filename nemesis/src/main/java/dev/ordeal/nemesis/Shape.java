@@ -15,67 +15,67 @@ import java.util.stream.Stream;
  */
 public sealed interface Shape permits DrawnShape, PairShape, LinkShape, ApartShape, CompoundShape {
   /** Separates one node from all others. The node is chosen at random for each injection. */
-  Shape ISOLATE_ONE = DrawnShape.ISOLATE_ONE;
+  Shape ISOLATE_ONE = new DrawnShape(ShapePattern.ISOLATE_ONE);
 
   /**
    * Separates the nodes of one machine from the rest. The machine is chosen at random for each
    * injection; see {@link Backend#machine}.
    */
-  Shape ISOLATE_MACHINE = DrawnShape.ISOLATE_MACHINE;
+  Shape ISOLATE_MACHINE = new DrawnShape(ShapePattern.ISOLATE_MACHINE);
 
   /**
    * Separates the first half of the nodes from the second half. If the number of nodes is odd, the
    * second half is larger.
    */
-  Shape HALVES = DrawnShape.HALVES;
+  Shape HALVES = new DrawnShape(ShapePattern.HALVES);
 
   /** Splits the nodes into two halves, chosen at random for each injection. */
-  Shape RANDOM_HALVES = DrawnShape.RANDOM_HALVES;
+  Shape RANDOM_HALVES = new DrawnShape(ShapePattern.RANDOM_HALVES);
 
   /**
    * Separates a third of the nodes (rounded down, but at least one) from the rest. They are chosen
    * at random for each injection.
    */
-  Shape MINORITY_THIRD = DrawnShape.MINORITY_THIRD;
+  Shape MINORITY_THIRD = new DrawnShape(ShapePattern.MINORITY_THIRD);
 
   /**
    * Partitions the network so that every node receives messages from a majority of the nodes, but
    * no two nodes receive from the same majority. For each injection, the nodes are placed on a ring
    * in random order, and each receives only from the nodes nearest to it.
    */
-  Shape MAJORITIES_RING = DrawnShape.MAJORITIES_RING;
+  Shape MAJORITIES_RING = new DrawnShape(ShapePattern.MAJORITIES_RING);
 
   /**
    * Selects the links between neighbours on a ring of the nodes. The order of the ring is random
    * for each injection.
    */
-  Shape RING_CUTS = DrawnShape.RING_CUTS;
+  Shape RING_CUTS = new DrawnShape(ShapePattern.RING_CUTS);
 
   /**
    * Splits the nodes into two halves, except for one bridge node that still communicates with both.
    */
-  Shape BRIDGE = DrawnShape.BRIDGE;
+  Shape BRIDGE = new DrawnShape(ShapePattern.BRIDGE);
 
   /**
    * Selects only the outgoing links of one node, which still receives from all others. The node is
    * chosen at random for each injection.
    */
-  Shape ONE_WAY = DrawnShape.ONE_WAY;
+  Shape ONE_WAY = new DrawnShape(ShapePattern.ONE_WAY);
 
   /**
    * Selects only the links between two nodes. For each injection, the pair is chosen at random
    * among the pairs that communicate.
    */
-  Shape ONE_PAIR = DrawnShape.ONE_PAIR;
+  Shape ONE_PAIR = new DrawnShape(ShapePattern.ONE_PAIR);
 
   /**
    * Separates the largest minority of the nodes (at least one) from all clients. The nodes are
    * chosen at random for each injection, and links between nodes are not affected.
    */
-  Shape CLIENTS = DrawnShape.CLIENTS;
+  Shape CLIENTS = new DrawnShape(ShapePattern.CLIENTS);
 
   /** Selects all links between nodes. Links to and from clients are not affected. */
-  Shape EVERYBODY = DrawnShape.EVERYBODY;
+  Shape EVERYBODY = new DrawnShape(ShapePattern.EVERYBODY);
 
   /** Returns a shape that selects only the links between the two named nodes. */
   static Shape pair(String one, String other) {

@@ -3,7 +3,6 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -54,7 +53,7 @@ final class ShapeParser {
       return Optional.of(
           Shape.link(word.substring(0, arrow), word.substring(arrow + LinkShape.ARROW.length())));
     }
-    return predefined().stream()
+    return DrawnShape.all().stream()
         .filter(shape -> shape.word().equals(word.toLowerCase(Locale.ROOT)))
         .findFirst();
   }
@@ -64,14 +63,7 @@ final class ShapeParser {
         "unknown shape '"
             + word
             + "'; the valid shapes are "
-            + predefined().stream().map(Shape::word).toList()
+            + DrawnShape.all().stream().map(Shape::word).toList()
             + ", n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
-  }
-
-  /** Returns the constants of {@link Shape}. */
-  static List<Shape> predefined() {
-    // This initialises Shape before DrawnShape.
-    Objects.requireNonNull(Shape.HALVES);
-    return List.of(DrawnShape.values());
   }
 }

@@ -57,7 +57,7 @@ class LinkFaultsTest extends SimulatedFaults {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
+  @MethodSource("dev.ordeal.nemesis.DrawnShape#all")
   void every_shape_is_seen_to_bite(Shape shape) throws Exception {
     assertThat(inject(Fault.slow(shape, LATE), world.cluster())).containsEntry("bit", true);
   }

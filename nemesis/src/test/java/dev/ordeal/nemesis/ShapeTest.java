@@ -84,13 +84,13 @@ class ShapeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
+  @MethodSource("dev.ordeal.nemesis.DrawnShape#all")
   void the_same_draw_gives_the_same_grudge(Shape shape) {
     assertThat(drawn(shape, FIVE, 7)).isEqualTo(drawn(shape, FIVE, 7));
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#predefined")
+  @MethodSource("dev.ordeal.nemesis.DrawnShape#all")
   void a_shape_is_found_by_its_word(Shape shape) {
     assertThat(Shape.of(shape.word())).isEqualTo(shape);
   }
