@@ -2,6 +2,7 @@ package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
@@ -90,7 +91,7 @@ record ActiveFault(AppliedFault fault, Interval span) {
     }
     var finalHeal = EndPhase.begin(history);
     return fault.targets().links().stream()
-        .map(link -> tries.get(testing(link)))
+        .map(link -> tries.get(pairUsing(link)))
         .filter(Objects::nonNull)
         .mapToLong(own -> own.reachedAfter(healed))
         .map(
@@ -99,9 +100,9 @@ record ActiveFault(AppliedFault fault, Interval span) {
   }
 
   /** Returns the pair whose attempts use a link. A node reaches itself over its client link. */
-  private static Pair testing(Link link) {
+  private static Pair pairUsing(Link link) {
     return new Pair(
-        link.from().equals(Topology.CLIENTS) ? link.to() : link.from(),
-        link.to().equals(Topology.CLIENTS) ? link.from() : link.to());
+        link.from().equals(LinkFacts.CLIENTS) ? link.to() : link.from(),
+        link.to().equals(LinkFacts.CLIENTS) ? link.from() : link.to());
   }
 }

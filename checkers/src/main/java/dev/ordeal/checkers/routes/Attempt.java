@@ -44,7 +44,7 @@ record Attempt(String from, String to, boolean isReached, List<String> way, Op a
     return way.stream().filter(node -> !seen.add(node)).findFirst();
   }
 
-  /** Returns whether the source node sent no response, rather than a failure. */
+  /** Returns whether the attempt failed without any response from the source node. */
   boolean isUnanswered() {
     FailureCause cause = told.cause();
     return cause != null && !cause.isResponse();

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.routes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The time between two moments, in nanoseconds since the trial began. */
 record Interval(long begin, long end) {
@@ -24,6 +25,11 @@ record Interval(long begin, long end) {
       parts.add(new Interval(since, end));
     }
     return parts;
+  }
+
+  /** Returns the non-empty parts into which the completions of attempts divide this interval. */
+  List<Interval> splitAt(Stream<Attempt> attempts) {
+    return without(attempts.map(one -> new Interval(one.end(), one.end())).toList());
   }
 
   long length() {

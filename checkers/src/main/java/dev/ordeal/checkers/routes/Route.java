@@ -3,7 +3,6 @@ package dev.ordeal.checkers.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * A pair of nodes that some path connected throughout a stable period.
@@ -21,7 +20,7 @@ record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt>
 
   private static List<Route> of(Rest rest, Map<Pair, Tries> tries) {
     var routes = new ArrayList<Route>();
-    var nodes = rest.topology().whole().neighbours().keySet();
+    var nodes = rest.topology().intact().neighbours().keySet();
     for (String from : nodes) {
       for (String to : nodes) {
         var pair = new Pair(from, to);
@@ -45,14 +44,8 @@ record Route(Rest rest, Pair pair, List<String> path, Tries tries, List<Attempt>
 
   /** Returns the parts into which the completions of successes divide the period, in order. */
   List<Interval> betweenSuccesses() {
-    long[] ends =
-        attempts.stream().filter(Attempt::isReached).mapToLong(Attempt::end).sorted().toArray();
-    return IntStream.rangeClosed(0, ends.length)
-        .mapToObj(
-            i ->
-                new Interval(
-                    i == 0 ? rest.begin() : ends[i - 1], i == ends.length ? rest.end() : ends[i]))
-        .toList();
+    return new Interval(rest.begin(), rest.end())
+        .splitAt(attempts.stream().filter(Attempt::isReached));
   }
 
   /**

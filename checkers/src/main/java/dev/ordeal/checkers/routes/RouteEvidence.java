@@ -32,7 +32,7 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
             .map(Route::rest)
             .filter(rest -> rest.length() > deadline())
             .distinct()
-            .map(rest -> rest.topology().whole())
+            .map(rest -> rest.topology().intact())
             .filter(left -> spare.isPresent() ? mesh.needsDetour(left) : !left.equals(mesh))
             .count();
     if (changes == 0) {

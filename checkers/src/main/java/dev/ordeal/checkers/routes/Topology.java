@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.routes;
 
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
 import java.util.HashSet;
@@ -9,12 +10,10 @@ import java.util.Set;
 /**
  * The part of a network that faults have left intact.
  *
- * @param whole the intact links
+ * @param intact the links that work
  * @param unavailable the nodes that no client can contact
  */
-record Topology(Mesh whole, Set<String> unavailable) {
-  static final String CLIENTS = "clients";
-
+record Topology(Mesh intact, Set<String> unavailable) {
   /** Returns what is left of a mesh if the targeted nodes stop and the targeted links break. */
   static Topology of(Mesh mesh, List<FaultTargets> targets) {
     var stopped = new HashSet<String>();
@@ -32,11 +31,12 @@ record Topology(Mesh whole, Set<String> unavailable) {
 
   /** Returns whether the links include a direction between a node and its clients. */
   static boolean hasClientLink(Set<Link> links, String node) {
-    return links.contains(new Link(CLIENTS, node)) || links.contains(new Link(node, CLIENTS));
+    return links.contains(new Link(LinkFacts.CLIENTS, node))
+        || links.contains(new Link(node, LinkFacts.CLIENTS));
   }
 
   /** Returns a shortest path that a client can test, or an empty list if there is none. */
   List<String> way(Pair pair) {
-    return unavailable.contains(pair.from()) ? List.of() : whole.way(pair.from(), pair.to());
+    return unavailable.contains(pair.from()) ? List.of() : intact.way(pair.from(), pair.to());
   }
 }

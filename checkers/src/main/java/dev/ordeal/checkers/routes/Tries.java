@@ -61,11 +61,9 @@ final class Tries {
   /** Returns the intervals from an attempt to the next success, or else to the end of the run. */
   List<Interval> outages(Interval run) {
     Budget.spend(all.size());
-    var successes =
-        all.stream().filter(Attempt::isReached).map(one -> new Interval(one.end(), one.end()));
     var outages = new ArrayList<Interval>();
     int next = 0;
-    for (Interval gap : run.without(successes.toList())) {
+    for (Interval gap : run.splitAt(all.stream().filter(Attempt::isReached))) {
       while (next < all.size() && all.get(next).begin() < gap.begin()) {
         next++;
       }

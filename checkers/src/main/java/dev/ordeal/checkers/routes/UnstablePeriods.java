@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets;
@@ -66,10 +67,13 @@ record UnstablePeriods(
             .flatMap(pair -> pair.getValue().all().stream())
             .toList();
     Budget.spend(own.size());
-    var clients = new FaultTargets(List.of(), Set.of(new Link(Topology.CLIENTS, node)));
+    var clients = new FaultTargets(List.of(), Set.of(new Link(LinkFacts.CLIENTS, node)));
     var breaks = new ArrayList<Break>();
     // This includes clients that could not be opened, since they do not record their node.
-    var idle = longGaps(own.stream().map(Attempt::time), resolution);
+    var idle =
+        run.without(own.stream().map(Attempt::time).toList()).stream()
+            .filter(gap -> gap.length() > resolution)
+            .toList();
     idle.forEach(time -> breaks.add(new Break(time, clients)));
 
     var unanswered =
@@ -78,13 +82,10 @@ record UnstablePeriods(
             .filter(one -> one.isUnanswered() || one.time().length() > resolution)
             .map(Attempt::time)
             .toList();
-    var responses =
-        own.stream()
-            .filter(one -> !one.isUnanswered())
-            .map(one -> new Interval(one.end(), one.end()));
     // A lossy client link also fails single attempts, so it counts only if no response arrives.
     var cutOff =
-        longGaps(responses, resolution).stream()
+        run.splitAt(own.stream().filter(one -> !one.isUnanswered())).stream()
+            .filter(gap -> gap.length() > resolution)
             .filter(gap -> unanswered.stream().anyMatch(gap::overlaps))
             .toList();
     var itself = new FaultTargets(List.of(node), Set.of());
@@ -101,10 +102,6 @@ record UnstablePeriods(
       }
     }
     return breaks;
-  }
-
-  private List<Interval> longGaps(Stream<Interval> covered, long resolution) {
-    return run.without(covered.toList()).stream().filter(gap -> gap.length() > resolution).toList();
   }
 
   private static boolean canStop(AppliedFault fault, String node) {
