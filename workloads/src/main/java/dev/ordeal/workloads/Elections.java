@@ -45,15 +45,19 @@ import java.time.Duration;
  * <p>A run without a proven violation is inconclusive if:
  *
  * <ul>
- *   <li>there are fewer clients than nodes, or faults were injected but no election followed;
+ *   <li>there are fewer clients than nodes;
+ *   <li>faults were injected, but no leader lost its leadership while it was stopped or isolated. A
+ *       milder fault on the leader also counts, if no election began without one;
+ *   <li>at most one node may lead at a time, and network faults deposed leaders, but none of them
+ *       responded during the fault;
  *   <li>without terms, A's reports enclose B's but are too far apart for a proof, and no fault on A
  *       began between them;
- *   <li>for half a second, a follower names a second leader for a term, which does not respond;
- *   <li>after the final heal, the responding nodes did not agree for a second longer than the time
- *       bound, or do not agree at the end.
+ *   <li>for 300 ms, a follower names a second leader for a term, and no client reaches that leader;
+ *   <li>after the final heal, the responding nodes disagreed for more than the time bound plus one
+ *       second, or do not agree at the end.
  * </ul>
  *
- * <p>A leader that no client can reach makes no reports, so a split brain at that time goes unseen.
+ * <p>A leader that no client can reach makes no reports, so only the other elections are checked.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);

@@ -95,14 +95,15 @@ public final class ElectionCheckers {
     String name = "election-" + promise + "-within-" + within.toMillis() + "ms";
     Checker answers =
         Checker.reading(
-            Vocabulary.of(name, WORD), reading -> judge(reading, within.toNanos(), safety));
+            Vocabulary.of(name, WORD),
+            reading -> judge(reading, within.toNanos(), safety, promise.startsWith("exclusive")));
     var parts = new LinkedHashMap<String, Checker>();
     parts.put("leaders", answers);
     parts.put("progress", new Progress(LEADER, "a response"));
     return Checker.compose(parts);
   }
 
-  private static Verdict judge(Reading reading, long within, Safety safety) {
+  private static Verdict judge(Reading reading, long within, Safety safety, boolean isExclusive) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
       return Verdict.unknown(
@@ -113,7 +114,7 @@ public final class ElectionCheckers {
     parts.put("safety", safety.judge(answers, faults));
     parts.put("in the end", new LeaderInTheEnd(within).judge(reading.plain(), answers));
     return Verdict.compose(parts)
-        .withEvidence(ElectionEvidence.of(reading.plain(), answers, faults));
+        .withEvidence(ElectionEvidence.of(reading.plain(), answers, faults, isExclusive));
   }
 
   private static boolean isAnswer(@Nullable Object value) {

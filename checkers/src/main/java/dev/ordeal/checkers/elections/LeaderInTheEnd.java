@@ -51,10 +51,10 @@ record LeaderInTheEnd(long within) {
     Op heal = history.get(begin.getAsInt());
     var nodes = answers.stream().map(Answer::node).collect(Collectors.toCollection(TreeSet::new));
     // Without recorded nodes, as in an imported history, the responding nodes are all there are.
-    int size = FinalHeal.in(history).map(recorded -> recorded.nodes().size()).orElse(nodes.size());
-    boolean isComplete = size > 0 && nodes.size() >= size;
+    int recorded = FinalHeal.in(history).map(one -> one.nodes().size()).orElse(-1);
+    boolean isComplete = recorded != 0 && nodes.size() >= recorded;
     var afterHeal = answers.stream().filter(one -> one.asked().index() > heal.index()).toList();
-    var tooLate = lateLeader(history, heal, afterHeal);
+    var tooLate = lateLeader(history, heal, afterHeal, recorded);
     if (tooLate.isPresent() && isComplete) {
       return Verdict.of(List.of(tooLate.get()));
     }
@@ -129,8 +129,11 @@ record LeaderInTheEnd(long within) {
    * Reports a first leader that appears long after the deadline. It is too late, even if all agree
    * on it at once, if it denied leading after the deadline. It also is if it failed a request then,
    * unless a follower had already named it.
+   *
+   * @param nodes the number of nodes with a client; not positive if it is unknown
    */
-  private Optional<Anomaly> lateLeader(History history, Op heal, List<Answer> afterHeal) {
+  private Optional<Anomaly> lateLeader(
+      History history, Op heal, List<Answer> afterHeal, int nodes) {
     long deadline = heal.time() + within;
     var first = afterHeal.stream().filter(Answer::isClaim).min(Comparator.comparing(Answer::begin));
     if (first.isEmpty() || first.get().begin() <= deadline + GRACE) {
@@ -141,12 +144,11 @@ record LeaderInTheEnd(long within) {
         afterHeal.stream()
             .anyMatch(one -> claim.node().equals(one.leader()) && one.begin() <= deadline + GRACE);
     // Clients use the same node if their process numbers are equal modulo the number of nodes.
-    int nodes = FinalHeal.in(history).map(recorded -> recorded.nodes().size()).orElse(0);
     var failures =
         history
             .clientOps()
             .filter(op -> op.cause() != null && !wasNamed)
-            .filter(op -> nodes == 0 || (op.process() - claim.asked().process()) % nodes == 0);
+            .filter(op -> nodes <= 0 || (op.process() - claim.asked().process()) % nodes == 0);
     var denials = afterHeal.stream().filter(one -> one.node().equals(claim.node()));
     String because =
         "there is no leader %s after the final heal: the first is %s, at %s"

@@ -1,0 +1,53 @@
+package dev.ordeal.checkers.elections;
+
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * A change of the leader or of the term.
+ *
+ * @param deposed the previous leader
+ * @param nextResponse when that node first responded after its last claim, or {@link
+ *     Long#MAX_VALUE}
+ * @param winner the first claim of the new leader
+ * @param faults the faults that may have been active when the previous leader lost its leadership
+ */
+record Election(String deposed, long nextResponse, Answer winner, List<AppliedFault> faults) {
+
+  /**
+   * Returns the elections after the first. Without terms, a node is also elected again if it leads
+   * after a crash, or after it has denied leading.
+   */
+  static List<Election> in(List<Answer> answers, List<AppliedFault> faults) {
+    var responses = new HashMap<String, TreeSet<Long>>();
+    for (Answer answer : answers) {
+      responses.computeIfAbsent(answer.node(), any -> new TreeSet<>()).add(answer.end());
+    }
+    var offices = Office.possible(answers, faults.stream().filter(AppliedFault::isCrash).toList());
+    var elections = new ArrayList<Election>();
+    for (int at = 1; at < offices.size(); at++) {
+      Answer last = offices.get(at - 1).last();
+      Answer winner = offices.get(at).first();
+      if (winner.term() == null
+          || !Objects.equals(winner.term(), last.term())
+          || !winner.node().equals(last.node())) {
+        Long next = Objects.requireNonNull(responses.get(last.node())).higher(last.end());
+        elections.add(of(last, next == null ? Long.MAX_VALUE : next, winner, faults));
+      }
+    }
+    return elections;
+  }
+
+  private static Election of(Answer last, long next, Answer winner, List<AppliedFault> faults) {
+    Budget.spend(faults.size());
+    long from = Math.min(last.begin(), winner.begin());
+    long to = Math.min(next, winner.end());
+    return new Election(
+        last.node(), next, winner, faults.stream().filter(one -> one.overlaps(from, to)).toList());
+  }
+}
