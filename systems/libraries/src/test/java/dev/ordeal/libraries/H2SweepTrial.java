@@ -76,7 +76,7 @@ class H2SweepTrial {
         .concurrency(2)
         .pace(0.03)
         .faults(Plan.sweep())
-        .time(ofMinutes(20));
+        .time(ofMinutes(35));
   }
 
   @Test

@@ -90,7 +90,7 @@ class RatisSweepTrial {
         .concurrency(2)
         .pace(0.1)
         .faults(Plan.sweep().in("org.apache.ratis"))
-        .time(ofMinutes(20));
+        .time(ofMinutes(35));
   }
 
   @Test
