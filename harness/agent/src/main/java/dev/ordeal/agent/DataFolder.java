@@ -191,7 +191,7 @@ final class DataFolder {
       unseen.clear();
     }
     for (Path file : found) {
-      if (!isOutputOfJvm(file)) {
+      if (!isOutputOfJvm(file) && !SelfTest.owns(file)) {
         fields.add(file.startsWith(root) ? root.relativize(file) : "../" + file.getFileName());
       }
     }

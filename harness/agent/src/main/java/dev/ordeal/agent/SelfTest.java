@@ -29,6 +29,7 @@ import java.util.Set;
  */
 final class SelfTest extends Thread {
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final String FOLDER_PREFIX = "ordeal-self-test-";
 
   private final Link link;
   private final Points points;
@@ -41,6 +42,12 @@ final class SelfTest extends Thread {
     this.points = points;
 
     this.hasPoints = hasPoints;
+  }
+
+  /** Returns whether a file belongs to the self-test of this JVM, or of one that was killed. */
+  static boolean owns(Path file) {
+    Path folder = file.getParent();
+    return folder != null && String.valueOf(folder.getFileName()).startsWith(FOLDER_PREFIX);
   }
 
   @Override
@@ -104,7 +111,7 @@ final class SelfTest extends Thread {
   }
 
   private static void useFiles() throws IOException {
-    String name = "ordeal-agent-" + Long.toHexString(System.nanoTime());
+    String name = FOLDER_PREFIX + Long.toHexString(System.nanoTime());
     Path folder = Files.createDirectory(Path.of(System.getProperty("java.io.tmpdir"), name));
     Path first = folder.resolve("first");
     Path second = folder.resolve("second");
