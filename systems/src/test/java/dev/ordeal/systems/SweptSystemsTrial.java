@@ -34,6 +34,8 @@ class SweptSystemsTrial {
   }
 
   private static void sweep(Trial trial) {
-    Seeds.configured(1).assertValid(trial.faults(Plan.sweep()).pace(0.2).time(ofMinutes(12)));
+    // The final phase reads every key of a long run on every node.
+    var swept = trial.faults(Plan.sweep()).pace(0.2).time(ofMinutes(12)).recovery(ofMinutes(3));
+    Seeds.configured(1).assertValid(swept);
   }
 }

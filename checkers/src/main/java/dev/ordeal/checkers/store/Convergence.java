@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -81,8 +82,9 @@ public final class Convergence implements Checker {
     var stats = new LinkedHashMap<String, @Nullable Object>();
     stats.put("nodes", (long) last.size());
     stats.put("copies", last.values().stream().mapToLong(one -> one.entries.size()).sum());
-    boolean isWhole = last.keySet().containsAll(members(history));
-    Optional<Anomaly> anomaly = disagreement(last.values(), isWhole);
+    var missing = new TreeSet<>(members(history));
+    missing.removeAll(last.keySet());
+    Optional<Anomaly> anomaly = disagreement(last.values(), missing.isEmpty());
     if (anomaly.isPresent() && FinalWindow.isSlow(history)) {
       return Verdict.unknown(Gap.Cause.STILL_RECOVERING, "the replicas were still converging")
           .withStats(stats);
@@ -91,14 +93,18 @@ public final class Convergence implements Checker {
       return Verdict.of(List.of(anomaly.get())).withStats(stats);
     }
     String reason = "the replicas on %d nodes agree".formatted(last.size());
-    var evidence =
-        isWhole
-            ? Evidence.none()
-            : Evidence.missing(
-                Gap.Cause.NODE_UNUSED,
-                "",
-                "Not all members of the ring reported their replicas: give each member a client.");
+    var evidence = missing.isEmpty() ? Evidence.none() : unreported(history, missing);
     return new Verdict(Validity.VALID, List.of(), reason, evidence, stats, Map.of());
+  }
+
+  private static Evidence unreported(History history, Set<String> members) {
+    String text = "No replicas were reported by %s: ".formatted(String.join(", ", members));
+    return FinalHeal.in(history).filter(heal -> heal.nodes().containsAll(members)).isPresent()
+        ? Evidence.missing(
+            Gap.Cause.FINAL_STATE_UNKNOWN,
+            "",
+            text + "if the final reads did not finish in time, raise Trial.recovery.")
+        : Evidence.missing(Gap.Cause.NODE_UNUSED, "", text + "give each member a client.");
   }
 
   /** Returns the ring members in the last response to {@code placement}; empty if there is none. */

@@ -10,6 +10,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that {@link Convergence} requires all replicas of a key to be equal after the final heal,
@@ -73,17 +75,19 @@ class ConvergenceTest {
             "key b is stored only on n1 after the final heal, but other keys have 2 replicas");
   }
 
-  @Test
-  void a_copy_may_be_at_a_member_that_nobody_asked() {
+  @ParameterizedTest
+  @CsvSource({"n1 n2, node-unused", "n1 n2 n3 n4, final-state-unknown"})
+  void a_copy_may_be_at_a_member_that_did_not_report(String clients, String code) {
     var verdict =
         check(
-            HEAL,
+            "nemesis invoke heal {clients [%s] recovery-ms 20000}\nnemesis info heal\n"
+                .formatted(clients),
             "p1 invoke placement\np1 ok placement node n1 version 4 members [n1 n2 n3 n4]"
                 + " owned {n1 1.0} owners [n1]\n",
             holds(1, "entries {a \"2:x\" b \"1:y\"}"),
             holds(2, "entries {a \"2:x\"}"));
     assertThat(verdict.validity()).isEqualTo(Validity.VALID);
-    assertThat(verdict.evidence().causes()).extracting(Gap::code).containsExactly("node-unused");
+    assertThat(verdict.evidence().causes()).extracting(Gap::code).containsExactly(code);
   }
 
   @Test
