@@ -40,7 +40,8 @@ import java.time.Duration;
  * the first may have stepped down before the second took over. Two nodes led at once if node A
  * reports itself as leader both before and after node B does. Both of A's reports must have the
  * same term or, in a system without terms, lie within half a second of each other. The latter
- * assumes that two elections take longer, and does not apply if the history shows faster ones.
+ * assumes that two elections take longer, and does not apply if the history shows faster ones. A
+ * request that is sent to a paused node counts from the end of the pause.
  *
  * <p>A run without a proven violation is inconclusive if:
  *
@@ -49,7 +50,7 @@ import java.time.Duration;
  *   <li>faults were injected, but no leader lost its leadership while it was stopped or isolated. A
  *       milder fault on the leader also counts, if no election began without one;
  *   <li>at most one node may lead at a time, and network faults deposed leaders, but none of them
- *       responded during the fault;
+ *       responded within half a second of its successor;
  *   <li>without terms, A's reports enclose B's but are too far apart for a proof, and no fault on A
  *       began between them;
  *   <li>for 300 ms, a follower names a second leader for a term, and no client reaches that leader;

@@ -12,12 +12,14 @@ import java.util.TreeSet;
  * A change of the leader or of the term.
  *
  * @param deposed the previous leader
+ * @param lastClaim the earliest time of its last claim
  * @param nextResponse when that node first responded after its last claim, or {@link
  *     Long#MAX_VALUE}
  * @param winner the first claim of the new leader
  * @param faults the faults that may have been active when the previous leader lost its leadership
  */
-record Election(String deposed, long nextResponse, Answer winner, List<AppliedFault> faults) {
+record Election(
+    String deposed, long lastClaim, long nextResponse, Answer winner, List<AppliedFault> faults) {
 
   /**
    * Returns the elections after the first. Without terms, a node is also elected again if it leads
@@ -48,6 +50,10 @@ record Election(String deposed, long nextResponse, Answer winner, List<AppliedFa
     long from = Math.min(last.begin(), winner.begin());
     long to = Math.min(next, winner.end());
     return new Election(
-        last.node(), next, winner, faults.stream().filter(one -> one.overlaps(from, to)).toList());
+        last.node(),
+        last.begin(),
+        next,
+        winner,
+        faults.stream().filter(one -> one.overlaps(from, to)).toList());
   }
 }

@@ -104,12 +104,12 @@ public final class ElectionCheckers {
   }
 
   private static Verdict judge(Reading reading, long within, Safety safety, boolean isExclusive) {
-    List<Answer> answers = Answer.in(reading);
+    var faults = FaultTimeline.inferred(reading.plain()).faults();
+    List<Answer> answers = Answer.in(reading, faults);
     if (answers.isEmpty()) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK, "no request for the current leader ever succeeded");
     }
-    var faults = FaultTimeline.inferred(reading.plain()).faults();
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("safety", safety.judge(answers, faults));
     parts.put("in the end", new LeaderInTheEnd(within).judge(reading.plain(), answers));

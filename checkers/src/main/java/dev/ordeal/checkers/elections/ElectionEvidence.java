@@ -1,18 +1,25 @@
 package dev.ordeal.checkers.elections;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.internal.shared.FinalHeal;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that a leader election test had the faults and the responses to reveal a violation. */
 final class ElectionEvidence {
+  /** How long after its successor a deposed leader may first respond: ten polling intervals. */
+  private static final long SILENCE = Duration.ofMillis(500).toNanos();
+
   private final Set<String> nodes;
   private final List<Election> elections;
 
@@ -40,17 +47,27 @@ final class ElectionEvidence {
       return Evidence.missing(
           Gap.Cause.FAULT_TOO_WEAK,
           "leader",
-          "No fault forced an election: stop or isolate the leader for longer than its election"
-              + " timeout.");
+          "No fault on a leader forced an election: kill the leader, or pause or isolate it for"
+              + " longer than its election timeout.");
     }
-    return isExclusive && evidence.areIsolatedLeadersSilent()
-        ? Evidence.missing(
-            Gap.Cause.CHECK_UNDECIDED,
-            "",
-            "No leader that a network fault deposed responded during that fault, so a split brain"
-                + " may have gone unseen: keep client links intact, and return the node's own view"
-                + " without waiting for a quorum.")
-        : Evidence.none();
+    return evidence
+        .unobserved(faults)
+        .filter(any -> isExclusive)
+        .map(ElectionEvidence::undecided)
+        .orElse(Evidence.none());
+  }
+
+  private static Evidence undecided(Election election) {
+    return Evidence.missing(
+        Gap.Cause.CHECK_UNDECIDED,
+        "",
+        ("After a network fault, %s led from %s, but no client saw %s step down, so both may have"
+                + " led: let a node without a quorum respond at once with a nil leader instead of"
+                + " an error, and keep its client links intact.")
+            .formatted(
+                election.winner().node(),
+                Notation.moment(election.winner().end()),
+                election.deposed()));
   }
 
   /**
@@ -68,23 +85,30 @@ final class ElectionEvidence {
             && elections.stream().allMatch(one -> onLeader(one).findAny().isPresent()));
   }
 
-  /** Returns whether network faults replaced running leaders, but none was seen to step down. */
-  private boolean areIsolatedLeadersSilent() {
-    boolean isAnySilent = false;
+  /**
+   * Returns an election in which a network fault replaced a running leader that then did not
+   * respond, unless another such leader was seen to step down before its successor led.
+   */
+  private Optional<Election> unobserved(List<AppliedFault> faults) {
+    Optional<Election> first = Optional.empty();
     for (Election election : elections) {
-      long heal =
-          onLeader(election)
-              .filter(fault -> fault.has(FaultTrait.AFFECTS_LINKS))
-              .mapToLong(fault -> fault.healing().time())
-              .reduce(Long.MIN_VALUE, Math::max);
-      if (election.winner().end() < heal && onLeader(election).noneMatch(ElectionEvidence::stops)) {
-        if (election.nextResponse() < heal) {
-          return false;
-        }
-        isAnySilent = true;
+      long due = election.winner().end() + SILENCE;
+      Budget.spend(faults.size());
+      boolean wasStopped =
+          faults.stream()
+              .filter(fault -> stops(fault) && fault.targets().mayAffect(election.deposed()))
+              .anyMatch(fault -> fault.overlaps(election.lastClaim(), due));
+      if (wasStopped || onLeader(election).noneMatch(ElectionEvidence::isOfNetwork)) {
+        continue;
+      }
+      if (election.nextResponse() <= election.winner().end()) {
+        return Optional.empty();
+      }
+      if (first.isEmpty() && election.nextResponse() > due) {
+        first = Optional.of(election);
       }
     }
-    return isAnySilent;
+    return first;
   }
 
   /**
@@ -101,6 +125,10 @@ final class ElectionEvidence {
 
   private boolean hits(AppliedFault fault, String node) {
     return fault.targets().hit(node, nodes.size());
+  }
+
+  private static boolean isOfNetwork(AppliedFault fault) {
+    return fault.has(FaultTrait.AFFECTS_LINKS) || !fault.targets().links().isEmpty();
   }
 
   private static boolean stops(AppliedFault fault) {

@@ -81,10 +81,20 @@ final class OneAtATime {
   }
 
   private static Anomaly anomaly(List<Answer> answers, Office one, Office other) {
+    var shown = shown(answers, one, other).toList();
+    String pause =
+        shown.stream()
+            .filter(claim -> claim.begin() > claim.asked().time())
+            .findFirst()
+            .map(
+                late ->
+                    "; %s read its request after a pause that ended at %s"
+                        .formatted(late.node(), Notation.moment(late.begin())))
+            .orElse("");
     String because =
-        "%s and %s both report themselves as leader at the same time"
-            .formatted(one.node(), other.node());
-    return new Anomaly("split-brain", because, Answer.witness(shown(answers, one, other)));
+        "%s and %s both report themselves as leader at the same time%s"
+            .formatted(one.node(), other.node(), pause);
+    return new Anomaly("split-brain", because, Answer.witness(shown.stream()));
   }
 
   /**

@@ -295,6 +295,7 @@ class ElectionCheckersTest {
     "partition, grudge {n1 [n2 n3]}, 1.5 n3:n3/2; 2.1 n1:n3/2, true",
     "partition, grudge {n1 [n2 n3]}, 1.4 n1:nil/1; 1.5 n3:n3/2, false",
     "partition, grudge {n1 [n2 n3]}, 1.5 n3:n3/2; 1.6 n1:nil/1, false",
+    "slow, grudge {n1 [n2 n3]}, 2.1 n3:n3/2; 3 n1:n3/2, true",
     "kill, nodes [n1], 1.5 n3:n3/2; 2.1 n1:n3/2, false"
   })
   void exclusive_leadership_needs_a_response_from_an_isolated_leader(
@@ -303,6 +304,32 @@ class ElectionCheckersTest {
         .filteredOn(Gap.Cause.CHECK_UNDECIDED::equals)
         .hasSize(isUndecided ? 1 : 0);
     assertThat(gaps(TERMS, fault, targets, responses)).doesNotContain(Gap.Cause.CHECK_UNDECIDED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.1, n1, true, true",
+    // The node may have read the request before the pause, or may not have been paused.
+    "0.9, n1, true, false",
+    "1.1, n1, false, false",
+    "1.1, n3, true, false"
+  })
+  void a_request_that_waited_for_a_paused_leader_counts_from_the_end_of_the_pause(
+      double sent, String paused, boolean isConfirmed, boolean isSplit) {
+    var lines = new TreeMap<Double, String>();
+    put(lines, "1000", "nemesis invoke pause id a");
+    put(lines, "1001", "nemesis info pause id a nodes [%s] bit %s".formatted(paused, isConfirmed));
+    put(lines, String.valueOf(sent * 1e3), "p0 invoke leader");
+    put(lines, "2000", "nemesis invoke resume id a");
+    put(lines, "2001", "nemesis info resume id a nodes [%s]".formatted(paused));
+    put(lines, "2002", "p0 ok leader node n1 leader n1 term 1");
+    for (String ms : List.of("1500", "2100")) {
+      put(lines, ms, "p1 invoke leader");
+      put(lines, ms, "p1 ok leader node n2 leader n2 term 2");
+    }
+    assertThat(check(EXCLUSIVE, lines).anomalies())
+        .filteredOn(anomaly -> anomaly.because().contains("n1 read its request after a pause"))
+        .hasSize(isSplit ? 1 : 0);
   }
 
   /** Checks a history in which n1 leads first, and a fault lasts from 1 s to 2 s. */
