@@ -49,8 +49,8 @@ import java.time.Duration;
  *   <li>there are fewer clients than nodes;
  *   <li>faults were injected, but no leader lost its leadership while it was stopped or isolated. A
  *       milder fault on the leader also counts, if no election began without one;
- *   <li>at most one node may lead at a time, and network faults deposed leaders, but none of them
- *       responded within half a second of its successor;
+ *   <li>at most one node may lead at a time, a leader that a network fault deposed gave no response
+ *       for half a second after its successor led, and no other such leader was seen to step down;
  *   <li>without terms, A's reports enclose B's but are too far apart for a proof, and no fault on A
  *       began between them;
  *   <li>for 300 ms, a follower names a second leader for a term, and no client reaches that leader;
@@ -58,7 +58,7 @@ import java.time.Duration;
  *       second, or do not agree at the end.
  * </ul>
  *
- * <p>A leader that no client can reach makes no reports, so only the other elections are checked.
+ * <p>Clients poll every 50 ms and see only responses, so a brief split brain can go unseen.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);
