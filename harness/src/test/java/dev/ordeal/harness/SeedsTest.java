@@ -9,6 +9,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
+import dev.ordeal.testing.TimingFailures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +116,8 @@ class SeedsTest {
     assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(flawed, Set.of("lost-update", "G1c"), 1))
         .hasMessageContaining(
             "1 of 1 seeds did not have the expected outcome (G1c or lost-update): ")
-        .hasMessageContaining("1 (invalid: stale-read)");
+        .hasMessageContaining("1 (invalid: stale-read)")
+        .matches(failure -> !TimingFailures.includes(failure));
   }
 
   @Test
@@ -132,7 +134,8 @@ class SeedsTest {
         .hasMessageStartingWith(
             "register: 2 of 2 seeds did not have the expected outcome (stale-read): ")
         .hasMessageContaining("8 (valid), 9 (valid); the first of them:")
-        .hasMessageContaining("-Dordeal.seed=8");
+        .hasMessageContaining("-Dordeal.seed=8")
+        .matches(TimingFailures::includes);
   }
 
   @Test
@@ -155,6 +158,11 @@ class SeedsTest {
     assertThatThrownBy(
             () -> Seeds.of("2").assertValid(trial().on(new NoBackend(new SetupFailure("none")))))
         .hasMessageContaining("1 (SetupFailure), 2 (SetupFailure)");
+  }
+
+  @Test
+  void the_long_tests_take_an_inconclusive_trial_for_a_timing_failure() {
+    assertThat(TimingFailures.includes(new InconclusiveError("no fault took effect"))).isTrue();
   }
 
   @Test
