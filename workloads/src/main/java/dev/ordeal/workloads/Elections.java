@@ -49,8 +49,9 @@ import java.time.Duration;
  *   <li>there are fewer clients than nodes;
  *   <li>faults were injected, but no leader lost its leadership while it was stopped or isolated. A
  *       milder fault on the leader also counts, if no election began without one;
- *   <li>at most one node may lead at a time, a leader that a network fault deposed gave no response
- *       for half a second after its successor led, and no other such leader was seen to step down;
+ *   <li>a network fault deposed a leader that then did not respond for half a second after its
+ *       successor led, and no leader deposed in this way was seen to step down. This does not apply
+ *       to {@link #terms};
  *   <li>without terms, A's reports enclose B's but are too far apart for a proof, and no fault on A
  *       began between them;
  *   <li>for 300 ms, a follower names a second leader for a term, and no client reaches that leader;

@@ -42,8 +42,24 @@ public final class ElectionCheckers {
               Holds.NOTHING,
               ElectionCheckers::isAnswer));
 
-  private interface Safety {
-    Verdict judge(List<Answer> answers, List<AppliedFault> faults);
+  private enum Safety {
+    EXCLUSIVE("exclusive"),
+    TERMS("terms"),
+    BOTH("exclusive-terms");
+
+    private final String word;
+
+    Safety(String word) {
+      this.word = word;
+    }
+
+    Verdict check(List<Answer> answers, List<AppliedFault> faults) {
+      return switch (this) {
+        case EXCLUSIVE -> OneAtATime.judge(answers, faults);
+        case TERMS -> OnePerTerm.judge(answers);
+        case BOTH -> both(answers, faults);
+      };
+    }
   }
 
   private ElectionCheckers() {}
@@ -56,7 +72,7 @@ public final class ElectionCheckers {
    * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker exclusive(Duration within) {
-    return checker("exclusive", within, OneAtATime::judge);
+    return checker(Safety.EXCLUSIVE, within);
   }
 
   /**
@@ -67,7 +83,7 @@ public final class ElectionCheckers {
    * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker terms(Duration within) {
-    return checker("terms", within, (answers, faults) -> OnePerTerm.judge(answers));
+    return checker(Safety.TERMS, within);
   }
 
   /**
@@ -78,7 +94,7 @@ public final class ElectionCheckers {
    * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker exclusiveTerms(Duration within) {
-    return checker("exclusive-terms", within, ElectionCheckers::both);
+    return checker(Safety.BOTH, within);
   }
 
   private static Verdict both(List<Answer> answers, List<AppliedFault> faults) {
@@ -88,22 +104,21 @@ public final class ElectionCheckers {
     return Verdict.compose(parts);
   }
 
-  private static Checker checker(String promise, Duration within, Safety safety) {
+  private static Checker checker(Safety safety, Duration within) {
     if (within.toMillis() < 1) {
       throw new IllegalArgumentException("within must be at least 1 ms, but was " + within);
     }
-    String name = "election-" + promise + "-within-" + within.toMillis() + "ms";
+    String name = "election-" + safety.word + "-within-" + within.toMillis() + "ms";
     Checker answers =
         Checker.reading(
-            Vocabulary.of(name, WORD),
-            reading -> judge(reading, within.toNanos(), safety, promise.startsWith("exclusive")));
+            Vocabulary.of(name, WORD), reading -> judge(reading, within.toNanos(), safety));
     var parts = new LinkedHashMap<String, Checker>();
     parts.put("leaders", answers);
     parts.put("progress", new Progress(LEADER, "a response"));
     return Checker.compose(parts);
   }
 
-  private static Verdict judge(Reading reading, long within, Safety safety, boolean isExclusive) {
+  private static Verdict judge(Reading reading, long within, Safety safety) {
     var faults = FaultTimeline.inferred(reading.plain()).faults();
     List<Answer> answers = Answer.in(reading, faults);
     if (answers.isEmpty()) {
@@ -111,10 +126,11 @@ public final class ElectionCheckers {
           Gap.Cause.NOTHING_TO_CHECK, "no request for the current leader ever succeeded");
     }
     var parts = new LinkedHashMap<String, Verdict>();
-    parts.put("safety", safety.judge(answers, faults));
+    parts.put("safety", safety.check(answers, faults));
     parts.put("in the end", new LeaderInTheEnd(within).judge(reading.plain(), answers));
     return Verdict.compose(parts)
-        .withEvidence(ElectionEvidence.of(reading.plain(), answers, faults, isExclusive));
+        .withEvidence(
+            ElectionEvidence.of(reading.plain(), answers, faults, safety != Safety.TERMS));
   }
 
   private static boolean isAnswer(@Nullable Object value) {

@@ -50,11 +50,9 @@ final class ElectionEvidence {
           "No fault on a leader forced an election: kill the leader, or pause or isolate it for"
               + " longer than its election timeout.");
     }
-    return evidence
-        .unobserved(faults)
-        .filter(any -> isExclusive)
-        .map(ElectionEvidence::undecided)
-        .orElse(Evidence.none());
+    return isExclusive
+        ? evidence.unobserved(faults).map(ElectionEvidence::undecided).orElse(Evidence.none())
+        : Evidence.none();
   }
 
   private static Evidence undecided(Election election) {
@@ -112,7 +110,8 @@ final class ElectionEvidence {
   }
 
   /**
-   * A fault that is aimed at other nodes does not count, although it affects links to the leader.
+   * Returns the faults on the deposed leader. A fault that is aimed at other nodes does not count,
+   * although it affects links to the leader.
    */
   private Stream<AppliedFault> onLeader(Election election) {
     return election.faults().stream()

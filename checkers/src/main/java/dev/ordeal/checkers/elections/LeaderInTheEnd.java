@@ -51,12 +51,14 @@ record LeaderInTheEnd(long within) {
     Op heal = history.get(begin.getAsInt());
     var nodes = answers.stream().map(Answer::node).collect(Collectors.toCollection(TreeSet::new));
     // Without recorded nodes, as in an imported history, the responding nodes are all there are.
-    int recorded = FinalHeal.in(history).map(one -> one.nodes().size()).orElse(-1);
-    boolean isComplete = recorded != 0 && nodes.size() >= recorded;
+    Optional<Integer> recorded = FinalHeal.in(history).map(one -> one.nodes().size());
+    boolean isComplete = recorded.map(count -> count > 0 && nodes.size() >= count).orElse(true);
     var afterHeal = answers.stream().filter(one -> one.asked().index() > heal.index()).toList();
-    var tooLate = lateLeader(history, heal, afterHeal, recorded);
-    if (tooLate.isPresent() && isComplete) {
-      return Verdict.of(List.of(tooLate.get()));
+    if (isComplete) {
+      var tooLate = lateLeader(history, heal, afterHeal, recorded.orElse(1));
+      if (tooLate.isPresent()) {
+        return Verdict.of(List.of(tooLate.get()));
+      }
     }
     var latest = new TreeMap<String, Answer>();
     var late = new TreeSet<String>();
@@ -130,7 +132,7 @@ record LeaderInTheEnd(long within) {
    * on it at once, if it denied leading after the deadline. It also is if it failed a request then,
    * unless a follower had already named it.
    *
-   * @param nodes the number of nodes with a client; not positive if it is unknown
+   * @param nodes the number of nodes with a client; with 1, every client's failures count
    */
   private Optional<Anomaly> lateLeader(
       History history, Op heal, List<Answer> afterHeal, int nodes) {
@@ -148,7 +150,7 @@ record LeaderInTheEnd(long within) {
         history
             .clientOps()
             .filter(op -> op.cause() != null && !wasNamed)
-            .filter(op -> nodes <= 0 || (op.process() - claim.asked().process()) % nodes == 0);
+            .filter(op -> (op.process() - claim.asked().process()) % nodes == 0);
     var denials = afterHeal.stream().filter(one -> one.node().equals(claim.node()));
     String because =
         "there is no leader %s after the final heal: the first is %s, at %s"
