@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -90,9 +91,11 @@ class ShapeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.DrawnShape#all")
-  void a_shape_is_found_by_its_word(Shape shape) {
-    assertThat(Shape.of(shape.word())).isEqualTo(shape);
+  @EnumSource
+  void every_pattern_is_a_constant_that_parses_to_itself(ShapePattern pattern)
+      throws ReflectiveOperationException {
+    var constant = (Shape) Shape.class.getField(pattern.name()).get(null);
+    assertThat(Shape.of(constant.word())).isSameAs(constant).isEqualTo(new DrawnShape(pattern));
   }
 
   @Test

@@ -76,12 +76,15 @@ class ConvergenceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1 n2, node-unused", "n1 n2 n3 n4, final-state-unknown"})
-  void a_copy_may_be_at_a_member_that_did_not_report(String clients, String code) {
+  @CsvSource({
+    "'', node-unused",
+    "{clients [n1 n2] recovery-ms 20000}, node-unused",
+    "{clients [n1 n2 n3 n4] recovery-ms 20000}, final-state-unknown"
+  })
+  void a_copy_may_be_at_a_member_that_did_not_report(String heal, String code) {
     var verdict =
         check(
-            "nemesis invoke heal {clients [%s] recovery-ms 20000}\nnemesis info heal\n"
-                .formatted(clients),
+            "nemesis invoke heal %s\nnemesis info heal\n".formatted(heal),
             "p1 invoke placement\np1 ok placement node n1 version 4 members [n1 n2 n3 n4]"
                 + " owned {n1 1.0} owners [n1]\n",
             holds(1, "entries {a \"2:x\" b \"1:y\"}"),
