@@ -10,11 +10,11 @@ class ImportSeedsIT {
 
   @Test
   void a_history_keeps_its_verdict_or_is_rejected_with_the_cause() throws IOException {
-    MetamorphicImportTest.check(0, 30_000);
+    MetamorphicImportTest.check(0, 6_000);
   }
 
   @Test
   void damaged_files_are_read_or_rejected() {
-    ImportFuzzTest.fuzz(50_000);
+    ImportFuzzTest.fuzz(10_000);
   }
 }

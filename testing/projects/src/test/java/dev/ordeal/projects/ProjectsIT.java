@@ -27,16 +27,16 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("long")
 class ProjectsIT {
-  private static final String ALL =
-      "boot-3.2.12,boot-3.4.13,boot-3.5.16,boot-4.0.10,boot-4.2.0,"
-          + "junit-5.9.3,junit-5.10.5,junit-5.12.2,junit-5.13.4,junit-6.1.3,"
+  /** The ends of each supported range, and the first JUnit with report attachments. */
+  private static final String DEFAULT =
+      "boot-3.2.12,boot-3.5.16,boot-4.2.0,junit-5.9.3,junit-5.12.2,junit-6.1.3,"
           + "modular-5.13.4,place-5.13.4,gradle-5.13.4";
 
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 
   static Stream<Project> projects() {
     var asked = System.getProperty("projects", "");
-    return Arrays.stream((asked.isBlank() ? ALL : asked).split(",")).map(Project::named);
+    return Arrays.stream((asked.isBlank() ? DEFAULT : asked).split(",")).map(Project::named);
   }
 
   @ParameterizedTest
