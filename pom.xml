@@ -629,6 +629,22 @@
       </build>
     </profile>
     <profile>
+      <!-- The class path of Error Prone and NullAway, for .ci/lint. -->
+      <id>lint-tools</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The lock, the hash ring and two-phase commit under faults (see systems/pom.xml): mvn -q -Pdemo -->
       <id>demo</id>
       <build>
