@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>ordeal.workloads</module.name>
+    <testForks>3</testForks>
     <testOrder>reversealphabetical</testOrder>
   </properties>
 

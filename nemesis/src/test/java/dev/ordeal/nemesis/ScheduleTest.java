@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +111,7 @@ class ScheduleTest {
   }
 
   @Test
+  @Tag("slow")
   void the_same_seed_draws_the_same_and_another_seed_another() throws IOException {
     var plan =
         Plan.together(

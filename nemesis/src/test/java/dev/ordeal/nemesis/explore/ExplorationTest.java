@@ -175,6 +175,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("long")
   void a_seed_repeats_a_search_and_shards_differ() {
     Supplier<List<List<Op>>> search =
         () ->

@@ -4,8 +4,10 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.LinkConformance;
 import dev.ordeal.harness.cluster.NodeConformance;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the link and node conformance tests on the process backend. */
+@Tag("slow")
 class ProcessConformanceTest {
 
   @Nested

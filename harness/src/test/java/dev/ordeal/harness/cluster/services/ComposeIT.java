@@ -149,6 +149,7 @@ class ComposeIT {
   }
 
   @Test
+  @Tag("long")
   void a_bind_mount_that_is_too_large_to_copy_is_rejected() throws IOException {
     try (var sparse = new RandomAccessFile(folder.resolve("large").toFile(), "rw")) {
       sparse.setLength(2L << 30);

@@ -76,6 +76,7 @@ class StackIT {
   }
 
   @Test
+  @Tag("long")
   void a_testcontainers_object_is_started_by_each_trial_or_used_as_it_runs() throws IOException {
     try (var container = new GenericContainer<>(Callers.IMAGE.build())) {
       container
