@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a trial on the simulated backend is deterministic: the same seed produces the same
  * history, and different seeds produce different ones.
  */
+@Tag("slow")
 class TrialDeterminismTest {
   private static final int SEEDS = 50;
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.testing.TextFuzzer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The damaged text of a plan is parsed or rejected: no other exception, and no hang. */
+@Tag("slow")
 class PlanFuzzTest {
 
   @Test

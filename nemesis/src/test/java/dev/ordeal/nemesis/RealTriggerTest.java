@@ -10,6 +10,7 @@ import dev.ordeal.history.Op;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests log and leader triggers in real time, on child processes. */
 @Timeout(120)
+@Tag("slow")
 class RealTriggerTest {
   @TempDir private Path folder;
 

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class TurnoverTest {
   }
 
   @Test
+  @Tag("slow")
   void on_real_nodes_the_first_round_waits_for_writes_although_reads_succeed() throws IOException {
     assertThat(powerLosses(op -> op.f().equals("write") && op.time() < 5e9)).startsWith(7L);
   }

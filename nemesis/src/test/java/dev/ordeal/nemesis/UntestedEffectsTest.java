@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UntestedEffectsTest extends SimulatedFaults {
   @ParameterizedTest
   @ValueSource(strings = {"power-loss one, every 2 s", "everything"})
+  @Tag("slow")
   void the_loss_of_unsynced_writes_does_not_apply_without_disks(String plan) {
     assertThat(obligations(plan, without(Disks.class)))
         .filteredOn(one -> one.status() == Obligation.Status.NOT_APPLICABLE)

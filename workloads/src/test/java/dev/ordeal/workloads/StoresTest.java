@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class StoresTest {
     "COPIES_DIFFER, divergent-replicas",
     "RINGS_DIFFER, divergent-ring"
   })
+  @Tag("slow")
   void a_store_is_convicted_of(Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       trial(on(flaw).cas(0.2).onRing().linearizable(), seed).run().assertAnomaly(anomaly);

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class ActionCheckersTest {
 
   /** The oracle tries both explanations of an action: that it took effect, and that it did not. */
   @Test
+  @Tag("slow")
   void every_steady_state_is_valid_exactly_if_the_definition_allows_it() {
     var rules = List.of(EXACTLY_ONCE, AT_LEAST_ONCE, AT_MOST_ONCE);
     for (Op.Type outcome : List.of(OK, FAIL, INFO)) {

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * options that explain its fields, it is never rejected. The printed advice leads to no wrong
  * verdict.
  */
+@Tag("slow")
 class MetamorphicImportTest {
   private static final int CLIENTS = 3;
   private static final int KEYS = 3;

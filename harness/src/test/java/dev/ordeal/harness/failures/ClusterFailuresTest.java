@@ -9,11 +9,13 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests the outcome of a trial whose cluster fails to open, breaks during the run, or fails to
  * close.
  */
+@Tag("slow")
 class ClusterFailuresTest extends Matrix {
 
   static Stream<Failure> failures() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * crashes and pauses. The system property {@code commit.seeds} sets the number of seeds (default
  * 10), and {@code commit.seed} sets the first seed (default 0).
  */
+@Tag("slow")
 class CommitFuzzTest {
   private static final long FIRST = Long.getLong("commit.seed", 0);
   private static final long SEEDS = Long.getLong("commit.seeds", 10);

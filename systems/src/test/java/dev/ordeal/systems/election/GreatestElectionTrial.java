@@ -2,6 +2,7 @@ package dev.ordeal.systems.election;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,9 +21,12 @@ class GreatestElectionTrial extends ConvictedInEveryWorld {
     return ElectionTrials.greatest(trial);
   }
 
-  /** Runs in every build, so that one system of this family is always tested on real processes. */
+  /**
+   * Runs in every CI build, so that one system of this family is always tested on real processes.
+   */
   @Test
   @Override
+  @Tag("slow")
   protected void processes(Trial trial) {
     super.processes(trial);
   }

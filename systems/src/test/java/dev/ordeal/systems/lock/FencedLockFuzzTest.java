@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the fencing guarantees of {@code lock-fenced} with many seeds, under random message loss,
  * duplication, crashes and pauses.
  */
+@Tag("slow")
 class FencedLockFuzzTest {
   private static final int NODES = 5;
   private static final int CLIENTS = 6;

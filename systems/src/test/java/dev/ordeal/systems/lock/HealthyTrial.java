@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that trials of a correct lock under real faults gather all required evidence, so that none
  * is inconclusive.
  */
+@Tag("slow")
 class HealthyTrial {
   private static final int TRIALS = Integer.getInteger("ordeal.healthy", 5);
 

@@ -7,6 +7,7 @@ import dev.ordeal.systems.Systems;
 import dev.ordeal.systems.world.StoreTorment;
 import dev.ordeal.systems.world.World;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * checks its safety properties after every event. Use {@code -Dordeal.raft.seeds=5000} to run more
  * seeds.
  */
+@Tag("slow")
 class RaftFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.raft.seeds", 10);
   private static final long FIRST = Long.getLong("ordeal.raft.first-seed", 0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.systems.world.StoreTorment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * duplication, crashes, pauses and membership changes. Use {@code -Dordeal.ring.seeds=5000} to run
  * more seeds.
  */
+@Tag("slow")
 class AtomicRingFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.ring.seeds", 15);
   private static final long FIRST = Long.getLong("ordeal.ring.first-seed", 0);

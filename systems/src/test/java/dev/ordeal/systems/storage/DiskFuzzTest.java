@@ -7,6 +7,7 @@ import dev.ordeal.systems.Systems;
 import dev.ordeal.systems.world.StoreTorment;
 import dev.ordeal.systems.world.World;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * duplication, partitions, crashes and pauses, while one disk after another is lost. Use {@code
  * -Dordeal.storage.seeds=5000} to run more seeds.
  */
+@Tag("slow")
 class DiskFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.storage.seeds", 2);
   private static final long FIRST = Long.getLong("ordeal.storage.first-seed", 0);

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the conformance suite, which tests every built-in workload against correct and buggy
  * reference services, with one seed and one bug for each workload.
  */
+@Tag("slow")
 class ConformanceTest {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
 
@@ -25,7 +26,6 @@ class ConformanceTest {
   /** Entries take different bugs, so that similar entries cover more of them together. */
   @ParameterizedTest
   @MethodSource(ENTRIES)
-  @Tag("slow")
   void a_bug_is_reported(Entry entry) {
     int position = Entries.all().stream().map(Entry::name).toList().indexOf(entry.name());
     int bug = position % entry.bugs().size();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests in which cases it is a liveness violation that some clients are not served in the final
  * phase.
  */
+@Tag("slow")
 class UnservedClientsTest {
   private final World world = new World(new SplittableRandom(1), 2, Set.of());
   private final Map<Object, List<Object>> lists = new HashMap<>();

@@ -83,7 +83,7 @@ class LeftoversIT {
     return containers().isEmpty() && networks().isEmpty();
   }
 
-  /** {@link KilledContainersIT} covers this for a whole trial in every build. */
+  /** {@link KilledContainersIT} covers this for a whole trial in CI. */
   @Test
   @Tag("long")
   void the_reaper_of_a_killed_process_removes_its_containers_and_its_network() {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 @ExtendWith(Alone.class)
+@Tag("slow")
 class OrphansTest {
   @TempDir private Path folder;
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the clock conformance tests on the process backend. */
 @RequiresFaketime
+@Tag("slow")
 class ProcessClocksTest extends ClockConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(ProcessBackend.of(2, TestNodes.command()).withClocks());
