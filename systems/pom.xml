@@ -21,20 +21,18 @@
   </properties>
 
   <dependencies>
+    <!-- For the package "reference" and the tests that use it. The nodes need only the JDK. -->
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-harness</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-nemesis</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-workloads</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>

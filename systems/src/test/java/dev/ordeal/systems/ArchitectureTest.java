@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the architecture rules: which modules and packages may depend on each other, and on which
  * libraries.
  */
-@Tag("slow")
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -63,7 +61,7 @@ class ArchitectureTest {
           "harness", List.of("checkers", "results", "toxiproxy", "agent"),
           "nemesis", List.of("checkers", "results", "harness", "agent"),
           "workloads", List.of("checkers", "results", "harness"),
-          "systems", List.of());
+          "systems", List.of("checkers", "harness", "workloads"));
 
   /**
    * The entry points of the harness. They call the stages, which use other types of their package.
@@ -117,17 +115,17 @@ class ArchitectureTest {
   }
 
   @Test
-  void systems_under_test_lean_on_the_jdk_alone() {
+  void the_node_programs_depend_only_on_the_jdk() {
+    var programs =
+        resideIn(packages("systems"))
+            .and(JavaClass.Predicates.resideOutsideOfPackage("dev.ordeal.systems.reference.."));
+    var jdk =
+        JavaClass.Predicates.resideInAnyPackage(
+            "java..", "com.sun.net.httpserver..", "org.jspecify.annotations..");
     ArchRuleDefinition.classes()
-        .that()
-        .resideInAnyPackage(packages("systems"))
+        .that(programs)
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(
-            "dev.ordeal.systems..",
-            "java..",
-            "com.sun.net.httpserver..",
-            "org.jspecify.annotations..")
+        .onlyDependOnClassesThat(programs.or(jdk))
         .check(CLASSES);
   }
 

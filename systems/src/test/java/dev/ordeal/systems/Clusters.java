@@ -3,40 +3,30 @@ package dev.ordeal.systems;
 import static java.time.Duration.ofMillis;
 
 import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Backend;
-import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
-import dev.ordeal.harness.cluster.containers.JavaImage;
-import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.simulated.LatencyDistribution;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.systems.port.NodeProgram;
+import dev.ordeal.systems.reference.internal.Backends;
+import dev.ordeal.systems.reference.internal.Clients;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Creates clusters of this module's reference systems on the simulated, process and container
  * backends. A cluster has five nodes by default.
  */
 public final class Clusters {
-  private static final int NODES = 5;
-
-  /** Longer than any pause, so that a paused node can still respond after it resumes. */
-  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(3);
+  private static final int NODES = Backends.DEFAULT_NODES;
 
   private static final Duration COPIES_LATE = ofMillis(10);
 
   /** A client for any system of this module, on any backend. */
-  public static final Client.Connector CLIENT = RpcClient.connector(CLIENT_TIMEOUT);
+  public static final Client.Connector CLIENT = RpcClient.connector(Clients.TIMEOUT);
 
   private Clusters() {}
 
@@ -57,7 +47,7 @@ public final class Clusters {
 
   /** Returns a simulated cluster with the given number of nodes. */
   public static SimulatedBackend simulated(int nodes, Supplier<NodeProgram> programs) {
-    return SimulatedBackend.of(nodes, node -> new SimulatedProgram(programs.get()));
+    return Backends.simulated(nodes, programs);
   }
 
   /** Returns a simulated single-node service. */
@@ -99,58 +89,16 @@ public final class Clusters {
 
   /** Returns a cluster of child JVMs on the loopback interface. */
   public static ProcessBackend processes(String system) {
-    return processes(Main.class, system);
+    return Backends.processes(NODES, Main.class, system);
   }
 
   /** Returns a cluster of child JVMs that never sync their disks. */
   public static ProcessBackend processesUnsynced(String system) {
-    return processes(UnsyncedMain.class, system);
+    return Backends.processes(NODES, UnsyncedMain.class, system);
   }
 
-  private static ProcessBackend processes(Class<?> main, String system) {
-    var command =
-        JavaCommand.of(main)
-            .arguments(
-                place ->
-                    Stream.concat(arguments(system, place), Stream.of("--until-stdin-ends"))
-                        .toList());
-    return ProcessBackend.of(NODES, command).leader(Clusters::leader);
-  }
-
-  /**
-   * Returns a cluster with one container per node. The image is built from the current JDK and
-   * classes.
-   */
+  /** Returns a cluster with one container per node. */
   public static ContainerBackend containers(String system) {
-    return ContainerBackend.of(NODES, JavaImage.holding(Main.class))
-        .command(
-            place ->
-                Stream.concat(Stream.of(Main.class.getName()), arguments(system, place)).toList())
-        .leader(Clusters::leader);
-  }
-
-  private static Stream<String> arguments(String system, NodePlace place) {
-    return Stream.of(
-        "--system", system,
-        "--name", place.name(),
-        "--listen", place.listen().toString(),
-        "--peers", place.peersText(),
-        "--data", place.data());
-  }
-
-  private static Optional<Node> leader(List<Node> nodes) {
-    return nodes.stream().filter(Clusters::leads).findFirst();
-  }
-
-  private static boolean leads(Node node) {
-    try (Rpc rpc = node.rpc()) {
-      var answer = rpc.call(Map.of("type", "role"), ofMillis(200)).toCompletableFuture().get();
-      return "leader".equals(answer.get("role"));
-    } catch (ExecutionException unreachable) {
-      return false;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return Backends.containers(NODES, system);
   }
 }

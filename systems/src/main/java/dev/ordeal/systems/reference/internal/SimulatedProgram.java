@@ -1,4 +1,4 @@
-package dev.ordeal.systems;
+package dev.ordeal.systems.reference.internal;
 
 import dev.ordeal.harness.cluster.simulated.SimulatedDisk;
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
