@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Confirms that a network fault took effect, by probing the affected links before and after the
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
  * the second probe.
  *
  * <p>If no link responds at first, the machine may be busy, so both probes then use a longer
- * timeout.
+ * timeout. A cold node or a busy machine can also delay the first probe of a link by more than the
+ * fault does. Such a link is ignored if another link clearly shows the delay.
  */
 public final class LinkProbe {
   /** How long a bandwidth-limited link should delay a probe. */
@@ -207,7 +209,7 @@ public final class LinkProbe {
     if (ends.isEmpty()) {
       return Optional.empty();
     }
-    var after = slowest(replies(patience));
+    var after = slowest(repeatedIfNoisy(replies(patience)));
     onReplies.run();
     var own = answered.stream().filter(link -> !claim.isShared(link)).toList();
     var stillResponsive = responsive(ends);
@@ -215,12 +217,19 @@ public final class LinkProbe {
     if (usable.isEmpty()) {
       return Optional.empty();
     }
+    boolean isClear = usable.stream().anyMatch(link -> isClearlyDelayed(link, after.get(link)));
     var results = new ArrayList<ProbeResult>();
     for (var link : usable) {
       var was = before.get(link);
       var is = after.get(link);
-      if (was != null && is != null) {
+      if (was == null || is == null) {
+        continue;
+      }
+      if (!hasLateBaseline(link, is)) {
         results.add(new ProbeResult(isDisturbed(was, is), words(link, is)));
+      } else if (!isClear) {
+        results.add(
+            new ProbeResult(false, words(link, is) + ", and before the fault " + was.words()));
       }
     }
     return Optional.of(told(results, other.map(after::get)));
@@ -265,14 +274,45 @@ public final class LinkProbe {
     return other.after().compareTo(one.after()) > 0 ? other : one;
   }
 
-  private boolean isDisturbed(Reply was, Reply is) {
+  /** Noise only adds time, so a second probe can expose a link that merely seemed delayed. */
+  private Map<Link, Reply> repeatedIfNoisy(Map<Link, Reply> first) {
+    var fastest = new LinkedHashMap<>(first);
+    if (disturbed.stream().anyMatch(link -> hasLateBaseline(link, first.get(link)))) {
+      replies(patience).forEach((link, reply) -> fastest.merge(link, reply, LinkProbe::faster));
+    }
+    return fastest;
+  }
+
+  /** Returns whether a reply is as late as the fault requires, but no later than its baseline. */
+  private boolean hasLateBaseline(Link link, @Nullable Reply is) {
+    return is != null
+        && delay().filter(least -> isLate(is, least)).isPresent()
+        && seemsUndisturbed(link, is);
+  }
+
+  /** Returns whether a link shows a delay that its baseline cannot explain. */
+  private boolean isClearlyDelayed(Link link, @Nullable Reply is) {
+    var was = before.get(link);
+    return was != null
+        && is != null
+        && delay()
+            .map(least -> isLate(was, least) ? was.after().plus(least) : least)
+            .filter(least -> isLater(was, is, least))
+            .isPresent();
+  }
+
+  /** Returns the delay that a probe must show, or empty if the fault prevents any response. */
+  private Optional<Duration> delay() {
     if (disturbance instanceof Slowed slowed) {
-      return is.answer() == Answer.SILENT || isLater(was, is, least(slowed));
+      return Optional.of(least(slowed));
     }
-    if (disturbance instanceof Narrowed) {
-      return is.answer() == Answer.SILENT || isLater(was, is, HOLD_UP.dividedBy(2));
-    }
-    return is.answer() != Answer.ANSWERED;
+    return disturbance instanceof Narrowed ? Optional.of(HOLD_UP.dividedBy(2)) : Optional.empty();
+  }
+
+  private boolean isDisturbed(Reply was, Reply is) {
+    return delay()
+        .map(least -> is.answer() == Answer.SILENT || isLater(was, is, least))
+        .orElse(is.answer() != Answer.ANSWERED);
   }
 
   private static boolean isLater(Reply was, Reply is, Duration by) {
