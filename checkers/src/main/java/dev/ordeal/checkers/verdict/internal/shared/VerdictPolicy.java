@@ -114,13 +114,13 @@ public final class VerdictPolicy {
   }
 
   /**
-   * Returns whether a longer main phase may supply the evidence that a run lacks so far. A trigger
-   * may never fire, and so is not awaited.
+   * Returns the findings of an unfinished run that a longer main phase may resolve. A trigger may
+   * never fire, and so is not awaited.
    */
-  public static boolean needsMoreLoad(Evidence soFar) {
-    var causes = soFar.causes().stream().map(Gap::cause).toList();
-    return causes.stream().anyMatch(LACK_OF_TIME::contains)
-        && !causes.contains(Cause.TRIGGER_NOT_FIRED);
+  public static List<Gap> needingMoreLoad(Evidence soFar) {
+    return soFar.causes().stream().anyMatch(gap -> gap.cause() == Cause.TRIGGER_NOT_FIRED)
+        ? List.of()
+        : soFar.causes().stream().filter(gap -> LACK_OF_TIME.contains(gap.cause())).toList();
   }
 
   /** Returns how an exploration treats a run whose most serious finding is this one. */

@@ -17,18 +17,31 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A plan has not finished the faults that it announced: up to twice the time.
- *   <li>The plan still runs, and a review finds that the run is behind: up to four times the time.
+ *   <li>The plan still runs, and a review finds that evidence is missing: see {@link Extension}.
  * </ul>
  */
 final class LoadDeadline {
-  private static final int CAP = 4;
+  /** The result of a review, with the multiple of its time to which a run may be extended. */
+  enum Extension {
+    NONE(1),
+    /** A fault has not taken effect yet. A slow restart or an overlap can cause that anywhere. */
+    MISSED_FAULT(2),
+    /** Faults or successes are missing, and the machine is busy. */
+    BUSY_MACHINE(4);
+
+    private final int cap;
+
+    Extension(int cap) {
+      this.cap = cap;
+    }
+  }
 
   /** How long before the deadline the review begins, so that it delays no operation or heal. */
   private static final long LEAD = Duration.ofSeconds(1).toNanos();
 
   private final long time;
-  private final Supplier<CompletableFuture<Boolean>> isBehind;
-  private @Nullable CompletableFuture<Boolean> review;
+  private final Supplier<CompletableFuture<Extension>> reviewer;
+  private @Nullable CompletableFuture<Extension> review;
   private long start;
   private long granted;
   private int openAgendas;
@@ -38,12 +51,12 @@ final class LoadDeadline {
   /**
    * Prepares one main phase.
    *
-   * @param isBehind begins a review of the run so far
+   * @param reviewer begins a review of the run so far
    */
-  LoadDeadline(Duration time, Supplier<CompletableFuture<Boolean>> isBehind) {
+  LoadDeadline(Duration time, Supplier<CompletableFuture<Extension>> reviewer) {
     this.time = time.toNanos();
     this.granted = this.time;
-    this.isBehind = isBehind;
+    this.reviewer = reviewer;
   }
 
   /** Returns the same schedule of faults, whose end this deadline notices. */
@@ -68,14 +81,18 @@ final class LoadDeadline {
   private boolean admits(long now) {
     if (now < reviewAt()) {
       review = null;
-    } else if (!hasPlanEnded && (now - start) / CAP < time) {
-      review = review == null ? isBehind.get() : review;
-      if (now >= end() && review.join()) {
-        granted = Math.min(now - start + time / 2, CAP * time);
+    } else if (!hasPlanEnded && allows(Extension.BUSY_MACHINE, now)) {
+      review = review == null ? reviewer.get() : review;
+      if (now >= end() && allows(review.join(), now)) {
+        granted = Math.min(now - start + time / 2, review.join().cap * time);
         review = null;
       }
     }
     return now < end();
+  }
+
+  private boolean allows(Extension extension, long now) {
+    return (now - start) / extension.cap < time;
   }
 
   private void record(Op event, long now) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -11,6 +12,7 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.execute.LoadDeadline.Extension;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.results.internal.shared.Daemons;
@@ -24,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history) {
   Generator generator() {
     var load = settings.load().applyTo(settings.workload().generator()).onClients();
-    var deadline = new LoadDeadline(settings.time(), this::isBehind);
+    var deadline = new LoadDeadline(settings.time(), this::review);
     var faults =
         new IgnoringObservers(deadline.watch(settings.faults().schedule(cluster, settings.time())))
             .onNemesisHearingAll();
@@ -38,12 +40,21 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
         : work.timeLimit(settings.time());
   }
 
-  /** Finds out in the background whether a busy machine has left the run short of evidence. */
-  private CompletableFuture<Boolean> isBehind() {
+  /** Finds out in the background whether the run needs more time to collect its evidence. */
+  private CompletableFuture<Extension> review() {
     History soFar = history.build();
     return CompletableFuture.supplyAsync(
-        () -> VerdictPolicy.needsMoreLoad(coverage(soFar)) && CpuShare.isBusy(),
-        task -> Daemons.start("ordeal-review", task));
+        () -> extension(coverage(soFar)), task -> Daemons.start("ordeal-review", task));
+  }
+
+  private static Extension extension(Evidence soFar) {
+    var missing = VerdictPolicy.needingMoreLoad(soFar);
+    if (!missing.isEmpty() && CpuShare.isBusy()) {
+      return Extension.BUSY_MACHINE;
+    }
+    return missing.stream().anyMatch(gap -> gap.category() == Gap.Category.FAULT_MISSED)
+        ? Extension.MISSED_FAULT
+        : Extension.NONE;
   }
 
   private Evidence coverage(History soFar) {

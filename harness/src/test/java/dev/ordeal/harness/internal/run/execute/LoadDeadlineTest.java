@@ -7,18 +7,21 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.harness.internal.run.execute.LoadDeadline.Extension;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadDeadlineTest {
   private static final Op READ = Op.invoke("read").withProcess(0);
 
-  private boolean isBehind;
+  private Extension extension = Extension.NONE;
   private final LoadDeadline deadline =
-      new LoadDeadline(ofSeconds(10), () -> CompletableFuture.completedFuture(isBehind));
+      new LoadDeadline(ofSeconds(10), () -> CompletableFuture.completedFuture(extension));
   private final Generator work = deadline.limit(Generators.invoke("read").repeat());
 
   @Test
@@ -55,28 +58,29 @@ class LoadDeadlineTest {
 
   @Test
   void a_run_that_is_behind_continues_until_it_has_caught_up() {
-    isBehind = true;
+    extension = Extension.BUSY_MACHINE;
     assertThat(work.next(at(10))).isInstanceOf(Generator.Emit.class);
 
-    isBehind = false;
+    extension = Extension.NONE;
     assertThat(work.next(at(14))).isInstanceOf(Generator.Emit.class);
     assertThat(work.next(at(15))).isInstanceOf(Generator.Exhausted.class);
   }
 
-  @Test
-  void a_run_that_stays_behind_ends_after_four_times_its_time() {
-    isBehind = true;
+  @ParameterizedTest
+  @CsvSource({"NONE, 10", "MISSED_FAULT, 20", "BUSY_MACHINE, 40"})
+  void a_run_that_stays_behind_ends_at_its_cap(Extension reviewed, int end) {
+    extension = reviewed;
 
     assertThat(
             IntStream.range(0, 99)
                 .filter(second -> work.next(at(second)) instanceof Generator.Exhausted)
                 .findFirst())
-        .hasValue(40);
+        .hasValue(end);
   }
 
   @Test
   void a_run_whose_plan_has_ended_is_not_extended() {
-    isBehind = true;
+    extension = Extension.BUSY_MACHINE;
     var unused = deadline.watch(Generators.nothing()).next(at(5));
 
     assertThat(work.next(at(10))).isInstanceOf(Generator.Exhausted.class);
