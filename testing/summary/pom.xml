@@ -12,7 +12,7 @@
   <artifactId>ordeal-test-summary</artifactId>
   <packaging>pom</packaging>
   <name>Ordeal test summary</name>
-  <description>Lists the skipped tests at the end of the build.</description>
+  <description>Lists the skipped tests and the verdicts of the core trials at the end of the build.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -46,14 +46,14 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>skipped-tests</id>
+            <id>summary</id>
             <phase>verify</phase>
             <goals>
               <goal>java</goal>
             </goals>
             <configuration>
               <skip>${skipITs}</skip>
-              <mainClass>dev.ordeal.testing.SkipSummary</mainClass>
+              <mainClass>dev.ordeal.testing.BuildSummary</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>${tests.skipped}</argument>

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Lists the tests that a build skipped, and fails the build if it had to run them. */
-public final class SkipSummary {
+final class SkipSummary {
   private static final int COLUMNS = 110;
   private static final String INDENT = "      ";
 
@@ -20,18 +20,6 @@ public final class SkipSummary {
 
   private SkipSummary(List<Skip> skips) {
     this.skips = skips;
-  }
-
-  /**
-   * Prints the summary.
-   *
-   * @param arguments the directory that {@link SkipRecorder} wrote to, and a regular expression for
-   *     the reasons for which a test may be skipped
-   */
-  public static void main(String[] arguments) throws IOException {
-    SkipSummary summary = read(Path.of(arguments[0]));
-    System.out.println(summary.text());
-    summary.requireReasons(Pattern.compile(arguments[1]));
   }
 
   static SkipSummary read(Path directory) throws IOException {

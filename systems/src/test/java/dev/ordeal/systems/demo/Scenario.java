@@ -1,0 +1,113 @@
+package dev.ordeal.systems.demo;
+
+import static dev.ordeal.nemesis.Fault.kill;
+import static dev.ordeal.nemesis.Fault.partition;
+import static dev.ordeal.nemesis.Fault.slow;
+import static dev.ordeal.nemesis.Targets.named;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.nemesis.Plan;
+import dev.ordeal.nemesis.Shape;
+import dev.ordeal.systems.reference.ReferenceSystem;
+import dev.ordeal.workloads.Appends;
+import dev.ordeal.workloads.Locks;
+import dev.ordeal.workloads.Stores;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The six trials of the default build and the demo. Both versions of a system get the same workload
+ * and faults. Each plan holds the system in the state in which its bug shows, so that no fault has
+ * to hit a short window.
+ */
+enum Scenario {
+  BUGGY_LOCK("lock-lease", 3, Scenario::lock, "stale-token-write"),
+  CORRECT_LOCK("lock-fenced", 3, Scenario::lock),
+  BUGGY_RING("ring-sloppy", 4, Scenario::ring, "stale-read"),
+  CORRECT_RING("ring-atomic", 4, Scenario::ring),
+  BUGGY_2PC("2pc-forgetful", 3, Scenario::commit, "fractured-commit"),
+  CORRECT_2PC("2pc-durable", 3, Scenario::commit);
+
+  private final ReferenceSystem system;
+  private final BiFunction<Trial, Client.Connector, Trial> setup;
+  private final Set<String> anomalies;
+
+  Scenario(
+      String system,
+      int nodes,
+      BiFunction<Trial, Client.Connector, Trial> setup,
+      String... anomalies) {
+    this.system = ReferenceSystem.named(system).nodes(nodes);
+    this.setup = setup;
+    this.anomalies = Set.of(anomalies);
+  }
+
+  ReferenceSystem system() {
+    return system;
+  }
+
+  /** Returns the ways in which the system's bug can show, or none if it is correct. */
+  Set<String> anomalies() {
+    return anomalies;
+  }
+
+  boolean isCorrect() {
+    return anomalies.isEmpty();
+  }
+
+  /** Runs the scenario once. */
+  Result run(Trial trial, Function<ReferenceSystem, Backend> backend) {
+    Trial ready = setup.apply(trial.on(backend.apply(system)), system.client());
+    // A system that has lost data is polled until the recovery time is over.
+    return new Result(this, (isCorrect() ? ready : ready.recovery(ofSeconds(4))).run());
+  }
+
+  /**
+   * A holder sends eight requests. While each takes 150 ms, every holder outlasts its lease, and
+   * still writes when the next one does.
+   */
+  private static Trial lock(Trial trial, Client.Connector client) {
+    return trial
+        .workload(Locks.fenced(client, ofMillis(500)))
+        .faults(
+            slow(Shape.link("clients", "n1+n2+n3"), ofMillis(150))
+                .once(ofMillis(2500))
+                .after(ofMillis(300))
+                .then(partition(Shape.apart("n1")).once(ofMillis(800)))
+                .then(kill(named("n1")).once(ofMillis(300)).after(ofMillis(300))))
+        .time(ofMillis(5500));
+  }
+
+  /** Each half has the two nodes that a sloppy quorum needs, so both read and write every key. */
+  private static Trial ring(Trial trial, Client.Connector client) {
+    return trial
+        .workload(Stores.of(client).onRing().pace(200, 5).writes(0.4).linearizable())
+        .concurrency(20)
+        .faults(
+            partition(Shape.HALVES)
+                .once(ofSeconds(3))
+                .after(ofMillis(500))
+                .then(kill(named("n1")).once(ofMillis(300)).after(ofMillis(300))))
+        .time(ofMillis(5500));
+  }
+
+  /**
+   * While no vote reaches the coordinator n1, the transaction of each of its 50 clients stays
+   * partly executed. The coordinator crashes in that state. Many keys avoid waits for locks.
+   */
+  private static Trial commit(Trial trial, Client.Connector client) {
+    return trial
+        .workload(Appends.of(client).keys(600, 0).pace(300).doubts().strictlySerializable())
+        .concurrency(150)
+        .faults(
+            Plan.together(
+                partition(Shape.link("n2+n3", "n1")).once(ofMillis(2500)).after(ofMillis(500)),
+                kill(named("n1")).once(ofMillis(300)).after(ofMillis(2500))))
+        .time(ofMillis(5500));
+  }
+}
