@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,8 +10,10 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
-import dev.ordeal.testing.TimingFailures;
+import dev.ordeal.testing.FirstAttempts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,8 +119,7 @@ class SeedsTest {
     assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(flawed, Set.of("lost-update", "G1c"), 1))
         .hasMessageContaining(
             "1 of 1 seeds did not have the expected outcome (G1c or lost-update): ")
-        .hasMessageContaining("1 (invalid: stale-read)")
-        .matches(failure -> !TimingFailures.includes(failure));
+        .hasMessageContaining("1 (invalid: stale-read)");
   }
 
   @Test
@@ -134,8 +136,7 @@ class SeedsTest {
         .hasMessageStartingWith(
             "register: 2 of 2 seeds did not have the expected outcome (stale-read): ")
         .hasMessageContaining("8 (valid), 9 (valid); the first of them:")
-        .hasMessageContaining("-Dordeal.seed=8")
-        .matches(TimingFailures::includes);
+        .hasMessageContaining("-Dordeal.seed=8");
   }
 
   @Test
@@ -161,8 +162,32 @@ class SeedsTest {
   }
 
   @Test
-  void the_long_tests_take_an_inconclusive_trial_for_a_timing_failure() {
-    assertThat(TimingFailures.includes(new InconclusiveError("no fault took effect"))).isTrue();
+  void the_long_tests_count_each_inconclusive_first_attempt_once() {
+    var undecided = trial().workload(Registers.judgedBy(history -> Verdict.unknown("gave up")));
+    var missed = inconclusiveOnce(Verdict.valid(), UNCONFIRMED);
+    Seeds repeated = Seeds.of("1").attempts(3);
+
+    assertThat(inconclusive(() -> undecided.run().assertValid())).isOne();
+    assertThat(inconclusive(() -> undecided.run().assertAnomaly("stale-read"))).isOne();
+    assertThat(inconclusive(() -> Seeds.of("2").assertValid(undecided))).isEqualTo(2);
+    assertThat(inconclusive(() -> repeated.assertAnomaly(undecided, "stale-read"))).isOne();
+    assertThat(inconclusive(() -> repeated.assertValid(missed))).isOne();
+    assertThat(inconclusive(() -> repeated.assertAnomaly(trial(), "stale-read"))).isZero();
+    assertThat(inconclusive(undecided::run)).isZero();
+  }
+
+  private static int inconclusive(Runnable test) {
+    var log = new ByteArrayOutputStream();
+    PrintStream console = System.out;
+    System.setOut(new PrintStream(log, true, UTF_8));
+    try {
+      test.run();
+    } catch (AssertionError failure) {
+      failure.printStackTrace(System.out);
+    } finally {
+      System.setOut(console);
+    }
+    return FirstAttempts.inconclusive(log.toString(UTF_8));
   }
 
   @Test

@@ -34,13 +34,13 @@ public abstract class AcquittedInEveryWorld {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(onRealNodes(trial.on(Clusters.processes(system))));
+    RealNodes.assertValid(onRealNodes(trial.on(Clusters.processes(system))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(onRealNodes(trial.on(Clusters.containers(system))));
+    RealNodes.assertValid(onRealNodes(trial.on(Clusters.containers(system))));
   }
 }

@@ -4,24 +4,26 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import java.util.Set;
 
-/** Settings shared by the trials that run on processes or containers. */
+/** Assertions for trials on processes or containers, which run with one seed by default. */
 public final class RealNodes {
-  /** Timing decides whether a race occurs or a fault is confirmed, so a run may be repeated. */
-  public static final int ATTEMPTS = 3;
+  /** Timing decides whether a race occurs, so a run that must hit one may be repeated. */
+  private static final int RACE_ATTEMPTS = 3;
 
   private RealNodes() {}
 
-  /**
-   * Returns the build's seed, with several attempts. If {@code -Dordeal.seeds} selects enough seeds
-   * to show a detection rate, each has only one attempt.
-   */
-  public static Seeds seed() {
-    Seeds seeds = Seeds.configured(1);
-    return seeds.list().size() < Seeds.STANDARD ? seeds.attempts(ATTEMPTS) : seeds;
+  /** Asserts that each seed is valid at its first attempt, as a user's build requires. */
+  public static void assertValid(Trial trial) {
+    Seeds.configured(1).assertValid(trial);
   }
 
-  /** Asserts that at least 95 % of the {@linkplain #seed seeds} show one of the anomalies. */
+  /**
+   * Asserts that at least 95 % of the seeds show one of the anomalies. If {@code -Dordeal.seeds}
+   * selects enough seeds to show a detection rate, each has only one attempt.
+   */
   public static void assertAnomaly(Trial trial, String... anomalies) {
-    seed().assertAnomaly(trial, Set.of(anomalies), 0.95);
+    Seeds seeds = Seeds.configured(1);
+    seeds
+        .attempts(seeds.list().size() < Seeds.STANDARD ? RACE_ATTEMPTS : 1)
+        .assertAnomaly(trial, Set.of(anomalies), 0.95);
   }
 }

@@ -28,7 +28,6 @@ class HsqldbTrial {
   @Test
   void locks_keep_transactions_apart(Trial trial) {
     Seeds.configured(1)
-        .attempts(3)
         .assertValid(trial.workload(locks.strictlySerializable()).time(ofSeconds(3)));
   }
 
@@ -36,7 +35,7 @@ class HsqldbTrial {
   @Tag("real")
   void versions_are_snapshots(Trial trial) {
     var snapshots = versions.promising(Isolation.SNAPSHOT);
-    Seeds.configured(1).attempts(3).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
   }
 
   @Test

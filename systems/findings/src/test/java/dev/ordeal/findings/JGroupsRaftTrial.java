@@ -87,6 +87,6 @@ class JGroupsRaftTrial {
   @Test
   void the_next_version_reads_what_was_written(Trial trial) {
     var next = "target/jgroups-raft/1.0.11/*:" + PROGRAM.classPath();
-    Seeds.configured(1).attempts(3).assertValid(of(next, trial));
+    Seeds.configured(1).assertValid(of(next, trial));
   }
 }

@@ -61,7 +61,7 @@ class MariaDbTrial {
   @Test
   @Tag("real")
   void with_snapshot_isolation_it_loses_none(Trial trial) {
-    Seeds.configured(1).attempts(3).assertValid(trial(trial, "ON"));
+    Seeds.configured(1).assertValid(trial(trial, "ON"));
   }
 
   /** Deadlock victims are rolled back after other transactions have read their appends. */
@@ -70,7 +70,6 @@ class MariaDbTrial {
   void read_uncommitted_allows_dirty_reads_of_lists(Trial trial) {
     var dirty = Appends.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)
-        .attempts(3)
         .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 
@@ -79,7 +78,6 @@ class MariaDbTrial {
   void read_uncommitted_allows_dirty_reads_of_registers(Trial trial) {
     var dirty = Registers.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)
-        .attempts(3)
         .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 }

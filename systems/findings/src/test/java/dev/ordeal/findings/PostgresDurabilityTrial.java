@@ -86,7 +86,7 @@ class PostgresDurabilityTrial {
   @Test
   @Tag("real")
   void synchronous_commit_loses_none(Trial trial) {
-    Seeds.configured(1).attempts(3).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
+    Seeds.configured(1).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
   }
 
   @Tag("real")
@@ -94,7 +94,7 @@ class PostgresDurabilityTrial {
   @EnumSource(names = {"SERIALIZABLE", "SNAPSHOT", "READ_COMMITTED"})
   void only_synchronous_commit_is_durable_at(Isolation level, Trial trial) {
     Seeds.configured(1).attempts(3).assertAnomaly(appends(trial, "off", level), "lost-append");
-    Seeds.configured(1).attempts(3).assertValid(appends(trial, "on", level));
+    Seeds.configured(1).assertValid(appends(trial, "on", level));
   }
 
   @Tag("real")
@@ -106,18 +106,18 @@ class PostgresDurabilityTrial {
     Seeds.configured(1)
         .attempts(3)
         .assertAnomaly(on(trial, "off").workload(registers).time(ofSeconds(24)), "lost-write");
-    Seeds.configured(1).attempts(3).assertValid(on(trial, "on").workload(registers));
+    Seeds.configured(1).assertValid(on(trial, "on").workload(registers));
     var bank = Bank.of(database).promising(Isolation.SNAPSHOT);
     Seeds.configured(1)
         .attempts(3)
         .assertAnomaly(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
-    Seeds.configured(1).attempts(3).assertValid(on(trial, "on").workload(bank));
+    Seeds.configured(1).assertValid(on(trial, "on").workload(bank));
   }
 
   @Tag("real")
   @Test
   void synchronous_commit_withstands_everything(Trial trial) {
-    Seeds.configured(1).attempts(3).assertValid(underEverything(trial, "on"));
+    Seeds.configured(1).assertValid(underEverything(trial, "on"));
   }
 
   @Tag("real")

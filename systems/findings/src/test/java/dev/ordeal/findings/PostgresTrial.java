@@ -65,16 +65,14 @@ class PostgresTrial {
   @Test
   void transactions_miss_no_rows_that_are_there(Trial trial) {
     var staying = Appends.of(DATABASE.rowsFirst()).keys(12, 0).strictlySerializable();
-    Seeds.configured(1).attempts(3).assertValid(on(trial, "12.3.0", staying));
+    Seeds.configured(1).assertValid(on(trial, "12.3.0", staying));
   }
 
   /** PostgreSQL's manual documents this. */
   @Test
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
-    Seeds.configured(1)
-        .attempts(3)
-        .assertValid(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
+    Seeds.configured(1).assertValid(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
   }
 
   @Test
@@ -90,7 +88,6 @@ class PostgresTrial {
   void read_committed_keeps_what_it_says_and_no_snapshots(Trial trial) {
     var committed = Registers.of(DATABASE.isolation(TRANSACTION_READ_COMMITTED));
     Seeds.configured(1)
-        .attempts(3)
         .assertValid(on(trial, "17.4.0", committed.promising(Isolation.READ_COMMITTED)));
     var snapshots = committed.promising(Isolation.SNAPSHOT);
     Seeds.configured(1)
@@ -103,7 +100,6 @@ class PostgresTrial {
     var crashes = kill(Targets.one()).every(ofSeconds(4)).lasting(ofMillis(500));
     var resets = reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(200));
     Seeds.configured(1)
-        .attempts(3)
         .assertValid(
             on(trial, "17.4.0", moving())
                 .faults(Plan.together(crashes, resets))

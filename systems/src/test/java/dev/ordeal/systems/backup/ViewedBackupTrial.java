@@ -25,13 +25,13 @@ class ViewedBackupTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(BackupTrials.views(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(BackupTrials.views(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(BackupTrials.views(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(BackupTrials.views(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -26,15 +26,14 @@ class DurableCommitTrial extends SimulatedSoundCommit {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "bank"));
+    RealNodes.assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "bank"));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed()
-        .assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "appends"));
+    RealNodes.assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "appends"));
   }
 
   /** Blocking is the expected behaviour. The system recovers when its coordinator returns. */

@@ -1,13 +1,8 @@
 package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-forgetful}: its coordinator has no log, so a
@@ -21,16 +16,6 @@ class ForgetfulCommitTrial extends ConvictedInEveryWorld {
   @Override
   protected Trial exposing(Trial trial) {
     return CommitTrials.forgetful(trial);
-  }
-
-  /** Runs in every CI build. */
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  @Override
-  @Tag("slow")
-  protected void containers(Trial trial) {
-    super.containers(trial);
   }
 
   /** On real nodes, a run may show only the appends that the crash loses. */

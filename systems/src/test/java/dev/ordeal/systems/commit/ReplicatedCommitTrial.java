@@ -25,8 +25,7 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed()
-        .assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "appends"));
+    RealNodes.assertValid(CommitTrials.sound(trial.on(Clusters.processes(SYSTEM)), "appends"));
   }
 
   @Test
@@ -34,7 +33,7 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
   @ExtendWith(WholeMachine.class)
   @Tag("slow")
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "bank"));
+    RealNodes.assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "bank"));
   }
 
   /**

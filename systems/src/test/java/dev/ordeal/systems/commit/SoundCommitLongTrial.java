@@ -38,7 +38,7 @@ class SoundCommitLongTrial {
   @MethodSource("plans")
   void processes(String plan, Trial trial) {
     var nodes = Clusters.processes(variant(plan, 0));
-    RealNodes.seed().assertValid(CommitTrials.alone(trial.on(nodes), plan));
+    RealNodes.assertValid(CommitTrials.alone(trial.on(nodes), plan));
   }
 
   @ParameterizedTest
@@ -46,7 +46,7 @@ class SoundCommitLongTrial {
   @RequiresContainers
   void containers(String plan, Trial trial) {
     var nodes = Clusters.containers(variant(plan, 1));
-    RealNodes.seed().assertValid(CommitTrials.alone(trial.on(nodes), plan));
+    RealNodes.assertValid(CommitTrials.alone(trial.on(nodes), plan));
   }
 
   /** Slow syncs leave unsynced data to lose. */
@@ -77,9 +77,8 @@ class SoundCommitLongTrial {
   }
 
   private static void assertValid(Trial nodes, Plan plan) {
-    RealNodes.seed()
-        .assertValid(
-            nodes.workload(CommitTrials.workload("appends")).faults(plan).time(ofSeconds(20)));
+    RealNodes.assertValid(
+        nodes.workload(CommitTrials.workload("appends")).faults(plan).time(ofSeconds(20)));
   }
 
   private static String variant(String plan, int offset) {

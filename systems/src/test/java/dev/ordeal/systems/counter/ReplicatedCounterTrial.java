@@ -25,13 +25,13 @@ class ReplicatedCounterTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(CounterTrials.crashes(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(CounterTrials.crashes(trial.on(Clusters.containers(SYSTEM))));
   }
 }

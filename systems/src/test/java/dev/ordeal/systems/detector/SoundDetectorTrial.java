@@ -24,7 +24,7 @@ class SoundDetectorTrial {
   @ParameterizedTest
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void processes(String system, Trial trial) {
-    RealNodes.seed().assertValid(DetectorTrials.sound(trial.on(Clusters.processes(system))));
+    RealNodes.assertValid(DetectorTrials.sound(trial.on(Clusters.processes(system))));
   }
 
   @Tag("long")
@@ -32,6 +32,6 @@ class SoundDetectorTrial {
   @ParameterizedTest
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void containers(String system, Trial trial) {
-    RealNodes.seed().assertValid(DetectorTrials.sound(trial.on(Clusters.containers(system))));
+    RealNodes.assertValid(DetectorTrials.sound(trial.on(Clusters.containers(system))));
   }
 }

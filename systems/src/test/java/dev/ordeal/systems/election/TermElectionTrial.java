@@ -30,13 +30,13 @@ class TermElectionTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(ElectionTrials.terms(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(ElectionTrials.terms(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(ElectionTrials.terms(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(ElectionTrials.terms(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -27,7 +27,7 @@ class IdempotentEndpointTrial {
   @Tag("long")
   void processes(Trial trial) {
     var node = EndpointServers.process(CounterServer.class);
-    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
+    RealNodes.assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 
   /** Uses a disk that can lose unsynced data. */
@@ -35,7 +35,7 @@ class IdempotentEndpointTrial {
   @Tag("long")
   void processes_with_disks(Trial trial) {
     var node = EndpointServers.process(CounterServer.class).withDisks();
-    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
+    RealNodes.assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 
   @Test
@@ -43,6 +43,6 @@ class IdempotentEndpointTrial {
   @RequiresContainers
   void containers(Trial trial) {
     var node = EndpointServers.container(CounterServer.class);
-    RealNodes.seed().assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
+    RealNodes.assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 }

@@ -31,7 +31,7 @@ class FencedLockTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(LockTrials.fenced(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(LockTrials.fenced(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
@@ -43,6 +43,6 @@ class FencedLockTrial {
     // first.
     var plan = Fault.pause(Targets.leader()).once(ofSeconds(1)).then(ClusterFaults.crashes());
     var fenced = LockTrials.fenced(trial.on(Clusters.containers(SYSTEM)));
-    RealNodes.seed().assertValid(fenced.faults(plan).time(ofSeconds(14)));
+    RealNodes.assertValid(fenced.faults(plan).time(ofSeconds(14)));
   }
 }

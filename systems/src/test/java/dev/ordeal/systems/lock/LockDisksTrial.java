@@ -30,8 +30,7 @@ class LockDisksTrial {
 
   @Test
   void a_lock_that_syncs_before_it_answers_is_acquitted(Trial trial) {
-    RealNodes.seed()
-        .assertValid(LockTrials.onDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
+    RealNodes.assertValid(LockTrials.onDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
   }
 
   @Test
@@ -45,7 +44,6 @@ class LockDisksTrial {
 
   @Test
   void a_lock_whose_nodes_end_of_their_disks_is_acquitted(Trial trial) {
-    RealNodes.seed()
-        .assertValid(LockTrials.onBadDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
+    RealNodes.assertValid(LockTrials.onBadDisks(trial.on(Clusters.processes(SYSTEM).withDisks())));
   }
 }

@@ -33,6 +33,6 @@ class LinkStateRoutingTrial extends AcquittedInEveryWorld {
   @Tag("long")
   void processes_while_another_link_is_lost(Trial trial) {
     var nodes = trial.on(Clusters.processes("route-link-state"));
-    RealNodes.seed().assertValid(NetworkTrials.otherLink(nodes));
+    RealNodes.assertValid(NetworkTrials.otherLink(nodes));
   }
 }

@@ -22,13 +22,13 @@ class SinglePaxosTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(PaxosTrials.single(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(PaxosTrials.single(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(PaxosTrials.single(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(PaxosTrials.single(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -22,20 +22,20 @@ class RaftTrial {
   @Test
   @Tag("long")
   void processes_that_crash(Trial trial) {
-    RealNodes.seed().assertValid(RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.seed().assertValid(RaftTrials.sound(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(RaftTrials.sound(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.seed().assertValid(RaftTrials.sound(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(RaftTrials.sound(trial.on(Clusters.containers(SYSTEM))));
   }
 
   @Test

@@ -44,7 +44,7 @@ class RedisWorldsTrial {
 
   @Test
   void one_redis_that_syncs_keeps_its_holder(Trial trial) {
-    RealNodes.seed().assertValid(sound(trial));
+    RealNodes.assertValid(sound(trial));
   }
 
   @Test

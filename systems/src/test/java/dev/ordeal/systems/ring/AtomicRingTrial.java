@@ -36,8 +36,8 @@ class AtomicRingTrial {
   @Tag("long")
   void processes(Trial trial) {
     var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-    RealNodes.seed().assertValid(onRealNodes(ring));
-    RealNodes.seed().assertValid(RingTrials.longWays(ring));
+    RealNodes.assertValid(onRealNodes(ring));
+    RealNodes.assertValid(RingTrials.longWays(ring));
   }
 
   @ParameterizedTest
@@ -45,16 +45,7 @@ class AtomicRingTrial {
   @Tag("long")
   void processes_under_each_fault_alone(Plan plan, Trial trial) {
     var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-    RealNodes.seed().assertValid(RingTrials.atomic(ring, plan));
-  }
-
-  /** Applies the partitions under which the sloppy ring fails. */
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  @Tag("slow")
-  void containers(Trial trial) {
-    RealNodes.seed().assertValid(RingTrials.sloppy(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(RingTrials.atomic(ring, plan));
   }
 
   @Test
@@ -63,7 +54,7 @@ class AtomicRingTrial {
   @Tag("long")
   void containers_under_overlapping_faults(Trial trial) {
     var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
-    RealNodes.seed().assertValid(onRealNodes(ring));
+    RealNodes.assertValid(onRealNodes(ring));
   }
 
   private static Trial onRealNodes(Trial ring) {

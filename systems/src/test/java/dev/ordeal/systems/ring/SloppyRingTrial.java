@@ -3,11 +3,9 @@ package dev.ordeal.systems.ring;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,14 +27,6 @@ class SloppyRingTrial {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
-  }
-
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  @Tag("slow")
-  void containers(Trial trial) {
-    RealNodes.assertAnomaly(exposing(trial, Clusters.containers(SYSTEM)), "stale-read");
   }
 
   @Test

@@ -109,7 +109,7 @@ class PastTheProxiesTest {
 
   @Test
   void a_system_that_uses_its_links_is_acquitted(Trial trial) {
-    RealNodes.seed().assertValid(partitioned(trial, partition(Shape.HALVES)));
+    RealNodes.assertValid(partitioned(trial, partition(Shape.HALVES)));
   }
 
   @Test
@@ -140,6 +140,6 @@ class PastTheProxiesTest {
   @Tag("long")
   void a_plan_may_say_that_it_is_meant(Trial trial) {
     var meant = partition(Shape.HALVES).withoutTraffic();
-    RealNodes.seed().assertValid(partitioned(trial, meant).on(nodes(Set.of("n2", "n3"))));
+    RealNodes.assertValid(partitioned(trial, meant).on(nodes(Set.of("n2", "n3"))));
   }
 }

@@ -30,8 +30,7 @@ class PastTheProxiesTrial {
   @Test
   void nodes_with_addresses_of_their_own_are_cut_off_though_they_go_past_proxies(Trial trial) {
     var nodes = PastTheProxiesTest.nodes(Set.of("n2", "n3")).packets();
-    RealNodes.seed()
-        .assertValid(PastTheProxiesTest.partitioned(trial, partition(Shape.HALVES)).on(nodes));
+    RealNodes.assertValid(PastTheProxiesTest.partitioned(trial, partition(Shape.HALVES)).on(nodes));
   }
 
   @Test

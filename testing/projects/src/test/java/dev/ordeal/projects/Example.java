@@ -18,7 +18,8 @@ record Example(Path folder, BuildTool tool) {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 
   private static final int ATTEMPTS = 3;
-  private static final Pattern UNLUCKY = Pattern.compile(" is (VALID|INCONCLUSIVE)");
+  private static final Pattern MISSED_RACE =
+      Pattern.compile("expected the anomaly .*, but found none");
 
   /** The version of Ordeal that the examples declare: the default of the root pom. */
   private static final Pattern REVISION = Pattern.compile("<revision>(.+)</revision>");
@@ -90,7 +91,7 @@ record Example(Path folder, BuildTool tool) {
     environment.put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
     var build = new Build(folder, reports, environment);
     var failures = build.run(command);
-    for (int attempt = 2; attempt <= ATTEMPTS && isUnlucky(failures.values()); attempt++) {
+    for (int attempt = 2; attempt <= ATTEMPTS && missedOnlyRaces(failures.values()); attempt++) {
       System.out.printf("%s, attempt %d, after %s%n", folder.getFileName(), attempt, failures);
       failures = build.run(command);
     }
@@ -101,11 +102,11 @@ record Example(Path folder, BuildTool tool) {
   }
 
   /**
-   * Returns whether tests failed only because a trial was inconclusive or missed a race, as can
-   * happen on a busy machine. A violation in a correct system is never retried.
+   * Returns whether tests failed only because they did not hit the race of a buggy system. A failed
+   * trial of a correct system is never repeated.
    */
-  private static boolean isUnlucky(Collection<String> results) {
+  private static boolean missedOnlyRaces(Collection<String> results) {
     var failures = results.stream().filter(failure -> !failure.isEmpty()).toList();
-    return !failures.isEmpty() && failures.stream().allMatch(UNLUCKY.asPredicate());
+    return !failures.isEmpty() && failures.stream().allMatch(MISSED_RACE.asPredicate());
   }
 }

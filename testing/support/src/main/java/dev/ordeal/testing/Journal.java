@@ -25,10 +25,9 @@ import org.junit.platform.launcher.TestIdentifier;
  * Records the results of the test methods of one class, and excludes those that passed earlier.
  *
  * <p>Each line has four fields, separated by tabs: the result, the seconds, the method, and the
- * reason. The result is {@code pass}, {@code skip}, {@code timing} for a {@linkplain TimingFailures
- * failure that timing can explain}, or {@code fail}. A parameterized method has the worst result of
- * its invocations. The class has a line of its own only if it fails or is skipped as a whole.
- * Methods must run one at a time.
+ * reason. The result is {@code pass}, {@code skip} or {@code fail}. A parameterized method has the
+ * worst result of its invocations. The class has a line of its own only if it fails or is skipped
+ * as a whole. Methods must run one at a time.
  */
 final class Journal implements TestExecutionListener, PostDiscoveryFilter {
   private static final int REASON_MAX = 300;
@@ -37,7 +36,6 @@ final class Journal implements TestExecutionListener, PostDiscoveryFilter {
   private enum Result {
     PASS("pass"),
     SKIP("skip"),
-    TIMING("timing"),
     FAIL("fail");
 
     private final String word;
@@ -95,14 +93,13 @@ final class Journal implements TestExecutionListener, PostDiscoveryFilter {
         switch (outcome.getStatus()) {
           case SUCCESSFUL -> Result.PASS;
           case ABORTED -> Result.SKIP;
-          case FAILED ->
-              thrown.filter(TimingFailures::includes).isPresent() ? Result.TIMING : Result.FAIL;
+          case FAILED -> Result.FAIL;
         };
     record(test, result, thrown.map(Throwable::toString).orElse(""));
   }
 
   private void record(TestIdentifier test, Result result, String why) {
-    hasFailure |= result.compareTo(Result.SKIP) > 0;
+    hasFailure |= result == Result.FAIL;
     if (result.compareTo(worst) > 0) {
       worst = result;
       reason = why.strip().replaceAll("\\s+", " ");

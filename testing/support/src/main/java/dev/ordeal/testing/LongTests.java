@@ -5,6 +5,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -26,13 +28,15 @@ public final class LongTests {
   private LongTests() {}
 
   /**
-   * Runs one of two commands.
+   * Runs one of three commands.
    *
    * <ul>
    *   <li>{@code list FOLDER} prints each class in the folder that has long tests, followed by
    *       {@code alone} if the class is {@link Isolated}, and otherwise by {@code shared}.
    *   <li>{@code run CLASS JOURNAL} runs the long tests of a class that have not passed according
    *       to its {@link Journal}, and exits with status 1 if one fails.
+   *   <li>{@code inconclusive LOG} prints the number of {@linkplain FirstAttempts first attempts}
+   *       that were inconclusive in the output of {@code run}.
    * </ul>
    */
   public static void main(String[] arguments) throws IOException {
@@ -44,8 +48,13 @@ public final class LongTests {
     } else if (arguments.length == 3 && arguments[0].equals("run")) {
       // Servers and clients may have left threads that would keep the JVM alive.
       System.exit(run(arguments[1], Path.of(arguments[2])) ? 0 : 1);
+    } else if (arguments.length == 2 && arguments[0].equals("inconclusive")) {
+      // A log may contain any bytes.
+      String log = Files.readString(Path.of(arguments[1]), StandardCharsets.ISO_8859_1);
+      System.out.println(FirstAttempts.inconclusive(log));
     } else {
-      throw new IllegalArgumentException("usage: list FOLDER, or run CLASS JOURNAL");
+      throw new IllegalArgumentException(
+          "usage: list FOLDER, run CLASS JOURNAL, or inconclusive LOG");
     }
   }
 

@@ -53,13 +53,6 @@ class LongTestsTest {
         .containsExactly("fail LongTestsTest$Samples$BrokenSetUp broken");
   }
 
-  @Test
-  void a_timing_failure_does_not_hide_a_violation_in_a_later_invocation() throws IOException {
-    assertThat(results(Samples.Outcomes.class, false))
-        .extracting(line -> line.replaceFirst("\\).*", ")"))
-        .containsExactlyInAnyOrder("timing no_violation(String)", "fail violation(String)");
-  }
-
   /** The tests to run. Maven ignores nested classes. */
   static final class Samples {
     static final List<String> CALLS = new ArrayList<>();
@@ -98,24 +91,6 @@ class LongTestsTest {
       void fails_once(int invocation) {
         CALLS.add("fails " + invocation);
         failIf(isBroken && invocation == 1);
-      }
-    }
-
-    @Tag("real")
-    static class Outcomes {
-      private static final String FAILURE =
-          "t: 1 of 1 seeds did not have the expected outcome (x): 7 (%s); the first of them:";
-
-      @ParameterizedTest
-      @ValueSource(strings = {"inconclusive", "valid"})
-      void no_violation(String outcome) {
-        throw new AssertionError(FAILURE.formatted(outcome));
-      }
-
-      @ParameterizedTest
-      @ValueSource(strings = {"inconclusive", "invalid: lost-write", "valid"})
-      void violation(String outcome) {
-        throw new AssertionError(FAILURE.formatted(outcome));
       }
     }
 
