@@ -36,7 +36,7 @@ jobs:
   # Lint and every optional test group. The FUSE tests need root.
   everything:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

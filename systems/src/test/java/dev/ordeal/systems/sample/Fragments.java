@@ -81,7 +81,7 @@ final class Fragments {
     }
 
     void seeds(Trial trial) {
-      Seeds.configured(1).attempts(3).assertValid(trial);
+      Seeds.configured(1).attempts(3).assertAnomaly(trial, "lost-update");
       Seeds.configured().assertValid(trial);
       Seeds.configured().assertAnomaly(trial, "stale-token-write");
       Seeds.of("1-20").assertAnomaly(trial, "lost-update", 0.95);
