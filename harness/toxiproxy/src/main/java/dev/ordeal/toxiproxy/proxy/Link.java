@@ -284,6 +284,9 @@ final class Link implements Outlet {
         leftover = null;
       }
       chain.clear();
+      // The sockets may stay open for the other direction, and would be ready for ever.
+      source.wantRead(false);
+      sink.wantWrite(false);
       whenOver.accept(this);
     }
   }
