@@ -36,6 +36,7 @@ final class BaselineReader {
         List.of(list(f[6])).forEach(type::visitPermittedSubclass);
       }
       case "nested" -> type.visitInnerClass(type.name, f[1], f[2], flags(f[3]));
+      case "component" -> type.visitRecordComponent(f[1], f[2], optional(f[3]));
       case "field" -> type.visitField(flags(f[3]), f[1], f[2], optional(f[4]), null);
       case "method" -> type.visitMethod(flags(f[3]), f[1], f[2], optional(f[4]), list(f[5]));
       default -> throw new IllegalArgumentException("unknown kind of baseline line: " + f[0]);

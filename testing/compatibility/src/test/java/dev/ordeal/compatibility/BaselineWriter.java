@@ -22,6 +22,7 @@ import org.objectweb.asm.tree.ClassNode;
  * <pre>
  * type NAME FLAGS SUPERCLASS INTERFACES GENERIC_SIGNATURE PERMITTED_SUBCLASSES
  * nested OUTER_CLASS SIMPLE_NAME FLAGS
+ * component NAME DESCRIPTOR GENERIC_SIGNATURE
  * field NAME DESCRIPTOR FLAGS GENERIC_SIGNATURE
  * method NAME DESCRIPTOR FLAGS GENERIC_SIGNATURE EXCEPTIONS
  * </pre>
@@ -100,6 +101,10 @@ public final class BaselineWriter {
     t.innerClasses.stream()
         .filter(nested -> nested.name.equals(t.name))
         .forEach(n -> lines.add(line("nested", n.outerName, n.innerName, n.access)));
+    if (t.recordComponents != null) {
+      t.recordComponents.forEach(
+          c -> lines.add(line("component", c.name, c.descriptor, c.signature)));
+    }
     t.fields.stream()
         .filter(field -> (field.access & VISIBLE) != 0)
         .forEach(f -> lines.add(line("field", f.name, f.desc, f.access, f.signature)));

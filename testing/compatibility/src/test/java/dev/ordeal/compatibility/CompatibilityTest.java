@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,18 +35,13 @@ class CompatibilityTest {
           "the parameter of a static method was widened from Callable<Long> to Callable<?>");
 
   /**
-   * For each baseline, the records that have gained components since. Their old constructors and
-   * accessors remain, but record patterns of the old form do not compile. No record may join them.
+   * The exact old and new shapes of the records that grew before 48983d34 froze all shapes. Their
+   * old constructors and accessors remain, but record patterns of the old form do not compile.
    */
-  private static final Map<String, String> GROWN_RECORDS =
-      Map.of(
-          "1945556f.txt", "Evidence|Gap|JavaImage|LastUse|Member|NodePlace|Silencing|Site",
-          "44d2ffe2.txt",
-              "ClusterInfo|Context|Everything|Evidence|ImportOptions|JavaImage|LastUse|NodePlace"
-                  + "|Op|Recovery|Shifts|Site|Turnover|Verdict",
-          "8020d48.txt",
-              "ClusterInfo|Conclusion|Context|Evidence|Expectations|FaultTally|JavaImage|NodePlace"
-                  + "|Op|ProxySpec|Recovery|RunInfo|Site|Verdict");
+  private static final Path GROWN_RECORDS = Path.of("grown-records.txt");
+
+  private static final Set<String> BEFORE_THE_FREEZE =
+      Set.of("8020d48.txt", "44d2ffe2.txt", "1945556f.txt");
 
   private static ClassFiles current;
 
@@ -65,9 +62,12 @@ class CompatibilityTest {
   @MethodSource("baselines")
   void the_api_is_compatible_with_a_baseline(Path baseline) throws IOException {
     var older = BaselineReader.read(Files.readAllLines(baseline));
-    String grown = GROWN_RECORDS.getOrDefault(baseline.getFileName().toString(), "");
+    List<String> grown =
+        BEFORE_THE_FREEZE.contains(baseline.getFileName().toString())
+            ? Files.readAllLines(GROWN_RECORDS)
+            : List.of();
     assertThat(Incompatibilities.between(older, current, scratch))
-        .filteredOn(change -> !change.matches(".*[.$](" + grown + "): RECORD_COMPONENTS_CHANGED"))
+        .filteredOn(change -> !grown.contains(change))
         .filteredOn(change -> !COMPATIBLE.containsKey(change))
         .as("keep the old declaration, deprecate it and forward; give new methods a default body")
         .isEmpty();
@@ -93,6 +93,7 @@ class CompatibilityTest {
                 .forEach(m -> m.exceptions.add("java/io/IOException")));
     change(changed, "harness/cluster/Storage", t -> t.visitPermittedSubclass("dev/ordeal/Only"));
     change(changed, "checkers/Anomaly", t -> t.visitRecordComponent("added", "I", null));
+    change(changed, "checkers/Model$Illegal", t -> Collections.reverse(t.recordComponents));
     changed.byName().remove("dev/ordeal/results/report/Shell");
 
     var older = BaselineReader.read(Files.readAllLines(BASELINES.resolve("44d2ffe2.txt")));
@@ -102,7 +103,10 @@ class CompatibilityTest {
             "dev.ordeal.harness.cluster.Clocks.added(): METHOD_ADDED_TO_INTERFACE",
             "dev.ordeal.workloads.Counters.exact(): METHOD_NOW_THROWS_CHECKED_EXCEPTION",
             "dev.ordeal.harness.cluster.Storage: CLASS_NOW_NOT_EXTENDABLE",
-            "dev.ordeal.checkers.Anomaly: RECORD_COMPONENTS_CHANGED",
+            "dev.ordeal.checkers.Anomaly: RECORD_COMPONENTS_CHANGED (name, because, witness,"
+                + " argument, breaks) -> (name, because, witness, argument, breaks, added)",
+            "dev.ordeal.checkers.Model$Illegal: RECORD_COMPONENTS_CHANGED (name, because) ->"
+                + " (because, name)",
             "dev.ordeal.results.report.Shell: CLASS_REMOVED");
   }
 

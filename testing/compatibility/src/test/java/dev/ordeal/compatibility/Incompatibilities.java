@@ -72,9 +72,13 @@ final class Incompatibilities {
     if (type.getNewClass().isPresent() && newer.isClosed(path) && !older.isClosed(path)) {
       found.add(name + ": " + JApiCompatibilityChangeType.CLASS_NOW_NOT_EXTENDABLE);
     }
-    // Nor that a record has gained a component, which breaks record patterns.
-    if (newer.byName().containsKey(path) && hasNewComponents(older.type(path), newer.type(path))) {
-      found.add(name + ": RECORD_COMPONENTS_CHANGED");
+    // Nor that the components of a record have changed, which breaks record patterns.
+    if (newer.byName().containsKey(path) && "java/lang/Record".equals(older.type(path).superName)) {
+      String before = shape(older.type(path));
+      String after = shape(newer.type(path));
+      if (!before.equals(after)) {
+        found.add(name + ": RECORD_COMPONENTS_CHANGED " + before + " -> " + after);
+      }
     }
     add(name, type, found);
     add(name, type.getSuperclass(), found);
@@ -100,13 +104,12 @@ final class Incompatibilities {
     return found;
   }
 
-  private static boolean hasNewComponents(ClassNode older, ClassNode newer) {
-    return newer.recordComponents != null
-        && "java/lang/Record".equals(older.superName)
-        && newer.recordComponents.stream()
-            .anyMatch(
-                component ->
-                    older.methods.stream().noneMatch(method -> method.name.equals(component.name)));
+  /** The names suffice, because japicmp compares the types of their accessors. */
+  private static String shape(ClassNode type) {
+    return Stream.ofNullable(type.recordComponents)
+        .flatMap(List::stream)
+        .map(component -> component.name)
+        .collect(Collectors.joining(", ", "(", ")"));
   }
 
   private static void addBehavior(String name, JApiBehavior behavior, List<String> found) {
