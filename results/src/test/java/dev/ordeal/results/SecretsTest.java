@@ -3,6 +3,7 @@ package dev.ordeal.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
+import dev.ordeal.results.internal.shared.SecretBytes;
 import dev.ordeal.results.internal.shared.Secrets;
 import dev.ordeal.results.run.Conclusion;
 import java.io.IOException;
@@ -96,6 +97,20 @@ class SecretsTest {
           .as(file)
           .contains("--password ***")
           .doesNotContain("hunter2");
+    }
+  }
+
+  @Test
+  void a_credential_is_overwritten_across_the_blocks_of_a_file(@TempDir Path folder)
+      throws IOException {
+    String secret = "p\u00e4ss-4711-across";
+    Secrets.rememberFile("app.yaml", "db:\n  password: " + secret);
+    for (int before : new int[] {0, 5, 17, 20}) {
+      String padding = "x".repeat((1 << 20) - before);
+      Path log = Files.writeString(folder.resolve("log"), padding + secret + "y" + secret);
+      SecretBytes.maskIn(log);
+      assertThat(Files.readString(log).substring(padding.length() - 1))
+          .isEqualTo("x" + "*".repeat(17) + "y" + "*".repeat(17));
     }
   }
 }

@@ -131,7 +131,9 @@ final class ProcessHost extends StartingHost {
     var name = node.name();
     var place = place(name, data(name).toString());
     var version = program(name);
-    version.files().apply(place).forEach((file, text) -> write(place, file, text));
+    Map<String, String> files = version.files().apply(place);
+    parts().data().withhold(place, files);
+    files.forEach((file, text) -> write(place, file, text));
     clocks.ifPresent(clock -> clock.starting(name));
     List<String> program =
         version.command() instanceof JavaCommand java

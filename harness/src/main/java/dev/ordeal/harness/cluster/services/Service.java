@@ -295,7 +295,10 @@ public final class Service {
     return started("environment").with(spec.withVariable(name, value));
   }
 
-  /** Returns a copy with a file: in a process's data folder, or at a path in a container. */
+  /**
+   * Returns a copy with a file: in a process's data folder, or at a path in a container. The data
+   * archives of a run omit it.
+   */
   public Service file(String name, String text) {
     return started("files").with(spec.withFile(name, text));
   }

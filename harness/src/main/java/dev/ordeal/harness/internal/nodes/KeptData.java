@@ -1,10 +1,12 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.results.internal.shared.DataArchives;
+import dev.ordeal.results.internal.shared.SecretBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -14,12 +16,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Archives the data folders of a cluster's nodes in the run folder, if the run asks for it. */
+/**
+ * Archives the data folders of a cluster's nodes in the run folder, if the run asks for it. Run
+ * folders are shared, so an archive has neither the files that the test gave to a node, nor known
+ * credentials.
+ */
 public final class KeptData {
   /** The limits for one node, in bytes. Compression makes preallocated files small. */
   static final long MOST_COMPRESSED = 32L << 20;
@@ -31,12 +39,39 @@ public final class KeptData {
   /** The nodes whose start has failed since they were last ready, and why their data is missing. */
   private final Map<String, Optional<String>> failed = new HashMap<>();
 
+  private final Set<Path> givenFiles = ConcurrentHashMap.newKeySet();
+  private final Set<ByteBuffer> givenContents = ConcurrentHashMap.newKeySet();
+
   private Optional<DataArchives> wanted = Optional.empty();
   private Consumer<String> problems = any -> {};
 
   /** Creates the archiver for a run folder. */
   public KeptData(Path run) {
     this.run = run;
+  }
+
+  /**
+   * Excludes a file that the test gives to a node, even if the node changes or copies it.
+   *
+   * @param file its path on this machine, if it may be in a data folder
+   */
+  public void exclude(Optional<Path> file, String text) {
+    file.map(Path::normalize).ifPresent(givenFiles::add);
+    if (!text.isBlank()) {
+      givenContents.add(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    }
+  }
+
+  private boolean isGiven(Path file) {
+    long size = file.toFile().length();
+    try {
+      return givenFiles.contains(file.normalize())
+          || (isFile(file)
+              && givenContents.stream().anyMatch(content -> content.remaining() == size)
+              && givenContents.contains(ByteBuffer.wrap(Files.readAllBytes(file))));
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Archives a node's data, unless an earlier attempt of the same start has failed too. */
@@ -86,9 +121,9 @@ public final class KeptData {
   }
 
   /** Archives a folder that has files, and returns why that failed, if it did. */
-  private static Optional<String> write(Path data, Path archive) {
+  private Optional<String> write(Path data, Path archive) {
     try (var all = Files.walk(data)) {
-      List<Path> entries = all.skip(1).sorted().toList();
+      List<Path> entries = all.skip(1).filter(one -> !isGiven(one)).sorted().toList();
       if (entries.stream().anyMatch(KeptData::isFile)) {
         write(data, entries, archive);
       }
@@ -126,21 +161,20 @@ public final class KeptData {
         if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
           zip.putNextEntry(new ZipEntry(name + "/"));
         } else if (isFile(entry)) {
-          zip.putNextEntry(new ZipEntry(name));
-          copy(entry, zip, archive);
+          var file = new ZipEntry(name);
+          zip.putNextEntry(file);
+          if (SecretBytes.copy(entry, block -> append(block, zip, archive))) {
+            file.setComment("Ordeal overwrote credentials in this file with asterisks.");
+          }
         }
       }
     }
   }
 
-  private static void copy(Path file, ZipOutputStream zip, Path archive) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      for (byte[] block; (block = in.readNBytes(1 << 20)).length > 0; ) {
-        zip.write(block);
-        if (Files.size(archive) > MOST_COMPRESSED) {
-          throw new TooLarge();
-        }
-      }
+  private static void append(byte[] block, ZipOutputStream zip, Path archive) throws IOException {
+    zip.write(block);
+    if (Files.size(archive) > MOST_COMPRESSED) {
+      throw new TooLarge();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.internal.Folders;
@@ -8,6 +9,7 @@ import dev.ordeal.harness.internal.disks.FuseDisks;
 import dev.ordeal.harness.internal.nodes.KeptData;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -63,6 +65,24 @@ public final class NodeData {
     Path folder = created((isBesideDisks ? scratch("plain-data") : site.data()).resolve(node));
     folders.put(node, folder);
     return folder;
+  }
+
+  /**
+   * Keeps the files that the test gives to a node, and their credentials, out of the run folder.
+   *
+   * @param files the contents, by their path in the data folder or in the node's container
+   */
+  public void withhold(NodePlace place, Map<String, String> files) {
+    String prefix = place.data().replaceFirst("/*$", "/");
+    files.forEach(
+        (name, text) -> {
+          Secrets.rememberFile(name, text);
+          String inside = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+          kept.exclude(
+              Optional.ofNullable(folders.get(place.name()))
+                  .map(folder -> Path.of(folder.toString(), inside)),
+              text);
+        });
   }
 
   KeptData kept() {

@@ -33,7 +33,10 @@ import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.harness.internal.supervision.Supervision;
+import dev.ordeal.results.internal.shared.SecretBytes;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -309,7 +312,17 @@ public final class ServiceCluster implements Cluster {
       steps.addAll(
           List.of(
               parts.ports()::close, this::forgetHook, parts.agents()::close, parts.data()::close));
+      topology.nodes().forEach(node -> steps.add(() -> maskCredentials(parts.logFile(node))));
       Steps.runAll(steps);
+    }
+  }
+
+  /** Many servers log their configuration. */
+  private static void maskCredentials(Path log) {
+    try {
+      SecretBytes.maskIn(log);
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot remove the credentials from " + log, failure);
     }
   }
 

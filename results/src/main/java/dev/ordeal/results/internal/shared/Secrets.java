@@ -81,6 +81,10 @@ public final class Secrets {
 
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
 
+  private static final Pattern FILE = Pattern.compile(NAME + "|(?i:token|key)");
+  private static final Pattern PRIVATE_KEY =
+      Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----(.*?)-----END");
+
   /** Values such as {@code postgres} or {@code 5432}, which also occur with other meanings. */
   private static final Pattern COMMON = Pattern.compile(".{0,5}|[a-zA-Z]{0,8}|\\$\\{?[A-Z_]+}?");
 
@@ -127,6 +131,24 @@ public final class Secrets {
         .flatMap(String::lines)
         .filter(value -> !COMMON.matcher(value).matches() && !others.contains(value))
         .forEach(KNOWN::add);
+  }
+
+  /** Notes the credentials in a file that a node is given: its settings, keys or only word. */
+  public static void rememberFile(String name, String text) {
+    text.lines().forEach(line -> remember(List.of(), Map.of("LINE", line)));
+    PRIVATE_KEY.matcher(text).results().forEach(key -> rememberValue(key.group(1)));
+    if (FILE.matcher(name).find() && text.strip().matches("\\S+")) {
+      rememberValue(text);
+    }
+  }
+
+  private static void rememberValue(String value) {
+    value.lines().forEach(line -> remember(List.of(), Map.of("PASSWORD", line.strip())));
+  }
+
+  /** Returns the credentials that the nodes of this JVM were started with. */
+  static List<String> known() {
+    return List.copyOf(KNOWN);
   }
 
   /** Returns a command line without credentials, including those that contain spaces. */

@@ -170,6 +170,7 @@ final class ContainerHost extends StartingHost {
     if (has(Option.DISKS)) {
       SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
     }
+    parts().data().withhold(place, files);
     return container;
   }
 
