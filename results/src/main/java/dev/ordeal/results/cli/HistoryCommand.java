@@ -1,14 +1,19 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.shared.PrintedOps;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The {@code history} command: prints a run's history in the text notation that {@code
@@ -20,6 +25,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class HistoryCommand extends RunArgument implements Callable<Integer> {
   private static final int AT_ONCE = 10_000;
+  private static final int LISTED_KEYS = 10;
 
   @Option(
       names = "--process",
@@ -33,11 +39,42 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
       description = "Print only the ops of this function, such as read.")
   private @Nullable String f;
 
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description =
+          "Print only the operations on this key, or with FIELD=VALUE in their input. May be"
+              + " repeated.")
+  private List<String> keys = List.of();
+
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Omit the operations that completed before this time, such as 1.5s.")
+  private long from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Omit the operations that were invoked after this time.")
+  private long to = Long.MAX_VALUE;
+
   @Override
   public Integer call() {
+    if (from > to) {
+      throw wrong("--from must not be later than --to: swap them");
+    }
     StoredRun run = run();
     Reading reading = run.reading();
-    List<Op> ops = reading.history().stream().filter(this::isWanted).toList();
+    History history = reading.history();
+    requireSelectable(history);
+    List<Op> ops =
+        IntStream.range(0, history.size())
+            .filter(at -> isWanted(history, at))
+            .mapToObj(history::get)
+            .toList();
     for (int at = 0; at < ops.size() && !out().checkError(); at += AT_ONCE) {
       List<Op> some = ops.subList(at, Math.min(ops.size(), at + AT_ONCE));
       out().print(PrintedOps.of(some));
@@ -47,7 +84,46 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
     return ExitCode.of(run.conclusion());
   }
 
-  private boolean isWanted(Op op) {
-    return (process == null || op.process() == process) && (f == null || op.f().equals(f));
+  private void requireSelectable(History history) {
+    long end = history.size() == 0 ? 0 : history.time(history.size() - 1);
+    if (from > end) {
+      throw wrong("--from is after the end of the history, which is at " + Notation.moment(end));
+    }
+    for (String key : keys) {
+      if (history.invocations().noneMatch(at -> OperationKeys.of(history, at).contains(key))) {
+        var known =
+            history
+                .invocations()
+                .boxed()
+                .flatMap(at -> OperationKeys.of(history, at).stream())
+                .distinct()
+                .limit(LISTED_KEYS)
+                .toList();
+        throw wrong(
+            "no operation has the key \""
+                + key
+                + "\": "
+                + (known.isEmpty()
+                    ? "this history has no keys, so omit --key"
+                    : "the first keys are " + String.join(", ", known)));
+      }
+    }
+  }
+
+  /** Gives the same result for an invocation and its completion. */
+  private boolean isWanted(History history, int at) {
+    int partner = history.partner(at);
+    boolean completes = history.type(at).completes();
+    int invocation = completes && partner >= 0 ? partner : at;
+    int completion = completes ? at : partner;
+    return (process == null || history.process(at) == process)
+        && (f == null || history.f(at).equals(f))
+        && history.time(invocation) <= to
+        && (completion < 0 || history.time(completion) >= from)
+        && (keys.isEmpty() || !Collections.disjoint(OperationKeys.of(history, invocation), keys));
+  }
+
+  private ParameterException wrong(String what) {
+    return new ParameterException(spec().commandLine(), what);
   }
 }
