@@ -151,7 +151,7 @@ class ObligationsTest {
       throws IOException {
     Checker custom = history -> Verdict.of(List.of(Anomaly.of("odd", "it is odd", history.get(0))));
     Run run = checkedBy(Checker.compose(Map.of("custom", custom))).run();
-    assertThat(recheck(run)).contains("is INCONCLUSIVE", "check-undecided:custom", "not stored");
+    assertThat(recheck(run)).contains("is INVALID: odd", "not rechecked: custom", "is the same");
     assertThat(StoredRun.open(run.directory()).text()).contains("is INVALID");
   }
 

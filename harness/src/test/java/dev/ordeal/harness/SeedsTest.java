@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
+import dev.ordeal.results.RunStore;
 import dev.ordeal.testing.FirstAttempts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -272,13 +272,13 @@ class SeedsTest {
 
   /** Returns a trial whose first run has an unconfirmed kill and these gaps. */
   private Trial inconclusiveOnce(Verdict checked, Gap... gaps) {
-    var checks = new AtomicInteger();
     var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0));
     var evidence = new Evidence(Map.of(), kill, List.of()).and(Evidence.missing(List.of(gaps)));
     Verdict first = checked.withEvidence(evidence);
     return trial()
         .workload(
-            Registers.judgedBy(history -> checks.incrementAndGet() == 1 ? first : Verdict.valid()));
+            Registers.judgedBy(
+                history -> RunStore.at(store).runs().size() == 1 ? first : Verdict.valid()));
   }
 
   @Test

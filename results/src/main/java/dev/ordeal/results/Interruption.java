@@ -1,15 +1,16 @@
 package dev.ordeal.results;
 
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.JudgedPart;
 import dev.ordeal.results.run.Outcome;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Determines whether a run was interrupted before its end, and why. If a killed run is rechecked
- * later, its stored verdict records the interruption as an evidence gap.
+ * Determines whether a run was interrupted before its end, and why. A trial records that in its
+ * facts. If a killed run is rechecked later, its stored verdict records it as an evidence gap.
  */
 final class Interruption {
   private static final String BEGIN = "The history is incomplete: ";
@@ -21,23 +22,35 @@ final class Interruption {
   private static final String LOST =
       BEGIN + "a machine was lost during the run. Run the trial again.";
 
+  /**
+   * A finding of format 9 that has the cause of an interruption, although the history is complete.
+   * The text is part of that format.
+   */
+  private static final String ENDED_AT_CHECK = "The trial ended at a check between two faults.";
+
   private Interruption() {}
 
-  static Optional<String> of(Optional<Conclusion> conclusion) {
+  static Optional<String> of(Optional<Conclusion> conclusion, Optional<RecordedFacts> facts) {
     if (conclusion.isEmpty()) {
       return Optional.of(KILLED);
     }
     Conclusion end = conclusion.get();
-    return end.outcome() == Outcome.HARNESS_FAILURE && !end.isBrokenChecker()
-        ? Optional.of(BROKE)
-        : end.verdict().flatMap(Interruption::told);
-  }
-
-  private static Optional<String> told(Verdict verdict) {
-    return verdict.evidence().causes().stream()
+    if (end.outcome() == Outcome.HARNESS_FAILURE && !end.isBrokenChecker()) {
+      return Optional.of(BROKE);
+    }
+    // The findings of a trial's verdict stand in for its facts only if those were not stored.
+    Stream<Gap> findings =
+        end.verdict().stream()
+            .flatMap(verdict -> verdict.evidence().causes().stream())
+            .filter(
+                gap ->
+                    facts.isPresent()
+                        ? gap.text().startsWith(BEGIN)
+                        : !gap.text().equals(ENDED_AT_CHECK));
+    return Stream.concat(facts.flatMap(RecordedFacts::interruption).stream(), findings)
         .filter(gap -> gap.cause() == Gap.Cause.INTERRUPTED)
         .map(Gap::text)
         .findFirst()
-        .or(() -> JudgedPart.of(verdict).map(part -> LOST));
+        .or(() -> end.verdict().flatMap(JudgedPart::of).map(part -> LOST));
   }
 }

@@ -43,11 +43,15 @@ public final class StoredFacts {
 
   /** Returns the facts of a run of any format. */
   public static RecordedFacts read(StoredRun run) {
-    Path file = run.directory().resolve(FILE);
-    RecordedFacts facts = Files.exists(file) ? FactsJson.read(file) : fromVerdict(run);
+    RecordedFacts facts = recorded(run).orElseGet(() -> fromVerdict(run));
     return run.interruption()
         .map(why -> facts.interruptedBy(new Gap(Gap.Cause.INTERRUPTED, why)))
         .orElse(facts);
+  }
+
+  /** Returns the facts that the trial stored, if it did. */
+  static Optional<RecordedFacts> recorded(StoredRun run) {
+    return Optional.of(run.directory().resolve(FILE)).filter(Files::exists).map(FactsJson::read);
   }
 
   /** Without the file, the links of the run have no measurements, so their obligations are open. */

@@ -138,7 +138,7 @@ public final class StoredRun {
    * @throws CorruptRunException if verdict.json cannot be read
    */
   public Optional<String> interruption() {
-    return Interruption.of(conclusion());
+    return Interruption.of(conclusion(), StoredFacts.recorded(this));
   }
 
   private Optional<String> missing(Conclusion end) {

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
@@ -15,6 +16,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
 import dev.ordeal.history.formats.Mapping.Trait;
+import dev.ordeal.results.recheck.internal.shared.Recheck;
+import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.Wording;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of the {@code check} command that select and configure the checker. */
+/** The options of {@code check} and {@code recheck} that select and configure the checker. */
 final class CheckerChoice {
   private static final String COUNTER = "counter";
   private static final String LISTS = "list-append";
@@ -42,7 +46,9 @@ final class CheckerChoice {
   @Option(
       names = "--model",
       paramLabel = "NAME",
-      description = "Check linearizability against this model, such as cas-register.")
+      description =
+          "Check linearizability against this model: a name such as cas-register, or your own CLASS"
+              + " or CLASS#FIELD on the class path.")
   private @Nullable String modelName;
 
   @Option(
@@ -89,13 +95,58 @@ final class CheckerChoice {
    * @throws ParameterException if the options select none, or contradict each other
    */
   Checker checker() {
+    return checker(Wording.of(renamed(), ignored));
+  }
+
+  /** Returns whether none of these options was given. */
+  boolean isDefault() {
+    return !isSelected() && initial == null && renamings.isEmpty() && ignored.isEmpty();
+  }
+
+  private boolean isSelected() {
+    return modelName != null || checkerName != null || isolation != null;
+  }
+
+  /**
+   * Returns the checker for a stored run, by default its own. The functions that its workload
+   * renamed or ignored stay so, unless an option names them.
+   */
+  Checker checkerOf(RunInfo run) {
+    if (isDefault()) {
+      return Recheck.checkerOf(run)
+          .orElseThrow(
+              () ->
+                  wrong(
+                      "unknown checker \""
+                          + run.checker()
+                          + "\": add the jar that provides it to the class path, name a model with"
+                          + " --model, or set --checker to one of "
+                          + join(Checkers.names())));
+    }
+    if (initial != null && COUNTER.equals(modelName)) {
+      throw wrong(
+          "--initial of a counter adds an operation to the history: use it with ordeal check on the"
+              + " run's history.jsonl");
+    }
+    checkerName = isSelected() ? checkerName : run.checker();
+    Wording stored = Wording.among(run.options());
+    var allRenamed = new LinkedHashMap<>(stored.renamed());
+    allRenamed.putAll(renamed());
+    ignored.forEach(allRenamed::remove);
+    var allIgnored = new ArrayList<>(stored.ignored());
+    allIgnored.addAll(ignored);
+    allIgnored.removeAll(renamed().keySet());
+    return checker(Wording.of(allRenamed, allIgnored));
+  }
+
+  private Checker checker(Wording wording) {
     Map<String, String> renamed = renamed();
-    Checker checker = Wording.of(renamed, ignored).on(selected());
+    Checker checker = wording.on(selected());
     return new Checker() {
       @Override
       public Verdict check(History history) {
         Verdict verdict = CheckerRunner.returned(checker.check(history));
-        if (verdict.validity() == Validity.INVALID && isValidFromZero(checker, history)) {
+        if (verdict.validity() == Validity.INVALID && isValidFromZero(checker, wording, history)) {
           return Verdict.unknown(
               Gap.Cause.CHECK_UNDECIDED,
               "no read returned nil, and the history is valid if the registers start at 0: if they"
@@ -112,13 +163,13 @@ final class CheckerChoice {
     };
   }
 
-  private boolean isValidFromZero(Checker checker, History history) {
+  private boolean isValidFromZero(Checker checker, Wording wording, History history) {
     return hasDefaultInitial()
         && new Reads(checker.vocabulary(), history).showZeroButNoNil()
         && Models.holding(String.valueOf(modelName), 0L)
             .map(
                 model ->
-                    Wording.of(renamed(), ignored)
+                    wording
                             .on(Linearizable.of(model).withoutExplanation())
                             .check(history)
                             .validity()
@@ -133,9 +184,7 @@ final class CheckerChoice {
         modelName != null ? modelName : String.valueOf(checkerName).replace(LINEARIZABLE, "");
     if ((checkerName + " " + isolation).matches("(?i).*(session|causal|sequential).*")) {
       traits.addAll(Set.of(Trait.SESSIONS, Trait.PROCESSES));
-    } else if (Models.named(name)
-        .map(model -> !model.isAnonymous())
-        .orElse(name.startsWith("lock"))) {
+    } else if (model(name).map(model -> !model.isAnonymous()).orElse(name.startsWith("lock"))) {
       traits.add(Trait.PROCESSES);
     }
     if (hasDefaultInitial()) {
@@ -243,7 +292,7 @@ final class CheckerChoice {
 
   private Checker linearizable(String model) {
     if (initial == null || COUNTER.equals(modelName)) {
-      return Models.named(model)
+      return model(model)
           .<Checker>map(Linearizable::of)
           .orElseThrow(() -> unknown("model", model, Models.names()));
     }
@@ -251,6 +300,15 @@ final class CheckerChoice {
         .<Checker>map(Linearizable::of)
         .orElseThrow(
             () -> wrong("model \"" + model + "\" is unknown or does not accept --initial"));
+  }
+
+  private Optional<Model<?>> model(String name) {
+    try {
+      return Models.named(name)
+          .or(() -> modelName == null ? Optional.empty() : ModelClass.load(name));
+    } catch (IllegalArgumentException e) {
+      throw wrong("model \"" + name + "\" cannot be loaded: " + e.getMessage());
+    }
   }
 
   private Isolation level(String name) {

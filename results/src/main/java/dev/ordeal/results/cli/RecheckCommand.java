@@ -1,38 +1,26 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.Checkers;
-import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.facts.internal.shared.RunFacts;
-import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
-import dev.ordeal.checkers.verdict.internal.shared.Judge;
-import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
-import dev.ordeal.results.StoredFacts;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.recheck.internal.shared.Recheck;
+import dev.ordeal.results.recheck.internal.shared.ReplacedVerdicts;
+import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
-import dev.ordeal.results.run.JudgedPart;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
-import dev.ordeal.results.run.Wording;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The {@code recheck} command: checks a stored history again. */
 @Command(
@@ -41,13 +29,11 @@ import picocli.CommandLine.ParameterException;
     mixinStandardHelpOptions = true)
 final class RecheckCommand extends RunArgument implements Callable<Integer> {
 
-  @Option(
-      names = "--checker",
-      paramLabel = "NAME",
-      description = "Use this checker (default: the checker of the run).")
-  private @Nullable String checkerName;
+  @Mixin private CheckerChoice choice = new CheckerChoice();
 
-  @Option(names = "--write", description = "Replace the stored verdict with the new one.")
+  @Option(
+      names = "--write",
+      description = "Store the new verdict, and keep the replaced one as verdict.N.json.")
   private boolean write;
 
   @Mixin private CheckerRunner runner = new CheckerRunner();
@@ -56,7 +42,7 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
   public Integer call() {
     StoredRun run = run();
     RunInfo info = run.info();
-    Checker checker = checker(info);
+    Checker checker = choice.checkerOf(info);
     Optional<String> missing = run.missing();
     Reading reading = run.reading();
     if (missing.isPresent() && reading.history().size() == 0) {
@@ -65,119 +51,64 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
           missing.get() + ", so there is nothing to check: restore it, or run the trial again");
     }
     Optional<Conclusion> stored = run.conclusion();
-    Optional<JudgedPart> part = stored.flatMap(Conclusion::verdict).flatMap(JudgedPart::of);
-    History judged = part.map(some -> some.in(reading.history())).orElse(reading.history());
-    var facts =
-        new RunFacts(
-            FaultTimeline.of(judged, info.faults().kinds()),
-            info.expected(),
-            info.cluster().clientsAt(),
-            recovery(info),
-            StoredFacts.read(run));
-    Verdict checked = runner.by(checker, facts.historyToCheck());
-    Map<String, Verdict> leftOut = leftOut(stored, checked);
-    List<Gap> unresolved =
-        checkerName == null && checked.validity() == Validity.VALID
-            ? unresolved(leftOut)
-            : List.of();
-    Verdict verdict =
-        Judge.verdict(
-            part.map(some -> some.told(checked))
-                .orElse(checked)
-                .withEvidence(Evidence.missing(unresolved)),
-            facts);
+    var recheck = new Recheck(run, reading.history());
+    Verdict checked = runner.by(checker, recheck.historyToCheck());
+    boolean reusesChecks = choice.isDefault() && missing.isEmpty();
+    Verdict verdict = recheck.verdict(reusesChecks ? recheck.completed(checked) : checked);
     Conclusion now = Conclusion.of(verdict, stored.map(Conclusion::ended).orElseGet(Instant::now));
     now = now.withSuppressed(stored.map(Conclusion::suppressed).orElse(List.of())).with(run.work());
     out().print(VerdictText.render(info, reading.history(), now, run.directory()));
     reading.torn().ifPresent(torn -> out().println("history.jsonl: " + torn));
     missing.ifPresent(flaw -> out().println(flaw + ": this verdict covers only the remaining ops"));
-    out().println(comparison(stored, now.outcome()));
-    if (!leftOut.isEmpty()) {
+    out().println(comparison(stored, verdict));
+    String others = String.join(", ", recheck.notRepeated(checked).keySet());
+    if (!others.isEmpty()) {
       out()
           .printf(
-              "not rechecked: %s, which the trial checked in addition to \"%s\"%n",
-              String.join(", ", leftOut.keySet()), info.checker());
+              "not rechecked: %s, which the trial checked%s%n",
+              others,
+              reusesChecks
+                  ? " in addition to \"" + info.checker() + "\"; their stored results count"
+                  : "");
     }
     if (write && missing.isPresent()) {
       out()
           .println(
               "not stored: the history is now incomplete, so the earlier verdict, which covers more"
                   + " of it, is kept");
-    } else if (write && !unresolved.isEmpty()) {
-      out().println("not stored: the earlier verdict, which has more checks, is kept");
     } else if (write) {
+      Optional<Path> kept = ReplacedVerdicts.keep(run);
       run.conclude(now, reading.history());
       out().println("stored in verdict.json and verdict.txt");
+      kept.ifPresent(file -> out().println("the replaced verdict is in " + file.getFileName()));
     }
     out().flush();
     return ExitCode.of(Optional.of(now), missing);
   }
 
-  /** Returns the recovery time of the trial; zero if the run does not state it. */
-  private static Duration recovery(RunInfo info) {
-    try {
-      return Duration.parse(info.options().getOrDefault("recovery", "PT0S"));
-    } catch (DateTimeParseException unreadable) {
-      return Duration.ZERO;
-    }
-  }
-
-  /**
-   * Returns the checks of the stored verdict that were not repeated: a trial may add checkers to
-   * the one that it stores by name.
-   */
-  private static Map<String, Verdict> leftOut(Optional<Conclusion> stored, Verdict verdict) {
-    var parts = parts(stored.flatMap(Conclusion::verdict).orElse(verdict));
-    parts.keySet().removeAll(parts(verdict).keySet());
-    return parts;
-  }
-
-  /** Returns a finding for each of these checks that did not pass in the trial. */
-  private static List<Gap> unresolved(Map<String, Verdict> leftOut) {
-    String text =
-        "The check %s did not pass in the trial, and was not repeated: name its checker with"
-            + " --checker.";
-    return leftOut.entrySet().stream()
-        .filter(check -> check.getValue().validity() != Validity.VALID)
-        .map(
-            check ->
-                Gap.of(Gap.Cause.CHECK_UNDECIDED, check.getKey(), text.formatted(check.getKey())))
-        .toList();
-  }
-
-  /** Returns the leaf parts of a verdict, by name. */
-  private static Map<String, Verdict> parts(Verdict verdict) {
-    var leaves = new LinkedHashMap<String, Verdict>();
-    verdict
-        .parts()
-        .forEach(
-            (name, part) ->
-                leaves.putAll(part.parts().isEmpty() ? Map.of(name, part) : parts(part)));
-    return leaves;
-  }
-
-  private Checker checker(RunInfo info) {
-    String name = checkerName == null ? info.checker() : checkerName;
-    return Checkers.named(name)
-        .map(Wording.among(info.options())::on)
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec().commandLine(),
-                    "unknown checker \""
-                        + name
-                        + "\": set --checker to one of "
-                        + String.join(", ", Checkers.names())
-                        + "; or add the jar that provides it to the class path"));
-  }
-
-  private static String comparison(Optional<Conclusion> stored, Outcome now) {
+  private String comparison(Optional<Conclusion> stored, Verdict verdict) {
     if (stored.isEmpty()) {
       return "no verdict was stored: the run is unfinished";
     }
     Outcome before = stored.get().outcome();
-    return before == now
-        ? "the stored outcome is the same: " + now.word()
-        : "the stored outcome DIFFERS: it was " + before.word() + ", now it is " + now.word();
+    Outcome now = Outcome.of(verdict);
+    Optional<Set<String>> codes = stored.get().verdict().map(Recheck::codes);
+    if (before != now) {
+      return "the stored outcome DIFFERS: it was %s, now it is %s"
+              .formatted(before.word(), now.word())
+          + (choice.isDefault() && codes.isPresent()
+              ? "; it came from another checker, time limit, history or version of Ordeal"
+              : "");
+    }
+    return "the stored outcome is the same: "
+        + now.word()
+        + codes
+            .filter(old -> !old.equals(Recheck.codes(verdict)))
+            .map(
+                old ->
+                    ", but its codes DIFFER: they were %s, now they are %s"
+                        .formatted(old, Recheck.codes(verdict)))
+            .map(text -> ValueText.escape(text, Integer.MAX_VALUE))
+            .orElse("");
   }
 }

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +103,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 9,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 10,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -121,7 +122,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 9,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 10,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -137,7 +138,8 @@ class EarlierRunsTest {
     "6, valid, 0, partition",
     "6, bypassed, 2, Direct connections bypassed the link",
     "7, orders, 0, quiet",
-    "7, lossy-orders, 1, stalled-effect"
+    "7, lossy-orders, 1, stalled-effect",
+    "9, everything, 1, lost-effect"
   })
   void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)
       throws IOException {
@@ -151,10 +153,29 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 9,", "obligations", text)
+          .contains("\"version\": 10,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
+  }
+
+  /** Commit 48983d34 stored this run, and its {@code recheck --write} the damaged verdict. */
+  @Test
+  void a_run_that_ended_at_a_check_is_not_interrupted_and_is_repaired() throws IOException {
+    copy(STORED.resolveSibling("format-9"));
+    Path run = store.resolve("everything").toFile().listFiles()[0].toPath();
+    assertThat(ordeal("recheck", run.toString())).isEqualTo(1);
+    assertThat(out.toString()).doesNotContain("DIFFER", "not rechecked");
+
+    Files.copy(
+        STORED.resolveSibling("format-9-damaged-verdict.json"),
+        run.resolve("verdict.json"),
+        StandardCopyOption.REPLACE_EXISTING);
+    assertThat(ordeal("recheck", run.toString(), "--write")).isEqualTo(1);
+    assertThat(out.toString()).contains("lost-effect", "it was inconclusive, now it is invalid");
+
+    Files.delete(run.resolve("facts.json"));
+    assertThat(ordeal("recheck", run.toString())).isEqualTo(1);
   }
 
   @Test
@@ -166,9 +187,10 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", SOUND)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 10,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 11,"));
     assertThat(ordeal("show", SOUND)).isGreaterThan(1);
-    assertThat(out.toString()).contains("its version is 10", "versions 1 to 9: use a newer Ordeal");
+    assertThat(out.toString())
+        .contains("its version is 11", "versions 1 to 10: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.conformance;
 import static dev.ordeal.harness.generator.Generators.sequence;
 import static dev.ordeal.harness.generator.Generators.sleep;
 
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
@@ -11,6 +12,7 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.StepMarks;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -42,7 +44,11 @@ record OutageSteps(Outage outage, int count, boolean isIdle) implements FaultPla
                         Generators.invoke(UNRELATED, Map.of()),
                         outage.schedule(),
                         recovered(step)));
-    return sequence(recovered(0), sequence(steps.toArray(Generator[]::new)));
+    return sequence(
+        Generators.invoke(PlanMarks.AGENDA, Map.of(StepMarks.STEPWISE, true)),
+        recovered(0),
+        sequence(steps.toArray(Generator[]::new)),
+        Generators.invoke(PlanMarks.AGENDA, Map.of(StepMarks.OMITTED, List.of())));
   }
 
   private static Generator recovered(int step) {

@@ -201,6 +201,11 @@ public final class StoredOutput implements RunOutput {
     if (facts != null) {
       StoredFacts.write(folder.directory(), facts);
     }
+    conclusion
+        .verdict()
+        .ifPresent(
+            verdict ->
+                RecheckAudit.stored(folder.directory(), verdict, settings.workload().checker()));
     return text;
   }
 

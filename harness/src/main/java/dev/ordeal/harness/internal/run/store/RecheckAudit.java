@@ -1,0 +1,75 @@
+package dev.ordeal.harness.internal.run.store;
+
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.results.Deadlines;
+import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.recheck.internal.shared.Recheck;
+import dev.ordeal.results.run.Outcome;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rechecks each run from its folder as soon as it is stored, and compares the outcome and the codes
+ * with the trial's. It is off unless Ordeal's own tests turn it on.
+ */
+public final class RecheckAudit {
+  private static volatile @Nullable Consumer<AssertionError> listener;
+
+  private RecheckAudit() {}
+
+  /** Turns the audit on. The JUnit extension {@code RecheckedRuns} calls this by reflection. */
+  public static void reportTo(Consumer<AssertionError> disagreements) {
+    listener = disagreements;
+  }
+
+  static void stored(Path directory, Verdict verdict, Checker checker) {
+    var disagreements = listener;
+    if (disagreements != null) {
+      disagreement(directory, verdict, checker).ifPresent(disagreements);
+    }
+  }
+
+  private static Optional<AssertionError> disagreement(
+      Path directory, Verdict verdict, Checker own) {
+    try {
+      StoredRun run = StoredRun.open(directory);
+      if (hasGivenUp(verdict) || run.missing().isPresent()) {
+        return Optional.empty();
+      }
+      var recheck = new Recheck(run, run.history());
+      // The trial's own checker stands in for one that the command line would need a provider for.
+      Checker checker =
+          Recheck.checkerOf(run.info()).filter(named -> isAlike(named, own)).orElse(own);
+      Verdict checked = Deadlines.in(Deadlines.STANDARD).judge(checker, recheck.historyToCheck());
+      Verdict again = recheck.verdict(recheck.completed(checked));
+      return hasGivenUp(again) || summary(again).equals(summary(verdict))
+          ? Optional.empty()
+          : Optional.of(
+              new AssertionError(
+                  "%s was %s, but rechecks as %s"
+                      .formatted(directory, summary(verdict), summary(again))));
+    } catch (RuntimeException failure) {
+      return Optional.of(new AssertionError(directory + " cannot be rechecked", failure));
+    }
+  }
+
+  /** A workload may store a registered name for a checker of its own. */
+  private static boolean isAlike(Checker named, Checker own) {
+    return named.vocabulary().speaker().equals(own.vocabulary().speaker());
+  }
+
+  /** A check that ran out of time depends on the machine, and not only on the history. */
+  private static boolean hasGivenUp(Verdict verdict) {
+    return verdict.evidence().causes().stream()
+            .anyMatch(gap -> gap.cause() == Gap.Cause.CHECK_GAVE_UP)
+        || verdict.parts().values().stream().anyMatch(RecheckAudit::hasGivenUp);
+  }
+
+  private static String summary(Verdict verdict) {
+    return Outcome.of(verdict) + " " + Recheck.codes(verdict);
+  }
+}
