@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -275,10 +276,16 @@ class SeedsTest {
     var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0));
     var evidence = new Evidence(Map.of(), kill, List.of()).and(Evidence.missing(List.of(gaps)));
     Verdict first = checked.withEvidence(evidence);
+    var firstRun = new AtomicInteger();
     return trial()
         .workload(
             Registers.judgedBy(
-                history -> RunStore.at(store).runs().size() == 1 ? first : Verdict.valid()));
+                history -> {
+                  // Counts runs instead of calls, so that a recheck gets the same verdict.
+                  int run = RunStore.at(store).runs().size();
+                  firstRun.compareAndSet(0, run);
+                  return run == firstRun.get() ? first : Verdict.valid();
+                }));
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -129,8 +130,11 @@ class StoreFailuresTest extends Matrix {
   }
 
   private static Checker deleting(Bench bench) {
+    var isRecheck = new AtomicBoolean();
     return history -> {
-      delete(bench.store());
+      if (!isRecheck.getAndSet(true)) {
+        delete(bench.store());
+      }
       return Checkers.named("linearizable-register").orElseThrow().check(history);
     };
   }

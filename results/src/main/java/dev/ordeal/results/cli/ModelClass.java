@@ -29,7 +29,8 @@ final class ModelClass {
       return Optional.of(parts.group(2) == null ? instance(type) : field(type, parts.group(2)));
     } catch (ClassNotFoundException | NoClassDefFoundError e) {
       throw new IllegalArgumentException(
-          "the class %s is missing: run java -cp ordeal.jar%sCLASSES %s, and name a nested class as Outer$Inner"
+          ("the class %s is missing: run java -cp ordeal.jar%sCLASSES %s, and name a nested"
+                  + " class as Outer$Inner")
               .formatted(e.getMessage(), File.pathSeparator, Main.class.getName()),
           e);
     } catch (NoSuchMethodException | NoSuchFieldException | InstantiationException e) {
