@@ -1,10 +1,13 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.models.PerKeyModel;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,23 @@ public interface Model<S> {
    */
   static <S> Model<S> of(String name, S initial, BiFunction<S, Call, Step<S>> step) {
     return new PlainModel<>(name, initial, step);
+  }
+
+  /**
+   * Returns a model of independent objects, one for each key. Each key is checked separately, which
+   * is much faster than checking one state that holds all keys.
+   *
+   * @param initial the initial state of each key
+   * @param key returns the key of a call, which it receives without the result. Keys are compared
+   *     with {@code equals}. If it throws or returns null, the verdict is unknown
+   * @param step receives the state of the call's key, and the unchanged call
+   */
+  static <S> Model<Map<Object, S>> of(
+      String name,
+      S initial,
+      Function<Call, ? extends @Nullable Object> key,
+      BiFunction<S, Call, Step<S>> step) {
+    return new PerKeyModel<>(of(name, initial, step), key);
   }
 
   /**

@@ -380,7 +380,20 @@ public final class Linearizable<S> implements Checker {
     } else if (isOutOfMemory(first)) {
       fix = Budget.Limit.MEMORY.fix(deadline);
     }
+    if (first.key() == null && mayLackKey(first.problem().get())) {
+      fix =
+          "if each call accesses one of several independent objects, name its key with"
+              + " Model.of(name, initial, key, step) or Model.key; otherwise, "
+              + fix;
+    }
     return Verdict.unknown(Gap.Cause.CHECK_GAVE_UP, where + why + ": " + fix).withStats(stats);
+  }
+
+  /** Returns whether the model is a custom one that does not assign a key to every call. */
+  private boolean mayLackKey(Problem problem) {
+    return model.structure() instanceof Structure.None
+        && model.getClass().getPackage() != Independent.class.getPackage()
+        && Keys.of(problem, model).isEmpty();
   }
 
   private Verdict invalid(

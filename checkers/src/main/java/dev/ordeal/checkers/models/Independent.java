@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * input]} and its result is {@code [key result]}. A key may be any value except nil. The state maps
  * each key to its state, omitting keys that are in the initial state.
  *
+ * <p>The checker also accepts a map of {@code key} and {@code value}, and a result without its key
+ * where that is unambiguous. Any other form gives an unknown verdict.
+ *
  * @param name the name of this model, in kebab case
  * @param model the model of one key
  * @param <S> the type of one key's state
@@ -103,18 +106,11 @@ public record Independent<S>(String name, Model<S> model) implements Model<Map<O
     if (!isOfOneKey(call)) {
       return Step.illegal("a " + call.f() + " of key " + key + " returns " + call.output());
     }
-    Step<S> step = model.step(held(state, call), inner(call));
-    return step instanceof To<S> to
-        ? Step.to(with(state, key, to.state()))
-        : new Illegal<>(((Illegal<S>) step).name(), ((Illegal<S>) step).because());
+    return Keyed.step(model, state, key, inner(call));
   }
 
   private S held(Map<Object, S> state, Call call) {
     return state.getOrDefault(Objects.requireNonNull(item(call.input(), 0)), model.initial());
-  }
-
-  private Map<Object, S> with(Map<Object, S> state, Object key, S held) {
-    return Keyed.with(state, key, held.equals(model.initial()) ? null : held);
   }
 
   private static boolean isOfOneKey(Call call) {

@@ -14,8 +14,24 @@ import org.jspecify.annotations.Nullable;
  * {@code [key input]}, and the result is a pair {@code [key result]}.
  */
 final class KeyedShapes {
+  private static final Form MISNAMED = Form.unreadable("name the fields of the map key and value");
 
   private KeyedShapes() {}
+
+  /** Returns the schema of a function that may have any input and result under its key. */
+  static Word word(String f) {
+    return new Word(f, input(Shapes.VALUE), new Shape("[key value]", KeyedShapes::anyAnswer), true);
+  }
+
+  /** Without a schema, a list that omits its key cannot be distinguished from a pair. */
+  private static Form anyAnswer(@Nullable Object value, Utterance said) {
+    Object key = ((List<?>) Objects.requireNonNull(said.input())).get(0);
+    List<?> pair = pair(value);
+    if (pair == null ? value instanceof List : !Objects.equals(key, pair.get(0))) {
+      return Form.unreadable("put the key of the input before the result");
+    }
+    return value instanceof List ? Form.THIS : answer(Shapes.VALUE, value, said);
+  }
 
   static Shape input(Shape inner) {
     return shape(inner, new Input(inner));
@@ -74,6 +90,9 @@ final class KeyedShapes {
     if (pair == null || pair.get(0) == null) {
       return Form.unreadable("give each operation a key, or use a model without keys");
     }
+    if (losesData(inner, value)) {
+      return MISNAMED;
+    }
     Form form = inner.rule().read(pair.get(1), inner(said, pair.get(1), null));
     return pair == value ? under(pair.get(0), form) : meant(pair.get(0), form, pair.get(1));
   }
@@ -82,6 +101,9 @@ final class KeyedShapes {
   private static Form answer(Shape inner, @Nullable Object value, Utterance said) {
     var asked = (List<?>) Objects.requireNonNull(said.input());
     List<?> pair = pair(value);
+    if (losesData(inner, value)) {
+      return MISNAMED;
+    }
     boolean isList = inner.holds() == Holds.ITEMS;
     if (pair == null || isList && !Objects.equals(asked.get(0), pair.get(0))) {
       Form form = inner.rule().read(value, inner(said, asked.get(1), value));
@@ -120,6 +142,16 @@ final class KeyedShapes {
     return value instanceof Map<?, ?> map && isEntry(map)
         ? Arrays.asList(map.get("key"), map.get("value"))
         : null;
+  }
+
+  /** Returns whether {@link #pair} would drop a field of a map that the model may need. */
+  private static boolean losesData(Shape inner, @Nullable Object value) {
+    boolean isIgnored = inner == Shapes.NAME || inner == Shapes.DONE || inner == Shapes.ANYTHING;
+    return !isIgnored
+        && value instanceof Map<?, ?> map
+        && isEntry(map)
+        && map.size() == 2
+        && !map.containsKey("value");
   }
 
   /** Returns whether a value is a map of a key and its value. */

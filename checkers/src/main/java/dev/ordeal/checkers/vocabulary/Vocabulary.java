@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,11 +24,16 @@ import org.jspecify.annotations.Nullable;
  * have any input and result.
  */
 public final class Vocabulary {
+  private static final Function<Utterance, List<Word>> NONE_IMPLIED = any -> List.of();
   private static final Vocabulary EVERYTHING = of("a checker", any -> true);
 
   private final String speaker;
   private final Map<String, List<Word>> words;
   private final Predicate<Utterance> isOpenTo;
+
+  /** Returns the schemas of a function that is not declared with any, given its first operation. */
+  private final Function<Utterance, List<Word>> implied;
+
   private final boolean isKeyed;
 
   /** Maps function names of the history to those of the vocabulary. */
@@ -42,6 +48,7 @@ public final class Vocabulary {
       String speaker,
       Map<String, List<Word>> words,
       Predicate<Utterance> isOpenTo,
+      Function<Utterance, List<Word>> implied,
       boolean isKeyed,
       Map<String, String> renamed,
       Set<String> ignored,
@@ -49,6 +56,7 @@ public final class Vocabulary {
     this.speaker = speaker;
     this.words = Collections.unmodifiableMap(words);
     this.isOpenTo = isOpenTo;
+    this.implied = implied;
     this.isKeyed = isKeyed;
     this.renamed = Collections.unmodifiableMap(renamed);
     this.ignored = Collections.unmodifiableSet(ignored);
@@ -73,7 +81,8 @@ public final class Vocabulary {
     for (Word word : words) {
       byF.put(word.f(), List.of(word));
     }
-    return new Vocabulary(speaker, byF, any -> false, false, Map.of(), Set.of(), null);
+    return new Vocabulary(
+        speaker, byF, any -> false, NONE_IMPLIED, false, Map.of(), Set.of(), null);
   }
 
   /**
@@ -90,11 +99,12 @@ public final class Vocabulary {
    * returns true, all operations of that function are accepted, with any input and result.
    */
   public static Vocabulary ofCalls(String speaker, Predicate<Utterance> knows) {
-    return new Vocabulary(speaker, Map.of(), knows, false, Map.of(), Set.of(), null);
+    return new Vocabulary(speaker, Map.of(), knows, NONE_IMPLIED, false, Map.of(), Set.of(), null);
   }
 
   private Vocabulary withWords(Map<String, List<Word>> others, boolean areKeyed) {
-    return new Vocabulary(speaker, others, isOpenTo, areKeyed, renamed, ignored, otherwise);
+    return new Vocabulary(
+        speaker, others, isOpenTo, implied, areKeyed, renamed, ignored, otherwise);
   }
 
   /** Returns a copy that also accepts the given functions, with any input and result. */
@@ -118,7 +128,15 @@ public final class Vocabulary {
     var without = new LinkedHashSet<>(ignored);
     without.addAll(other.ignored);
     String both = words.isEmpty() ? other.speaker : speaker;
-    return new Vocabulary(both, all, isOpenTo.or(other.isOpenTo), false, names, without, null);
+    return new Vocabulary(
+        both,
+        all,
+        isOpenTo.or(other.isOpenTo),
+        said -> joined(implied.apply(said), other.implied.apply(said)),
+        false,
+        names,
+        without,
+        null);
   }
 
   private static List<Word> joined(List<Word> some, List<Word> more) {
@@ -128,7 +146,7 @@ public final class Vocabulary {
   /** Returns a copy that uses the given name of a model or checker in messages. */
   public Vocabulary spokenBy(String name) {
     var other = otherwise == null ? null : otherwise.spokenBy(name);
-    return new Vocabulary(name, words, isOpenTo, isKeyed, renamed, ignored, other);
+    return new Vocabulary(name, words, isOpenTo, implied, isKeyed, renamed, ignored, other);
   }
 
   /**
@@ -139,7 +157,7 @@ public final class Vocabulary {
     var names = new LinkedHashMap<>(renamed);
     names.put(from, to);
     var other = otherwise == null ? null : otherwise.renaming(from, to);
-    return new Vocabulary(speaker, words, isOpenTo, isKeyed, names, ignored, other);
+    return new Vocabulary(speaker, words, isOpenTo, implied, isKeyed, names, ignored, other);
   }
 
   /** Returns a copy that ignores the operations of the given functions. */
@@ -147,7 +165,7 @@ public final class Vocabulary {
     var without = new LinkedHashSet<>(ignored);
     Collections.addAll(without, fs);
     var other = otherwise == null ? null : otherwise.ignoring(fs);
-    return new Vocabulary(speaker, words, isOpenTo, isKeyed, renamed, without, other);
+    return new Vocabulary(speaker, words, isOpenTo, implied, isKeyed, renamed, without, other);
   }
 
   /**
@@ -157,7 +175,29 @@ public final class Vocabulary {
   public Vocabulary keyed() {
     var all = new LinkedHashMap<String, List<Word>>();
     words.forEach((f, some) -> all.put(f, some.stream().map(Word::keyed).toList()));
-    return new Vocabulary(speaker, all, isOpenTo, true, renamed, ignored, null);
+    return new Vocabulary(
+        speaker, all, isOpenTo, this::impliedUnderKey, true, renamed, ignored, null);
+  }
+
+  private List<Word> impliedUnderKey(Utterance said) {
+    List<Word> inner = implied.apply(said);
+    if (inner.isEmpty() && !hasNoSchema(said)) {
+      return inner;
+    }
+    return joined(List.of(KeyedShapes.word(said.f())), inner.stream().map(Word::keyed).toList());
+  }
+
+  private boolean hasNoSchema(Utterance said) {
+    List<Word> declared = words.get(said.f());
+    return declared == null ? isOpenTo.test(said) : declared.isEmpty();
+  }
+
+  /** Returns a copy that validates the inputs of the functions that have no schema. */
+  @API(status = API.Status.INTERNAL)
+  public Vocabulary withInputs(Shape input) {
+    Function<Utterance, List<Word>> schema =
+        said -> hasNoSchema(said) ? List.of(new Word(said.f(), input, Shapes.ANYTHING)) : List.of();
+    return new Vocabulary(speaker, words, isOpenTo, schema, isKeyed, renamed, ignored, otherwise);
   }
 
   /**
@@ -165,7 +205,7 @@ public final class Vocabulary {
    * vocabulary, they are matched against {@code other} instead.
    */
   public Vocabulary or(Vocabulary other) {
-    return new Vocabulary(speaker, words, isOpenTo, isKeyed, renamed, ignored, other);
+    return new Vocabulary(speaker, words, isOpenTo, implied, isKeyed, renamed, ignored, other);
   }
 
   /**
@@ -249,17 +289,18 @@ public final class Vocabulary {
       return new Sense(Sense.IGNORED + f, List.of(), Kind.IGNORED);
     }
     String meant = renamed.getOrDefault(f, f);
-    var known = words.get(meant);
+    String name =
+        words.containsKey(meant)
+            ? meant
+            : words.keySet().stream().filter(meant::equalsIgnoreCase).findFirst().orElse(meant);
+    var unseen = new Utterance(said.process(), name, said.input(), false, null);
+    List<Word> more = implied.apply(unseen);
+    List<Word> known = words.get(name);
     if (known != null) {
-      return new Sense(meant, known, Kind.KNOWN);
+      return new Sense(name, more.isEmpty() ? known : joined(known, more), Kind.KNOWN);
     }
-    var same = words.keySet().stream().filter(meant::equalsIgnoreCase).findFirst();
-    if (same.isPresent()) {
-      return new Sense(same.get(), words.getOrDefault(same.get(), List.of()), Kind.KNOWN);
-    }
-    var unseen = new Utterance(said.process(), meant, said.input(), false, null);
     return isOpenTo.test(unseen)
-        ? new Sense(meant, List.of(), Kind.TAKEN_AS_IT_COMES)
+        ? new Sense(name, more, Kind.TAKEN_AS_IT_COMES)
         : new Sense(f, List.of(), Kind.UNKNOWN);
   }
 }
