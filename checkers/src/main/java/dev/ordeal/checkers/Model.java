@@ -1,6 +1,5 @@
 package dev.ordeal.checkers;
 
-import dev.ordeal.checkers.models.PerKeyModel;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;

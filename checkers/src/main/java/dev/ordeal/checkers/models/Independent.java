@@ -106,11 +106,18 @@ public record Independent<S>(String name, Model<S> model) implements Model<Map<O
     if (!isOfOneKey(call)) {
       return Step.illegal("a " + call.f() + " of key " + key + " returns " + call.output());
     }
-    return Keyed.step(model, state, key, inner(call));
+    Step<S> step = model.step(held(state, call), inner(call));
+    return step instanceof To<S> to
+        ? Step.to(with(state, key, to.state()))
+        : new Illegal<>(((Illegal<S>) step).name(), ((Illegal<S>) step).because());
   }
 
   private S held(Map<Object, S> state, Call call) {
     return state.getOrDefault(Objects.requireNonNull(item(call.input(), 0)), model.initial());
+  }
+
+  private Map<Object, S> with(Map<Object, S> state, Object key, S held) {
+    return Keyed.with(state, key, held.equals(model.initial()) ? null : held);
   }
 
   private static boolean isOfOneKey(Call call) {

@@ -1,30 +1,27 @@
-package dev.ordeal.checkers.models;
+package dev.ordeal.checkers;
 
-import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.vocabulary.Form;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The model that {@code Model.of} returns for a key function. Its state holds all keys, so that it
  * is also correct when a history has to be checked as a whole.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
-public final class PerKeyModel<S> implements Model<Map<Object, S>> {
+final class PerKeyModel<S> implements Model<Map<Object, S>> {
   private final Model<S> model;
   private final Function<Call, ? extends @Nullable Object> key;
 
   /** Creates a model that applies {@code model} to each key, and passes calls on unchanged. */
-  public PerKeyModel(Model<S> model, Function<Call, ? extends @Nullable Object> key) {
+  PerKeyModel(Model<S> model, Function<Call, ? extends @Nullable Object> key) {
     this.model = model;
     this.key = Objects.requireNonNull(key, "key must not be null");
   }
@@ -72,6 +69,19 @@ public final class PerKeyModel<S> implements Model<Map<Object, S>> {
         key(call)
             .orElseThrow(
                 () -> new IllegalArgumentException("the key function returned null for " + call));
-    return Keyed.step(model, state, found, call);
+    S held = state.getOrDefault(found, model.initial());
+    Step<S> step = model.step(held, call);
+    if (step instanceof Illegal<S> illegal) {
+      return new Illegal<>(illegal.name(), illegal.because());
+    }
+    S next = ((To<S>) step).state();
+    if (next == held) {
+      return Step.to(state);
+    }
+    // The copy is cheap, because a history is almost always checked one key at a time.
+    var all = new HashMap<>(state);
+    all.put(found, next);
+    all.remove(found, model.initial());
+    return Step.to(Collections.unmodifiableMap(all));
   }
 }
