@@ -1,6 +1,5 @@
 package dev.ordeal.checkers.linearizable;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
@@ -10,7 +9,6 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.anomalies.Diagnosis;
 import dev.ordeal.checkers.linearizable.internal.Algorithms;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
 import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
@@ -18,12 +16,13 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
+import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
+import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Parallel;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
-import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -44,9 +43,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The checker chooses an algorithm based on the model's declared structure and the contents of
  * the history, and names it in the verdict. Independent keys are checked separately.
  *
- * <p>A valid verdict is backed by an order of the operations that {@link LinearizationVerifier} has
- * replayed. An invalid verdict contains a minimal witness, which is a set of operations that is not
- * linearizable on its own, and an explanation. If the budget runs out, the verdict is unknown.
+ * <p>A JGraphT precedence graph confirms the result. A valid verdict is backed by a topological
+ * order of the graph that replays on the model. An invalid verdict contains an explanation and a
+ * minimal witness, whose graph has no such order. The statistic {@code confirmed-by} is {@code
+ * precedence-graph}, unless the result is too large for the graph. If the graph contradicts the
+ * search, or the budget of the search runs out, the verdict is unknown.
  *
  * @param <S> the type of the model's state
  */
@@ -68,27 +69,31 @@ public final class Linearizable<S> implements Checker {
   /** The budget per operation of a search that ignores ties. They may be what bounds the search. */
   private static final long UNTIED_STEPS = 2_000;
 
-  /** The maximum number of non-linearizable keys that are explained. */
-  private static final int SHOWN_KEYS = 3;
-
   private final Model<S> model;
   private final long budgetSteps;
-  private final boolean isGeneral;
+
+  /** The algorithms to try before the general search; null for those of the model's structure. */
+  private final @Nullable List<Algorithm> chosen;
+
   private final boolean isExplained;
   private final Deadline deadline;
 
   private Linearizable(
-      Model<S> model, long budgetSteps, boolean isGeneral, boolean isExplained, Deadline deadline) {
+      Model<S> model,
+      long budgetSteps,
+      @Nullable List<Algorithm> chosen,
+      boolean isExplained,
+      Deadline deadline) {
     this.model = model;
     this.budgetSteps = budgetSteps;
-    this.isGeneral = isGeneral;
+    this.chosen = chosen;
     this.isExplained = isExplained;
     this.deadline = deadline;
   }
 
   /** Returns a checker of linearizability with respect to the given model. */
   public static <S> Linearizable<S> of(Model<S> model) {
-    return new Linearizable<>(model, STANDARD_BUDGET_STEPS, false, true, Deadline.NONE);
+    return new Linearizable<>(model, STANDARD_BUDGET_STEPS, null, true, Deadline.NONE);
   }
 
   /**
@@ -101,7 +106,7 @@ public final class Linearizable<S> implements Checker {
     if (steps <= 0) {
       throw new IllegalArgumentException("steps must be positive, but was " + steps);
     }
-    return new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
+    return new Linearizable<>(model, steps, chosen, isExplained, deadline);
   }
 
   /**
@@ -109,18 +114,23 @@ public final class Linearizable<S> implements Checker {
    * that are specialised for one data type.
    */
   public Linearizable<S> bySearchAlone() {
-    return new Linearizable<>(model, budgetSteps, true, isExplained, deadline);
+    return using(List.of());
+  }
+
+  /** Returns a copy of this checker that tries the given algorithms before the general search. */
+  Linearizable<S> using(List<Algorithm> algorithms) {
+    return new Linearizable<>(model, budgetSteps, algorithms, isExplained, deadline);
   }
 
   /**
    * Returns a copy of this checker that reports a violation without explaining it. The verdict
    * lists the offending operations as they were found, with no minimal witness and no written
-   * proof. This saves time when you check thousands of histories and inspect only a few. Because no
-   * witness is replayed against the model, the structure that the model declares is trusted without
-   * verification.
+   * proof. This saves time when you check thousands of histories and inspect only a few. The
+   * precedence graph gets only 1,000 steps to confirm these operations. Beyond that, the structure
+   * that the model declares is trusted.
    */
   public Linearizable<S> withoutExplanation() {
-    return new Linearizable<>(model, budgetSteps, isGeneral, false, deadline);
+    return new Linearizable<>(model, budgetSteps, chosen, false, deadline);
   }
 
   @Override
@@ -143,7 +153,7 @@ public final class Linearizable<S> implements Checker {
       return until(Deadline.current()).judge(reading.plain());
     }
     var each = new Independent<>(model.name(), model);
-    return new Linearizable<>(each, budgetSteps, isGeneral, isExplained, deadline)
+    return new Linearizable<>(each, budgetSteps, chosen, isExplained, deadline)
         .until(Deadline.current())
         .judge(reading.plain());
   }
@@ -152,7 +162,7 @@ public final class Linearizable<S> implements Checker {
   private Linearizable<S> until(Deadline current) {
     boolean isTimed = current != Deadline.NONE && budgetSteps == STANDARD_BUDGET_STEPS;
     long steps = isTimed ? Long.MAX_VALUE : budgetSteps;
-    return new Linearizable<>(model, steps, isGeneral, isExplained, current);
+    return new Linearizable<>(model, steps, chosen, isExplained, current);
   }
 
   private Verdict judge(History history) {
@@ -161,10 +171,10 @@ public final class Linearizable<S> implements Checker {
     Optional<List<ObjectDecision>> tied =
         whole.isTied() && model.isAnonymous() ? withTies(whole) : Optional.empty();
     List<ObjectDecision> parts = tied.isPresent() ? tied.get() : apart(whole);
-    Optional<String> objection = objection(history, parts);
-    if (objection.isPresent() && whole.isTied() && parts.size() > 1) {
+    Confirmation confirmation = confirm(history, parts);
+    if (confirmation.isRejected() && whole.isTied() && parts.size() > 1) {
       parts = together(whole);
-      objection = objection(history, parts);
+      confirmation = confirm(history, parts);
     }
     var stats = new LinkedHashMap<String, @Nullable Object>();
     stats.put("algorithm", algorithms(parts));
@@ -177,18 +187,17 @@ public final class Linearizable<S> implements Checker {
     var refuted = parts.stream().filter(part -> part.decision() instanceof Refuted).toList();
     var undecided = parts.stream().filter(part -> part.decision() instanceof Undecided).toList();
     if (!refuted.isEmpty()) {
-      return invalid(history, refuted, undecided.size(), stats);
+      Optional<Verdict> undefined =
+          isCustom(model) ? Violations.undefinedFunction(whole, model) : Optional.empty();
+      return undefined.isPresent()
+          ? undefined.get()
+          : invalid(history, refuted, undecided.size(), stats);
     }
-    if (objection.isPresent()) {
-      return Verdict.unknown(
-              Gap.Cause.CHECKER_DEFECT,
-              "the order that was found fails verification: "
-                  + objection.get()
-                  + "; correct the model's declarations, or report this as a bug")
-          .withStats(stats);
+    if (confirmation.isRejected()) {
+      return confirmation.defect().withStats(stats);
     }
     return undecided.isEmpty()
-        ? withUncheckedResults(history, valid(parts, stats))
+        ? withUncheckedResults(history, valid(parts, confirmation, stats))
         : unknown(undecided, parts.size(), stats);
   }
 
@@ -209,7 +218,7 @@ public final class Linearizable<S> implements Checker {
     var search = new MinConflicts(budgetSteps, deadline);
     List<ObjectDecision> untied = List.of();
     for (long steps = Math.min(most, FIRST_BUDGET_STEPS); ; steps = most) {
-      var limited = new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
+      var limited = new Linearizable<>(model, steps, chosen, isExplained, deadline);
       var byLines = limited.apart(whole.byLines());
       if (isOrdered(byLines)) {
         return Optional.of(byLines);
@@ -240,13 +249,17 @@ public final class Linearizable<S> implements Checker {
         .orElseGet(() -> List.of(decide(null, () -> whole, budgetSteps)));
   }
 
-  /** Returns why the orders that were found fail verification, if they do. */
-  private Optional<String> objection(History history, List<ObjectDecision> parts) {
+  /** Confirms the orders that were found, if every key has one. */
+  private Confirmation confirm(History history, List<ObjectDecision> parts) {
     if (!isOrdered(parts)) {
-      return Optional.empty();
+      return Confirmation.SEARCH_ONLY;
     }
     int[][] orders = parts.stream().map(Linearizable::order).toArray(int[][]::new);
-    return LinearizationVerifier.verify(history, model, orders);
+    Optional<String> objection = LinearizationVerifier.verify(history, model, orders);
+    if (objection.isPresent()) {
+      return Confirmation.wrongOrder(objection.get());
+    }
+    return LinearizationCheck.isAffordable(orders) ? Confirmation.GRAPH : Confirmation.ARRAYS;
   }
 
   /**
@@ -323,7 +336,7 @@ public final class Linearizable<S> implements Checker {
 
   private ObjectDecision decide(@Nullable Object key, Supplier<Problem> source, long steps) {
     List<Algorithm> special =
-        isGeneral ? List.of() : Algorithms.of(model.structure(), deadline, steps);
+        chosen != null ? chosen : Algorithms.of(model.structure(), deadline, steps);
     for (Algorithm algorithm : special) {
       Problem problem = source.get();
       Decision decision = ByIntervals.decide(algorithm, problem, model);
@@ -345,7 +358,10 @@ public final class Linearizable<S> implements Checker {
     return ObjectDecision.of(key, source, problem, GeneralSearch.NAME, decision);
   }
 
-  private Verdict valid(List<ObjectDecision> parts, LinkedHashMap<String, @Nullable Object> stats) {
+  private Verdict valid(
+      List<ObjectDecision> parts,
+      Confirmation confirmation,
+      LinkedHashMap<String, @Nullable Object> stats) {
     int linearized = parts.stream().mapToInt(part -> order(part).length).sum();
     stats.put("linearized", (long) linearized);
     if (linearized <= SHOWN_ORDER && parts.size() == 1) {
@@ -358,7 +374,8 @@ public final class Linearizable<S> implements Checker {
           .withStats(stats);
     }
     String reason = "a legal order of " + linearized + " operations was found and verified";
-    return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
+    return confirmation.applyTo(
+        new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of()));
   }
 
   private static int[] order(ObjectDecision part) {
@@ -391,9 +408,15 @@ public final class Linearizable<S> implements Checker {
 
   /** Returns whether the model is a custom one that does not assign a key to every call. */
   private boolean mayLackKey(Problem problem) {
-    return model.structure() instanceof Structure.None
-        && model.getClass().getPackage() != Independent.class.getPackage()
+    return isCustom(model)
+        && model.structure() instanceof Structure.None
         && Keys.of(problem, model).isEmpty();
+  }
+
+  private static boolean isCustom(Model<?> model) {
+    return model instanceof Independent<?> each
+        ? isCustom(each.model())
+        : !model.getClass().getPackageName().equals(Independent.class.getPackageName());
   }
 
   private Verdict invalid(
@@ -405,63 +428,9 @@ public final class Linearizable<S> implements Checker {
       stats.put("refuted-keys", (long) refuted.size());
       stats.put("undecided-keys", undecided);
     }
-    if (!isExplained) {
-      return invalid(history, List.of(Witnesses.unexplained(history, refuted.get(0))), stats);
-    }
-    List<Explained> shown =
-        refuted.stream().limit(SHOWN_KEYS).parallel().map(this::explained).toList();
-    for (Explained one : shown) {
-      if (!(one.small() instanceof Refuted)) {
-        // The model's declared structure contradicts its step function, so the result cannot be
-        // trusted.
-        ObjectDecision part = one.part();
-        var contradicted =
-            new ObjectDecision(part.key(), part.problem(), part.algorithm(), one.small());
-        return unknown(List.of(contradicted), refuted.size(), stats);
-      }
-    }
-    var first = (Refuted) shown.get(0).small();
-    stats.put("precedence", Witnesses.precedence(shown.get(0).problem(), first.operations()));
-    List<Anomaly> anomalies =
-        shown.stream()
-            .map(
-                one ->
-                    Witnesses.explained(
-                        history, model, one.part(), one.problem(), (Refuted) one.small()))
-            .toList();
-    return invalid(history, anomalies, stats);
-  }
-
-  private Verdict invalid(
-      History history, List<Anomaly> found, LinkedHashMap<String, @Nullable Object> stats) {
-    var anomalies = found.stream().map(one -> Diagnosis.of(history, model, one)).toList();
-    return new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of());
-  }
-
-  /** A non-linearizable object with its minimal witness. */
-  private record Explained(ObjectDecision part, Problem problem, Decision small) {}
-
-  private Explained explained(ObjectDecision part) {
-    Problem problem = part.problem().get();
-    Decision small =
-        Budget.search(Budget.UNLIMITED, () -> witness(part, problem), limit -> part.decision());
-    return new Explained(part, problem, small);
-  }
-
-  /**
-   * Minimises the witness. If a specialised algorithm's witness does not hold up, the general
-   * search decides.
-   */
-  private Decision witness(ObjectDecision part, Problem problem) {
-    var found = (Refuted) part.decision();
-    boolean isSpecial = !part.algorithm().equals(GeneralSearch.NAME);
-    Decision small = ProvenWitness.of(problem, model, found, isSpecial, deadline);
-    if (small instanceof Refuted || !isSpecial) {
-      return small;
-    }
-    Decision searched = search(part.key(), part.problem(), budgetSteps).decision();
-    return searched instanceof Refuted again
-        ? ProvenWitness.of(problem, model, again, false, deadline)
-        : small;
+    var violations = new Violations(history, model, deadline, stats);
+    return isExplained
+        ? violations.explained(refuted, part -> search(part.key(), part.problem(), budgetSteps))
+        : violations.unexplained(refuted.get(0));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -16,17 +17,14 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
- * Verifies a linearization by replaying it in linear time. The verifier shares no code with the
- * algorithms that find linearizations, so a bug in one of them cannot produce a false valid
- * verdict.
+ * Verifies a linearization on the precedence graph or, if it is too long for a graph, on arrays in
+ * parallel. The verifier shares no code with the algorithms that find linearizations, so a bug in
+ * one of them cannot produce a false valid verdict.
  *
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public final class LinearizationVerifier<S> {
-  /** Histories with more ops than this are verified in parallel. */
-  private static final int LARGE = 50_000;
-
   private final History history;
   private final Model<S> model;
 
@@ -63,13 +61,14 @@ public final class LinearizationVerifier<S> {
    * ignored.
    */
   public static <S> Optional<String> verify(History history, Model<S> model, int[][] orders) {
-    return new LinearizationVerifier<>(history, model).verify(orders);
+    return LinearizationCheck.isAffordable(orders)
+        ? LinearizationCheck.objection(history, model, orders)
+        : new LinearizationVerifier<>(history, model).verify(orders);
   }
 
   private Optional<String> verify(int[][] orders) {
     var replays = replays(orders);
-    var each = history.size() > LARGE ? replays.stream().parallel() : replays.stream();
-    var wrong = each.map(Replay::sweep).flatMap(Optional::stream).findFirst();
+    var wrong = replays.parallelStream().map(Replay::sweep).flatMap(Optional::stream).findFirst();
     return wrong.isPresent() ? wrong : amiss(replays, orders);
   }
 
@@ -79,8 +78,8 @@ public final class LinearizationVerifier<S> {
    */
   private List<Replay<S>> replays(int[][] orders) {
     Set<Object> keys = ConcurrentHashMap.newKeySet();
-    int threads = history.size() > LARGE ? ForkJoinPool.getCommonPoolParallelism() + 1 : 1;
-    if (threads > 1 && orders.length == 1) {
+    int threads = ForkJoinPool.getCommonPoolParallelism() + 1;
+    if (orders.length == 1) {
       return List.of(
           new Replay<>(history, model, keys, orders, 0, 1, true, false),
           new Replay<>(history, model, keys, orders, 0, 1, false, true));
@@ -152,8 +151,8 @@ public final class LinearizationVerifier<S> {
   }
 
   private Optional<String> missing(BitSet placed) {
-    var all = IntStream.range(0, history.size());
-    return (history.size() > LARGE ? all.parallel() : all)
+    return IntStream.range(0, history.size())
+        .parallel()
         .filter(at -> isMissing(at, placed))
         .mapToObj(
             at ->

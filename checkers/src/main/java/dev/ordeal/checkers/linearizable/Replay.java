@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Model;
-import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 import dev.ordeal.history.Op.Type;
@@ -157,7 +157,7 @@ final class Replay<S> {
       }
     }
     for (int at = seen[order]; at < to && isReplayed; at++) {
-      var step = model.step(states.get(order), call(row[at]));
+      var step = model.step(states.get(order), PrecedenceGraph.call(history, row[at]));
       if (step instanceof Illegal<S> illegal) {
         return Optional.of(history.get(row[at]) + " is placed where " + illegal.because());
       }
@@ -192,7 +192,7 @@ final class Replay<S> {
     if (isKeyed && own[order] instanceof Long key && history.pair(index, pair) != Pair.NONE) {
       return key == pair[0];
     }
-    var key = model.key(call(index));
+    var key = model.key(PrecedenceGraph.call(history, index));
     if (own[order] == null && key.isPresent() && keys.add(key.get())) {
       own[order] = key.get();
     }
@@ -222,12 +222,5 @@ final class Replay<S> {
       }
     }
     return -1;
-  }
-
-  private Call call(int index) {
-    int end = history.partner(index);
-    boolean seen = end >= 0 && history.type(end) == Type.OK;
-    Object output = seen ? history.value(end) : null;
-    return new Call(history.process(index), history.f(index), history.value(index), seen, output);
   }
 }

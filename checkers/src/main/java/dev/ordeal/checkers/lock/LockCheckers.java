@@ -11,6 +11,7 @@ import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
+import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.models.FencedLock;
 import dev.ordeal.checkers.models.OwnerAwareMutex;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -78,10 +79,13 @@ public final class LockCheckers {
 
   /** Explains a violation by the law of token order that it breaks, or checks stale releases. */
   private static Verdict explained(Verdict verdict, History history) {
+    // The graph confirmed the linearization, and not an anomaly of stale releases.
+    var stats = new LinkedHashMap<>(verdict.stats());
+    stats.remove(Confirmation.STAT);
     return verdict.validity() == Validity.INVALID
         ? TokenLaws.broken(history).map(law -> with(List.of(law), verdict)).orElse(verdict)
         : FreedByStaleRelease.in(history)
-            .map(freed -> Verdict.of(List.of(freed)).withStats(verdict.stats()))
+            .map(freed -> Verdict.of(List.of(freed)).withStats(stats))
             .orElse(verdict);
   }
 

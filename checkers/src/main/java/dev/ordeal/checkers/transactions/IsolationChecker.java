@@ -8,6 +8,8 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
+import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.models.TransactionStore;
 import dev.ordeal.checkers.transactions.internal.durability.WitnessNames;
 import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
@@ -47,34 +49,47 @@ final class IsolationChecker {
         history,
         (unique, judge) ->
             WitnessNames.of(
-                unique, judge(judge, promised), promised == Isolation.STRICT_SERIALIZABLE));
+                unique, judge(unique, judge, promised), promised == Isolation.STRICT_SERIALIZABLE));
   }
 
   /** Returns the verdict for a history with unique writes. */
-  private static Verdict judge(IsolationJudge judge, Isolation promised) {
+  private static Verdict judge(History history, IsolationJudge judge, Isolation promised) {
     if (judge.transactions() == 0) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK, "no operation succeeded, so there is nothing to check");
     }
     Verdict verdict = new IsolationChecker(promised, judge).verdict();
-    boolean isOrdered =
-        promised == Isolation.STRICT_SERIALIZABLE && verdict.validity() == Validity.VALID;
-    return isOrdered ? replayed(judge, verdict) : verdict;
+    if (promised != Isolation.STRICT_SERIALIZABLE) {
+      return verdict;
+    }
+    return switch (verdict.validity()) {
+      case VALID -> replayed(history, judge.serialOrder(), verdict);
+      case INVALID ->
+          TransactionWitnesses.confirm(history, judge.transactions(), verdict.anomalies())
+              .applyTo(verdict);
+      case UNKNOWN -> verdict;
+    };
   }
 
-  /** Replays the serial order that was found, as an independent check of the result. */
-  private static Verdict replayed(IsolationJudge judge, Verdict verdict) {
-    if (!judge.isReplayed()) {
+  /** Confirms the serial order that was found, as a linearization of the transactions. */
+  static Verdict replayed(History history, int @Nullable [] order, Verdict verdict) {
+    if (order == null) {
       return Verdict.unknown(
           Gap.Cause.CHECKER_DEFECT,
           "a serial order was found but could not be replayed; this is a bug in the checker");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put("model", new TransactionStore().name());
-    stats.put("linearized", (long) judge.transactions());
-    String reason =
-        "a serial order of " + judge.transactions() + " transactions was found and replayed";
-    return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
+    stats.put("linearized", (long) order.length);
+    String reason = "a serial order of " + order.length + " transactions was found and replayed";
+    Confirmation confirmation =
+        LinearizationCheck.isAffordable(order)
+            ? LinearizationCheck.objection(history, new TransactionStore(), order)
+                .map(Confirmation::wrongOrder)
+                .orElse(Confirmation.GRAPH)
+            : Confirmation.ARRAYS;
+    return confirmation.applyTo(
+        new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of()));
   }
 
   private Verdict verdict() {

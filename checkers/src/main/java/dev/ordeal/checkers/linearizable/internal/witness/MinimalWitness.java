@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
-import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Phrases;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
@@ -96,10 +95,7 @@ final class MinimalWitness<S> {
     return find();
   }
 
-  /**
-   * Returns the refutation with a minimal witness, or an undecided result if its operations turn
-   * out to be linearizable.
-   */
+  /** Returns the refutation with a minimal witness, which the caller must confirm. */
   Decision find() {
     if (found.isLaw()) {
       return told(found.operations());
@@ -326,6 +322,10 @@ final class MinimalWitness<S> {
 
   /** Returns the refutation that the given witness shows. */
   Decision told(int[] witness) {
+    // An algorithm explains its own witness better than the last violated rule does.
+    if (Arrays.equals(witness, found.operations())) {
+      return found;
+    }
     if (witness.length > SmallProblem.MOST) {
       return new Refuted(found.name(), found.because(), witness, found.steps());
     }
@@ -334,20 +334,10 @@ final class MinimalWitness<S> {
     Outcome outcome = orders.ofPlain(few.all(), 0);
     if (outcome == Outcome.ORDERED) {
       // Adding operations may have made the original witness linearizable.
-      if (!Arrays.equals(witness, found.operations())) {
-        return told(found.operations());
-      }
-      return new Undecided(
-          ("%d operations were reported as non-linearizable (%s), but have a legal order; correct"
-                      + " the model's")
-                  .formatted(witness.length, found.because())
-              + " declarations, or report this as a bug",
-          found.steps());
+      return found;
     }
     Blocked<S> blocked = orders.blocked();
-    // An algorithm explains its own witness better than the last violated rule does.
-    boolean isItsOwn = Arrays.equals(witness, found.operations());
-    if (isItsOwn || outcome == Outcome.UNKNOWN || blocked == null) {
+    if (outcome == Outcome.UNKNOWN || blocked == null) {
       return new Refuted(found.name(), found.because(), witness, found.steps());
     }
     int last = problem.completion(orders.few().operation(blocked.number()));

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 
 /**
@@ -17,8 +18,8 @@ public final class ProvenWitness {
   private ProvenWitness() {}
 
   /**
-   * Returns the refutation with a small witness, or an undecided result if its operations turn out
-   * to be linearizable.
+   * Returns the refutation with a small witness, or an undecided result if the rest of the history
+   * explains its operations. The caller must confirm the witness.
    *
    * @param isChosen whether an algorithm selected the operations as a witness, rather than listing
    *     all that had begun
@@ -49,7 +50,14 @@ public final class ProvenWitness {
         oracle.isSpent()
             && found.operations().length < proving.length
             && !isExplained(problem, model, found, deadline);
-    return isOriginalBetter ? found : minimal.told(proving);
+    Decision best = isOriginalBetter ? found : minimal.told(proving);
+    return best == found && isExplained(problem, model, found, deadline)
+        ? new Undecided(
+            found.operations().length
+                + " operations were reported as non-linearizable, but have a legal order among the"
+                + " other operations",
+            found.steps())
+        : best;
   }
 
   private static <S> boolean isExplained(

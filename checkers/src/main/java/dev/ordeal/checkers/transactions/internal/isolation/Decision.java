@@ -14,27 +14,28 @@ import org.jspecify.annotations.Nullable;
  *     ascending order
  * @param cycles the dependency cycles that prove a violation, if available; a cycle that depends on
  *     a guessed version order rules out only that guess
- * @param isReplayed whether a serial order of all transactions was found and replayed
+ * @param serialOrder the invocations of all transactions in a serial order, if one was replayed
  * @param limit the limit that left the rule undecided
  */
 record Decision(
     Result result,
     List<int[]> proofs,
     List<DependencyCycle> cycles,
-    boolean isReplayed,
+    int @Nullable [] serialOrder,
     @Nullable Limit limit) {
 
   static Decision kept() {
-    return new Decision(Result.SAT, List.of(), List.of(), false, null);
+    return new Decision(Result.SAT, List.of(), List.of(), null, null);
   }
 
   /** Returns the decision that the rule holds, as verified by a serial replay. */
-  static Decision replayed() {
-    return new Decision(Result.SAT, List.of(), List.of(), true, null);
+  static Decision replayed(Transactions txns, int[] order) {
+    int[] invocations = IntStream.of(order).map(txn -> txns.places()[txn]).toArray();
+    return new Decision(Result.SAT, List.of(), List.of(), invocations, null);
   }
 
   static Decision open(Limit limit) {
-    return new Decision(Result.UNKNOWN, List.of(), List.of(), false, limit);
+    return new Decision(Result.UNKNOWN, List.of(), List.of(), null, limit);
   }
 
   /** Returns the decision that each of the given groups violates the rule on its own. */
@@ -43,8 +44,12 @@ record Decision(
         Result.UNSAT,
         proofs.stream().map(proof -> proof.distinct().sorted().toArray()).toList(),
         cycles,
-        false,
+        null,
         null);
+  }
+
+  boolean isReplayed() {
+    return serialOrder != null;
   }
 
   boolean isBroken() {

@@ -75,10 +75,10 @@ public final class IsolationJudge {
     return withoutDirtyReads;
   }
 
-  /** Returns whether a strictly serializable order of all transactions was found and replayed. */
-  public boolean isReplayed() {
+  /** Returns the invocations in a strictly serializable order, or null if none was replayed. */
+  public int @Nullable [] serialOrder() {
     Decision strict = decisions.get(new Level(Rule.SERIAL, Order.TIME));
-    return strict != null && strict.isReplayed();
+    return strict == null ? null : strict.serialOrder();
   }
 
   /** Returns whether a few passes find a strictly serializable order, which implies every level. */

@@ -45,8 +45,11 @@ final class Search {
 
   static Decision decide(Transactions txns, Rule rule, Order known) {
     var likely = new LikelyOrder(txns);
-    if (isStrict(rule, known) && SerialReplay.isRight(txns, likely.commits(Rule.SERIAL))) {
-      return Decision.replayed();
+    if (isStrict(rule, known)) {
+      int[] guess = likely.commits(Rule.SERIAL);
+      if (SerialReplay.isRight(txns, guess)) {
+        return Decision.replayed(txns, guess);
+      }
     }
     int[] commits = likely.commits(Rule.COMMITTED);
     return new Search(txns, rule, known, likely, commits).decide();
@@ -61,9 +64,13 @@ final class Search {
       var dependencies = Dependencies.of(txns, order, rule, known);
       List<DependencyCycle> cycles = cycles(dependencies);
       if (cycles.isEmpty()) {
-        boolean isReplayed =
-            isStrict(rule, known) && SerialReplay.isRight(txns, dependencies.inOrder());
-        return isReplayed ? Decision.replayed() : Decision.kept();
+        if (!isStrict(rule, known)) {
+          return Decision.kept();
+        }
+        int[] serial = dependencies.inOrder();
+        return SerialReplay.isRight(txns, serial)
+            ? Decision.replayed(txns, serial)
+            : Decision.kept();
       }
       List<DependencyCycle> sure = cycles.stream().filter(cycle -> !choices.forbid(cycle)).toList();
       if (!sure.isEmpty()) {

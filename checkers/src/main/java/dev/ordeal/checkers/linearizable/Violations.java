@@ -1,0 +1,163 @@
+package dev.ordeal.checkers.linearizable;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.Model.Step;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.anomalies.Diagnosis;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
+import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
+import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
+import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
+import dev.ordeal.checkers.linearizable.internal.problem.Problem;
+import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
+import dev.ordeal.history.History;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the refutations of a search into a verdict, if the precedence graph confirms them. */
+final class Violations {
+  /** The maximum number of non-linearizable keys that are explained. */
+  private static final int SHOWN_KEYS = 3;
+
+  /** The steps for confirming a witness if the caller chose speed over an explanation. */
+  private static final long QUICK_STEPS = 1_000;
+
+  private final History history;
+  private final Model<?> model;
+  private final Deadline deadline;
+  private final Map<String, @Nullable Object> stats;
+
+  /** A non-linearizable object with its minimal witness. */
+  private record Minimised(ObjectDecision part, Problem problem, Decision small) {}
+
+  Violations(
+      History history, Model<?> model, Deadline deadline, Map<String, @Nullable Object> stats) {
+    this.history = history;
+    this.model = model;
+    this.deadline = deadline;
+    this.stats = stats;
+  }
+
+  /**
+   * Returns an unknown verdict if the model does not define a function. A composed checker accepts
+   * such a function if another of its parts does, and the search then takes it for illegal.
+   */
+  static <S> Optional<Verdict> undefinedFunction(Problem problem, Model<S> model) {
+    var functions = new HashSet<String>();
+    for (int i = 0; i < problem.size(); i++) {
+      String f = problem.history().f(problem.invocation(i));
+      if (functions.add(f) && isUndefined(model, problem.call(i))) {
+        String reason =
+            "the model %s does not know %s: define it, or return Step.to(state) if it has no"
+                + " effect";
+        return Optional.of(
+            Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, reason.formatted(model.name(), f)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static <S> boolean isUndefined(Model<S> model, Call call) {
+    try {
+      return Step.unknown(call).equals(model.step(model.initial(), call));
+    } catch (RuntimeException notInThisState) {
+      return false;
+    }
+  }
+
+  /** Returns the verdict with the operations as the search reported them. */
+  Verdict unexplained(ObjectDecision part) {
+    Confirmation confirmation = confirm(part.problem().get(), part.decision(), QUICK_STEPS);
+    return confirmation.isRejected()
+        ? confirmation.defect().withStats(stats)
+        : invalid(List.of(Witnesses.unexplained(history, part)), confirmation);
+  }
+
+  /**
+   * Returns the verdict with minimal witnesses.
+   *
+   * @param search the general search, which may replace a specialised algorithm's rejected witness
+   */
+  Verdict explained(List<ObjectDecision> refuted, UnaryOperator<ObjectDecision> search) {
+    var anomalies = new ArrayList<Anomaly>();
+    Confirmation all = Confirmation.GRAPH;
+    for (Minimised first :
+        refuted.stream().limit(SHOWN_KEYS).parallel().map(this::minimise).toList()) {
+      Minimised one = first;
+      Confirmation confirmation = confirm(one);
+      if (confirmation.isRejected() && isSpecial(one.part())) {
+        ObjectDecision again = search.apply(one.part());
+        if (again.decision() instanceof Refuted) {
+          one = minimise(again);
+          confirmation = confirm(one);
+        }
+      }
+      if (confirmation.isRejected()) {
+        return confirmation.defect().withStats(stats);
+      }
+      var witness = (Refuted) one.small();
+      if (anomalies.isEmpty()) {
+        stats.put("precedence", Witnesses.precedence(one.problem(), witness.operations()));
+      }
+      anomalies.add(Witnesses.explained(history, model, one.part(), one.problem(), witness));
+      all = all.and(confirmation);
+    }
+    return invalid(anomalies, all);
+  }
+
+  private Verdict invalid(List<Anomaly> found, Confirmation confirmation) {
+    var anomalies = found.stream().map(one -> Diagnosis.of(history, model, one)).toList();
+    return confirmation.applyTo(
+        new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of()));
+  }
+
+  private static boolean isSpecial(ObjectDecision part) {
+    return !part.algorithm().equals(GeneralSearch.NAME);
+  }
+
+  private Minimised minimise(ObjectDecision part) {
+    Problem problem = part.problem().get();
+    var found = (Refuted) part.decision();
+    Decision small =
+        Budget.search(
+            Budget.UNLIMITED,
+            () -> ProvenWitness.of(problem, model, found, isSpecial(part), deadline),
+            limit -> found);
+    return new Minimised(part, problem, small);
+  }
+
+  private Confirmation confirm(Minimised one) {
+    Confirmation confirmation = confirm(one.problem(), one.small(), WitnessCheck.MAX_STEPS);
+    // A wrong witness must not escape because it was enlarged beyond the limit.
+    return confirmation == Confirmation.SEARCH_ONLY && one.small() != one.part().decision()
+        ? confirmation.and(confirm(one.problem(), one.part().decision(), WitnessCheck.MAX_STEPS))
+        : confirmation;
+  }
+
+  private Confirmation confirm(Problem problem, Decision decision, long steps) {
+    if (decision instanceof Undecided withdrawn) {
+      return Confirmation.rejected(withdrawn.reason());
+    }
+    var witness = new BitSet();
+    for (int operation : ((Refuted) decision).operations()) {
+      witness.set(problem.invocation(operation));
+    }
+    return WitnessCheck.of(history, model, witness, at -> PrecedenceGraph.call(history, at), steps);
+  }
+}

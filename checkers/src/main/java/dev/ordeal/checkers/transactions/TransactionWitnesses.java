@@ -1,0 +1,215 @@
+package dev.ordeal.checkers.transactions;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
+import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
+import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
+import dev.ordeal.checkers.models.TransactionStore;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.Op.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confirms violations of strict serializability, which is linearizability of a {@link
+ * TransactionStore}, on the precedence graph. Writes must be unique.
+ *
+ * <p>Almost any few transactions are illegal on their own, because they read what others wrote.
+ * Those values are therefore removed from their reads. A serial order of the history would also be
+ * one of what remains, so a confirmed witness is a proof for the whole history.
+ *
+ * <p>A dependency cycle may rest on transactions that it does not list, such as the writer of a
+ * value that two others replaced. These are added if the cycle alone has a legal order.
+ */
+final class TransactionWitnesses {
+  /** The number of times that supporting transactions are added. */
+  private static final int ROUNDS = 3;
+
+  private final History history;
+  private final Set<Object> lists = new HashSet<>();
+
+  /**
+   * For each {@code [key value]}, the transaction that may have written it, and its first reader.
+   */
+  private final Map<List<?>, Integer> writers = new HashMap<>();
+
+  private final Map<List<?>, Integer> readers = new HashMap<>();
+
+  /** For each list, the length of its longest read and the transaction of that read. */
+  private final Map<Object, int[]> longest = new HashMap<>();
+
+  private TransactionWitnesses(History history) {
+    this.history = history;
+    history.invocations().filter(this::mayHaveCommitted).forEach(this::index);
+  }
+
+  /** Confirms the witnesses of a history with the given number of committed transactions. */
+  static Confirmation confirm(History history, int transactions, List<Anomaly> anomalies) {
+    if (transactions > PrecedenceGraph.MAX_OPERATIONS || anomalies.isEmpty()) {
+      return Confirmation.SEARCH_ONLY;
+    }
+    return Budget.search(
+        Budget.UNLIMITED,
+        () ->
+            anomalies.stream()
+                .map(new TransactionWitnesses(history)::confirm)
+                .reduce(Confirmation.GRAPH, Confirmation::and),
+        limit -> Confirmation.SEARCH_ONLY);
+  }
+
+  private boolean mayHaveCommitted(int at) {
+    return history.process(at) != Op.NEMESIS
+        && history.f(at).equals("txn")
+        && history.outcome(at) != Type.FAIL;
+  }
+
+  private void index(int txn) {
+    for (List<?> step : steps(txn)) {
+      Object key = step.get(1);
+      if (!isRead(step)) {
+        writers.put(version(key, step.get(2)), txn);
+        if (step.get(0).equals("append")) {
+          lists.add(key);
+        }
+        continue;
+      }
+      if (step.get(2) instanceof List<?> elements) {
+        Budget.spend(elements.size());
+        longest.merge(
+            key, new int[] {elements.size(), txn}, (old, next) -> next[0] > old[0] ? next : old);
+      }
+      if (!lists.contains(key)) {
+        readers.putIfAbsent(version(key, step.get(2)), txn);
+      }
+    }
+  }
+
+  private Confirmation confirm(Anomaly anomaly) {
+    var witness = new BitSet();
+    for (Op op : anomaly.witness()) {
+      int at = op.type() == Type.INVOKE ? op.index() : history.partner(op.index());
+      if (!op.isNemesis() && mayHaveCommitted(at)) {
+        witness.set(at);
+      }
+    }
+    for (int round = 0; ; round++) {
+      Confirmation result =
+          WitnessCheck.of(
+              history,
+              new TransactionStore(),
+              witness,
+              at -> projected(at, witness),
+              WitnessCheck.MAX_STEPS);
+      if (!result.isRejected() || round == ROUNDS) {
+        return result;
+      }
+      witness.or(support(witness));
+    }
+  }
+
+  /** Returns a transaction without the values that it read from outside the witness. */
+  private Call projected(int txn, BitSet witness) {
+    var kept = new ArrayList<List<?>>();
+    for (List<?> step : steps(txn)) {
+      Object key = step.get(1);
+      if (isRead(step) && lists.contains(key) && step.get(2) instanceof List<?> elements) {
+        kept.add(
+            List.of(
+                "r", key, elements.stream().filter(one -> !isForeign(key, one, witness)).toList()));
+      } else if (!isRead(step) || lists.contains(key) || !isForeign(key, step.get(2), witness)) {
+        kept.add(step);
+      }
+    }
+    boolean seen = history.outcome(txn) == Type.OK;
+    return new Call(history.process(txn), "txn", kept, seen, seen ? kept : null);
+  }
+
+  private boolean isForeign(Object key, @Nullable Object value, BitSet witness) {
+    Integer writer = writers.get(version(key, value));
+    return writer != null && !witness.get(writer);
+  }
+
+  /** Returns the writers of what a witness read, and the readers that show its writes. */
+  private BitSet support(BitSet witness) {
+    var support = new BitSet();
+    var earlierReads = new HashMap<Object, List<?>>();
+    for (int txn : witness.stream().toArray()) {
+      for (List<?> step : steps(txn)) {
+        Object key = step.get(1);
+        if (!lists.contains(key)) {
+          if (isRead(step) || history.outcome(txn) != Type.OK) {
+            add(support, (isRead(step) ? writers : readers).get(version(key, step.get(2))));
+          }
+          continue;
+        }
+        int[] read = longest.get(key);
+        add(support, read == null ? null : read[1]);
+        if (isRead(step) && step.get(2) instanceof List<?> elements) {
+          for (Object one :
+              telling(key, elements, earlierReads.getOrDefault(key, List.of()), txn)) {
+            add(support, writers.get(version(key, one)));
+          }
+          earlierReads.merge(key, elements, (old, next) -> next.size() > old.size() ? next : old);
+        }
+      }
+    }
+    return support;
+  }
+
+  /**
+   * Returns the elements that distinguish a read of a list: the last that another transaction
+   * appended, the first duplicate, and the first difference from another read.
+   */
+  private List<?> telling(Object key, List<?> read, List<?> other, int reader) {
+    var telling = new ArrayList<@Nullable Object>();
+    for (int i = read.size() - 1; i >= 0 && telling.isEmpty(); i--) {
+      if (!Objects.equals(writers.get(version(key, read.get(i))), reader)) {
+        telling.add(read.get(i));
+      }
+    }
+    var distinct = new HashSet<Object>();
+    read.stream().filter(one -> !distinct.add(one)).limit(1).forEach(telling::add);
+    int differs = Arrays.mismatch(read.toArray(), other.toArray());
+    if (differs >= 0 && differs < Math.min(read.size(), other.size())) {
+      telling.add(read.get(differs));
+      telling.add(other.get(differs));
+    }
+    return telling;
+  }
+
+  /** Returns the steps of a transaction. An indeterminate one has only its writes. */
+  private List<List<?>> steps(int txn) {
+    boolean seen = history.outcome(txn) == Type.OK;
+    var all = (List<?>) Objects.requireNonNull(history.value(seen ? history.partner(txn) : txn));
+    Budget.spend(all.size());
+    return all.stream()
+        .<List<?>>map(step -> (List<?>) step)
+        .filter(step -> seen || !isRead(step))
+        .toList();
+  }
+
+  private static void add(BitSet txns, @Nullable Integer txn) {
+    if (txn != null) {
+      txns.set(txn);
+    }
+  }
+
+  private static boolean isRead(List<?> step) {
+    return step.get(0).equals("r");
+  }
+
+  private static List<?> version(Object key, @Nullable Object value) {
+    return Arrays.asList(key, value);
+  }
+}
