@@ -63,7 +63,11 @@ public final class LinearizationVerifier<S> {
   public static <S> Optional<String> verify(History history, Model<S> model, int[][] orders) {
     return LinearizationCheck.isAffordable(orders)
         ? LinearizationCheck.objection(history, model, orders)
-        : new LinearizationVerifier<>(history, model).verify(orders);
+        : onArrays(history, model, orders);
+  }
+
+  static <S> Optional<String> onArrays(History history, Model<S> model, int[]... orders) {
+    return new LinearizationVerifier<>(history, model).verify(orders);
   }
 
   private Optional<String> verify(int[][] orders) {

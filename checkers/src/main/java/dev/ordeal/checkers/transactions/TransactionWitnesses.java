@@ -38,6 +38,7 @@ final class TransactionWitnesses {
 
   private final History history;
   private final Set<Object> lists = new HashSet<>();
+  private final Set<Object> registers = new HashSet<>();
 
   /**
    * For each {@code [key value]}, the transaction that may have written it, and its first reader.
@@ -46,8 +47,10 @@ final class TransactionWitnesses {
 
   private final Map<List<?>, Integer> readers = new HashMap<>();
 
-  /** For each list, the length of its longest read and the transaction of that read. */
-  private final Map<Object, int[]> longest = new HashMap<>();
+  /** For each list, its longest read, and one that contradicts it if there is one. */
+  private final Map<Object, List<ListRead>> longest = new HashMap<>();
+
+  private record ListRead(List<?> elements, int txn) {}
 
   private TransactionWitnesses(History history) {
     this.history = history;
@@ -56,15 +59,14 @@ final class TransactionWitnesses {
 
   /** Confirms the witnesses of a history with the given number of committed transactions. */
   static Confirmation confirm(History history, int transactions, List<Anomaly> anomalies) {
-    if (transactions > PrecedenceGraph.MAX_OPERATIONS || anomalies.isEmpty()) {
+    // A result with other steps than its request is wrong in any order, and the model ignores it.
+    boolean isMalformed = anomalies.stream().anyMatch(one -> one.name().equals("malformed-answer"));
+    if (isMalformed || transactions > PrecedenceGraph.MAX_OPERATIONS || anomalies.isEmpty()) {
       return Confirmation.SEARCH_ONLY;
     }
     return Budget.search(
         Budget.UNLIMITED,
-        () ->
-            anomalies.stream()
-                .map(new TransactionWitnesses(history)::confirm)
-                .reduce(Confirmation.GRAPH, Confirmation::and),
+        () -> new TransactionWitnesses(history).confirmAll(anomalies),
         limit -> Confirmation.SEARCH_ONLY);
   }
 
@@ -79,20 +81,36 @@ final class TransactionWitnesses {
       Object key = step.get(1);
       if (!isRead(step)) {
         writers.put(version(key, step.get(2)), txn);
-        if (step.get(0).equals("append")) {
-          lists.add(key);
-        }
+        (step.get(0).equals("append") ? lists : registers).add(key);
         continue;
-      }
-      if (step.get(2) instanceof List<?> elements) {
-        Budget.spend(elements.size());
-        longest.merge(
-            key, new int[] {elements.size(), txn}, (old, next) -> next[0] > old[0] ? next : old);
       }
       if (!lists.contains(key)) {
         readers.putIfAbsent(version(key, step.get(2)), txn);
       }
+      if (step.get(2) instanceof List<?> elements) {
+        Budget.spend(elements.size());
+        noteList(key, elements, txn);
+      }
     }
+  }
+
+  private void noteList(Object key, List<?> elements, int txn) {
+    List<ListRead> known = longest.computeIfAbsent(key, any -> new ArrayList<>());
+    known.removeIf(read -> isPrefix(read.elements(), elements));
+    if (known.size() < 2 && known.stream().noneMatch(read -> isPrefix(elements, read.elements()))) {
+      known.add(new ListRead(elements, txn));
+    }
+  }
+
+  private static boolean isPrefix(List<?> prefix, List<?> list) {
+    return prefix.size() <= list.size() && prefix.equals(list.subList(0, prefix.size()));
+  }
+
+  /** One confirmed witness proves the verdict, even if the support of another is not found. */
+  private Confirmation confirmAll(List<Anomaly> anomalies) {
+    List<Confirmation> each = anomalies.stream().map(this::confirm).toList();
+    Confirmation all = each.stream().reduce(Confirmation.GRAPH, Confirmation::and);
+    return all.isRejected() && each.contains(Confirmation.GRAPH) ? Confirmation.SEARCH_ONLY : all;
   }
 
   private Confirmation confirm(Anomaly anomaly) {
@@ -127,8 +145,11 @@ final class TransactionWitnesses {
         kept.add(
             List.of(
                 "r", key, elements.stream().filter(one -> !isForeign(key, one, witness)).toList()));
-      } else if (!isRead(step) || lists.contains(key) || !isForeign(key, step.get(2), witness)) {
+      } else if (!registers.contains(key) || step.get(2) == null) {
         kept.add(step);
+      } else if (!isRead(step) || !isForeign(key, step.get(2), witness)) {
+        // The value is wrapped, because the model would take an empty list for nil.
+        kept.add(List.of(step.get(0), key, List.of(step.get(2))));
       }
     }
     boolean seen = history.outcome(txn) == Type.OK;
@@ -153,8 +174,7 @@ final class TransactionWitnesses {
           }
           continue;
         }
-        int[] read = longest.get(key);
-        add(support, read == null ? null : read[1]);
+        longest.getOrDefault(key, List.of()).forEach(read -> support.set(read.txn()));
         if (isRead(step) && step.get(2) instanceof List<?> elements) {
           for (Object one :
               telling(key, elements, earlierReads.getOrDefault(key, List.of()), txn)) {
@@ -169,7 +189,8 @@ final class TransactionWitnesses {
 
   /**
    * Returns the elements that distinguish a read of a list: the last that another transaction
-   * appended, the first duplicate, and the first difference from another read.
+   * appended, the first that separates the appends of one transaction, the first duplicate, and the
+   * first difference from another read.
    */
   private List<?> telling(Object key, List<?> read, List<?> other, int reader) {
     var telling = new ArrayList<@Nullable Object>();
@@ -177,6 +198,16 @@ final class TransactionWitnesses {
       if (!Objects.equals(writers.get(version(key, read.get(i))), reader)) {
         telling.add(read.get(i));
       }
+    }
+    var appenders = new HashSet<Integer>();
+    Integer previous = null;
+    for (int i = 0; i < read.size(); i++) {
+      Integer writer = writers.get(version(key, read.get(i)));
+      if (!appenders.add(writer) && !Objects.equals(writer, previous)) {
+        telling.addAll(read.subList(i - 1, i + 1));
+        break;
+      }
+      previous = writer;
     }
     var distinct = new HashSet<Object>();
     read.stream().filter(one -> !distinct.add(one)).limit(1).forEach(telling::add);

@@ -6,6 +6,9 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.RandomOperations.Vocabulary;
+import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
+import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
+import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
 import dev.ordeal.checkers.models.CasRegister;
 import dev.ordeal.checkers.models.FencedLock;
 import dev.ordeal.checkers.models.Mutex;
@@ -15,6 +18,9 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.testing.PropertyTests;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +44,7 @@ class DifferentialTest {
     for (long seed = 1; seed <= HISTORIES; seed++) {
       var history = new RandomOperations<>(seed, model, vocabulary).history(3 + (int) (seed % 5));
       boolean expected = BruteForce.isLinearizable(history, model);
+      graphAgrees(history, model, expected, seed);
       Verdict verdict = checker.judge(Reading.ofPlain(history));
       if (verdict.validity() == Validity.UNKNOWN) {
         if (verdict.reason().startsWith("no operation that the model")) {
@@ -49,6 +56,9 @@ class DifferentialTest {
       if (expected != (verdict.validity() == Validity.VALID)) {
         throw new AssertionError("seed " + seed + " is " + expected + "\n" + history + verdict);
       }
+      assertThat(verdict.stats())
+          .as("seed %d", seed)
+          .containsEntry("confirmed-by", "precedence-graph");
       if (expected) {
         valid++;
         replays(history, model, verdict, seed);
@@ -59,6 +69,22 @@ class DifferentialTest {
     }
     assertThat(valid).isGreaterThan(HISTORIES / 10);
     assertThat(invalid).isGreaterThan(HISTORIES / 10);
+  }
+
+  /** Offers the graph the whole history as a witness, and a random order as a linearization. */
+  private static <S> void graphAgrees(History history, Model<S> model, boolean isValid, long seed) {
+    var all = new BitSet();
+    history.invocations().filter(at -> history.outcome(at) != Op.Type.FAIL).forEach(all::set);
+    var witness =
+        WitnessCheck.of(
+            history, model, all, at -> PrecedenceGraph.call(history, at), WitnessCheck.MAX_STEPS);
+    assertThat(witness.isRejected()).as("seed %d", seed).isEqualTo(isValid);
+    var shuffled = new ArrayList<>(all.stream().boxed().toList());
+    Collections.shuffle(shuffled, new Random(seed));
+    int[] order = shuffled.stream().mapToInt(Integer::intValue).toArray();
+    assertThat(LinearizationCheck.objection(history, model, order).isPresent())
+        .as("seed %d", seed)
+        .isEqualTo(LinearizationVerifier.onArrays(history, model, order).isPresent());
   }
 
   @SuppressWarnings("unchecked")

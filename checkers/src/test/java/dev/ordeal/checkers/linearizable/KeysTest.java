@@ -90,6 +90,8 @@ class KeysTest {
     var model = new RegisterStore();
     assertThat(BruteForce.isLinearizable(history, model)).isFalse();
     assertThat(Linearizable.of(model).check(history).validity()).isEqualTo(Validity.INVALID);
+    assertThat(LinearizationVerifier.onArrays(history, model, new int[][] {{5, 0}, {4, 1}}))
+        .isPresent();
     assertThat(LinearizationVerifier.verify(history, model, new int[][] {{5, 0}, {4, 1}}))
         .hasValueSatisfying(why -> assertThat(why).contains("precedes"));
   }

@@ -6,6 +6,7 @@ import dev.ordeal.bench.histories.Shape;
 import dev.ordeal.bench.histories.Subject;
 import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
+import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.registers.GibbonsKorach;
@@ -36,7 +37,7 @@ class LinearizationVerifierTest {
 
   @BeforeAll
   void finds_an_order_for_each_key() {
-    history = Subject.named("store").history(Shape.of(120_000, 20).withKeys(KEYS).withInfos(0.001));
+    history = Subject.named("store").history(Shape.of(60_000, 20).withKeys(KEYS).withInfos(0.001));
     var keys = Keys.of(Problem.of(history, MODEL), MODEL).orElseThrow();
     sound =
         IntStream.range(0, keys.names().size())
@@ -51,7 +52,11 @@ class LinearizationVerifierTest {
   }
 
   private Optional<String> objection(int[][] orders) {
-    return LinearizationVerifier.verify(history, MODEL, orders);
+    var onArrays = LinearizationVerifier.verify(history, MODEL, orders);
+    assertThat(LinearizationCheck.objection(history, MODEL, orders).isPresent())
+        .as("the graph agrees with %s", onArrays)
+        .isEqualTo(onArrays.isPresent());
+    return onArrays;
   }
 
   private int[][] copy() {

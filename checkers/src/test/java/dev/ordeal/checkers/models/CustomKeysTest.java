@@ -85,6 +85,15 @@ class CustomKeysTest {
   }
 
   @Test
+  void an_undefined_function_is_no_violation() {
+    var history = History.parse("p0 invoke raed [tea nil]\np0 ok raed [tea 0]");
+    var price = Model.of("price", 0L, CustomKeysTest::price);
+    for (Model<?> model : List.of(PRICES, price, new Independent<>("prices", price))) {
+      assertThat(check(model, history).validity()).isEqualTo(Validity.UNKNOWN);
+    }
+  }
+
+  @Test
   void a_malformed_key_gives_an_unknown_verdict() {
     List<Function<Call, Object>> keys =
         List.of(

@@ -29,7 +29,7 @@ record Proof<S>(History history, Model<S> model) {
 
   /**
    * Returns the error in a verdict's proof, if any. An inconclusive verdict is an error only if its
-   * linearization failed verification.
+   * linearization or witness was rejected.
    */
   Optional<String> doubt(Verdict verdict) {
     return switch (verdict.validity()) {
@@ -37,7 +37,7 @@ record Proof<S>(History history, Model<S> model) {
       case INVALID ->
           verdict.anomalies().stream().flatMap(anomaly -> doubt(anomaly).stream()).findFirst();
       case UNKNOWN ->
-          Optional.of(verdict.reason()).filter(why -> why.contains("fails verification"));
+          Optional.of(verdict.reason()).filter(why -> why.contains("report this as a bug"));
     };
   }
 

@@ -20,7 +20,7 @@ public record Confirmation(String by, @Nullable String objection) {
   /** A linearization that is too long for a graph was replayed on arrays. */
   public static final Confirmation ARRAYS = new Confirmation("array-replay", null);
 
-  /** A witness has too many orders to try. */
+  /** A witness is unconfirmed, usually because it has too many orders to try. */
   public static final Confirmation SEARCH_ONLY = new Confirmation("search-only", null);
 
   /** Returns the outcome for a wrong result. */

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Vertex;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -11,8 +12,6 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.jgrapht.Graph;
-import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.traverse.TopologicalOrderIterator;
 import org.jspecify.annotations.Nullable;
 
@@ -86,26 +85,24 @@ public final class LinearizationCheck<S> {
   }
 
   private @Nullable String cycle() {
-    Graph<Integer, DefaultEdge> graph = PrecedenceGraph.of(history, placed);
+    var precedence = new PrecedenceGraph(history, placed);
     for (int[] order : orders) {
       for (int i = 1; i < order.length; i++) {
-        graph.addEdge(order[i - 1], order[i], new DefaultEdge());
+        precedence.order(order[i - 1], order[i]);
       }
     }
-    var unsorted = (BitSet) placed.clone();
+    int last = placed.nextSetBit(0);
     try {
-      for (var sorted = new TopologicalOrderIterator<>(graph); sorted.hasNext(); ) {
-        int vertex = sorted.next();
-        if (vertex >= 0) {
-          unsorted.clear(vertex);
-        }
+      for (var sorted = new TopologicalOrderIterator<>(precedence.graph()); sorted.hasNext(); ) {
+        Vertex vertex = sorted.next();
+        last = vertex.isOperation() ? vertex.invocation : last;
       }
       return null;
     } catch (IllegalArgumentException cyclic) {
       // JGraphT 1.5.0 has no more specific exception.
-      return "it is no topological order of the precedence graph: "
-          + history.get(unsorted.nextSetBit(0))
-          + " or a later operation is placed after an operation that it precedes in real time";
+      return "it is no topological order of the precedence graph: near "
+          + history.get(last)
+          + ", an operation is placed after an operation that it precedes in real time";
     }
   }
 

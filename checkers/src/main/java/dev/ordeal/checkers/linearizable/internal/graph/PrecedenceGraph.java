@@ -1,21 +1,18 @@
 package dev.ordeal.checkers.linearizable.internal.graph;
 
 import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Edge;
+import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Vertex;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jgrapht.Graph;
-import org.jgrapht.graph.AbstractBaseGraph;
-import org.jgrapht.graph.DefaultEdge;
-import org.jgrapht.graph.DefaultGraphSpecificsStrategy;
-import org.jgrapht.graph.DefaultGraphType;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the precedence graph of operations directly from a history, without any code of the
+ * The precedence graph of operations, built directly from a history, without any code of the
  * searches. One operation precedes another if it completed with {@code ok} at an earlier time than
  * the other's invocation, or earlier in the same process. The graph has a path between two
  * operations if and only if the first precedes the second.
@@ -23,89 +20,86 @@ import org.jgrapht.graph.DefaultGraphType;
  * <p>An edge for each such pair would take quadratic space. Instead, a chain of auxiliary vertices
  * stands for instants. An operation has an edge from the last instant before its invocation, and
  * one to the first instant after its completion.
- *
- * <p>The vertex of an operation is the history index of its invocation. Instants are negative.
  */
 public final class PrecedenceGraph {
-  /** The maximum number of operations in a graph. Each takes about a kilobyte. */
+  /** The maximum number of operations in a graph. */
   public static final int MAX_OPERATIONS = 50_000;
 
   private final History history;
-  private final Graph<Integer, DefaultEdge> graph = new Multigraph();
+  private final LinkedGraph graph = new LinkedGraph();
+
+  /** The vertex of each operation, at the index of its invocation less {@code first}. */
+  private final Vertex[] vertices;
+
+  private final int first;
 
   /** The completions so far, of which the first {@code linked} have an edge to an instant. */
-  private final List<Integer> completions = new ArrayList<>();
+  private final int[] completions;
 
+  private int completed;
   private int linked;
-  private final Map<Integer, Integer> lastCompletionOfProcess = new HashMap<>();
-  private int instant;
 
-  /** A directed graph without JGraphT's default index of vertex pairs, which nothing here needs. */
-  private static final class Multigraph extends AbstractBaseGraph<Integer, DefaultEdge> {
-    private static final long serialVersionUID = 1L;
+  /** The last completion of each process that has the same time as the op after it. */
+  private final Map<Integer, Integer> tied = new HashMap<>();
 
-    Multigraph() {
-      super(
-          null,
-          null,
-          DefaultGraphType.directedPseudograph(),
-          new DefaultGraphSpecificsStrategy<>());
-    }
-  }
+  private @Nullable Vertex instant;
 
-  private PrecedenceGraph(History history) {
+  /** Builds the graph of the operations that are invoked at the given indexes. */
+  PrecedenceGraph(History history, BitSet invocations) {
     this.history = history;
-  }
-
-  /** Returns the graph of the operations that are invoked at the given indexes. */
-  static Graph<Integer, DefaultEdge> of(History history, BitSet invocations) {
-    var builder = new PrecedenceGraph(history);
-    var events = (BitSet) invocations.clone();
-    for (int at = events.nextSetBit(0); at >= 0; at = events.nextSetBit(at + 1)) {
-      builder.add(at, events);
-    }
-    return builder.graph;
-  }
-
-  private void add(int at, BitSet events) {
-    if (history.type(at) == Type.OK) {
-      completions.add(at);
-      lastCompletionOfProcess.put(history.process(at), at);
-      return;
-    }
-    Integer operation = at;
-    graph.addVertex(operation);
-    advanceTo(history.time(at));
-    if (instant < 0) {
-      graph.addEdge(instant, operation, new DefaultEdge());
-    }
-    Integer previous = lastCompletionOfProcess.get(history.process(at));
-    if (previous != null && history.time(previous) == history.time(at)) {
-      graph.addEdge(history.partner(previous), operation, new DefaultEdge());
-    }
-    if (history.outcome(at) == Type.OK) {
-      events.set(history.partner(at));
+    first = Math.max(0, invocations.nextSetBit(0));
+    vertices = new Vertex[invocations.length() - first];
+    completions = new int[invocations.cardinality()];
+    for (int at = first, end = invocations.length(); at < end; at++) {
+      read(at, invocations);
     }
   }
 
-  /** Adds an instant if operations completed between the last one and the given time. */
-  private void advanceTo(long time) {
-    if (!hasUnlinkedBefore(time)) {
-      return;
+  Graph<Vertex, Edge> graph() {
+    return graph;
+  }
+
+  /** Adds an edge between the operations that are invoked at two indexes. */
+  void order(int earlier, int later) {
+    graph.link(vertices[earlier - first], vertices[later - first]);
+  }
+
+  private void read(int at, BitSet invocations) {
+    if (invocations.get(at)) {
+      invoke(at);
+    } else if (history.type(at) == Type.OK && invocations.get(history.partner(at))) {
+      completions[completed++] = at;
+      if (history.time(at + 1) == history.time(at)) {
+        tied.put(history.process(at), at);
+      }
     }
-    Integer next = instant - 1;
-    graph.addVertex(next);
-    if (instant < 0) {
-      graph.addEdge(instant, next, new DefaultEdge());
+  }
+
+  private void invoke(int at) {
+    long time = history.time(at);
+    if (hasUnlinkedBefore(time)) {
+      instant = afterInstant(Vertex.INSTANT);
+      do {
+        graph.link(vertices[history.partner(completions[linked++]) - first], instant);
+      } while (hasUnlinkedBefore(time));
     }
-    while (hasUnlinkedBefore(time)) {
-      graph.addEdge(history.partner(completions.get(linked++)), next, new DefaultEdge());
+    vertices[at - first] = afterInstant(at);
+    Integer previous = linked < completed ? tied.get(history.process(at)) : null;
+    if (previous != null) {
+      order(history.partner(previous), at);
     }
-    instant = next;
+  }
+
+  private Vertex afterInstant(int invocation) {
+    Vertex vertex = graph.add(invocation);
+    if (instant != null) {
+      graph.link(instant, vertex);
+    }
+    return vertex;
   }
 
   private boolean hasUnlinkedBefore(long time) {
-    return linked < completions.size() && history.time(completions.get(linked)) < time;
+    return linked < completed && history.time(completions[linked]) < time;
   }
 
   /** Returns the operation that is invoked at an index, as a model sees it. */

@@ -4,19 +4,18 @@ import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Edge;
+import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Vertex;
 import dev.ordeal.history.History;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jgrapht.Graph;
 import org.jgrapht.Graphs;
-import org.jgrapht.graph.DefaultEdge;
 
 /**
  * Confirms that no topological order of a witness's {@link PrecedenceGraph} satisfies the model.
@@ -38,13 +37,12 @@ public final class WitnessCheck<S> {
 
   private final History history;
   private final Model<S> model;
-  private final Graph<Integer, DefaultEdge> graph;
+  private final Graph<Vertex, Edge> graph;
 
   /** The vertices, and the call of each that is an operation. Bit sets use these numbers. */
-  private final Integer[] vertices;
+  private final Vertex[] vertices;
 
   private final Call[] calls;
-  private final Map<Integer, Integer> numbers = new HashMap<>();
   private final BitSet required = new BitSet();
   private final Set<Prefix> visited = new HashSet<>();
   private final Deque<Prefix> open = new ArrayDeque<>();
@@ -80,14 +78,13 @@ public final class WitnessCheck<S> {
   private WitnessCheck(History history, Model<S> model, BitSet witness, IntFunction<Call> callAt) {
     this.history = history;
     this.model = model;
-    graph = PrecedenceGraph.of(history, witness);
-    vertices = graph.vertexSet().toArray(new Integer[0]);
+    graph = new PrecedenceGraph(history, witness).graph();
+    vertices = graph.vertexSet().toArray(new Vertex[0]);
     calls = new Call[vertices.length];
     for (int i = 0; i < vertices.length; i++) {
-      numbers.put(vertices[i], i);
-      if (vertices[i] >= 0) {
+      if (vertices[i].isOperation()) {
         Budget.spend(WORK_PER_STEP);
-        calls[i] = callAt.apply(vertices[i]);
+        calls[i] = callAt.apply(vertices[i].invocation);
         required.set(i, calls[i].seen());
       }
     }
@@ -179,7 +176,7 @@ public final class WitnessCheck<S> {
   }
 
   private long end(int operation) {
-    return history.time(history.partner(vertices[operation]));
+    return history.time(history.partner(vertices[operation].invocation));
   }
 
   /** Extends a prefix by an operation, and by the instants that waited only for it. */
@@ -187,19 +184,19 @@ public final class WitnessCheck<S> {
     Budget.spend(vertices.length / Integer.SIZE);
     var next = new Prefix((BitSet) prefix.unplaced.clone(), (BitSet) prefix.ready.clone(), state);
     next.ready.clear(operation);
-    var placing = new ArrayDeque<Integer>();
+    var placing = new ArrayDeque<Vertex>();
     placing.add(vertices[operation]);
     while (!placing.isEmpty()) {
-      Integer vertex = placing.remove();
-      next.unplaced.clear(number(vertex));
-      for (Integer successor : Graphs.successorListOf(graph, vertex)) {
+      Vertex vertex = placing.remove();
+      next.unplaced.clear(vertex.number);
+      for (Vertex successor : Graphs.successorListOf(graph, vertex)) {
         if (isWaiting(successor, next)) {
           continue;
         }
-        if (successor < 0) {
+        if (!successor.isOperation()) {
           placing.add(successor);
         } else {
-          next.ready.set(number(successor));
+          next.ready.set(successor.number);
         }
       }
     }
@@ -208,16 +205,12 @@ public final class WitnessCheck<S> {
     }
   }
 
-  private boolean isWaiting(Integer vertex, Prefix prefix) {
-    for (DefaultEdge edge : graph.incomingEdgesOf(vertex)) {
-      if (prefix.unplaced.get(number(graph.getEdgeSource(edge)))) {
+  private boolean isWaiting(Vertex vertex, Prefix prefix) {
+    for (Edge edge : graph.incomingEdgesOf(vertex)) {
+      if (prefix.unplaced.get(graph.getEdgeSource(edge).number)) {
         return true;
       }
     }
     return false;
-  }
-
-  private int number(Integer vertex) {
-    return Objects.requireNonNull(numbers.get(vertex));
   }
 }

@@ -3,9 +3,11 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
+import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 
 /**
  * Computes a witness that proves a violation of the history, and not only of its own operations.
@@ -51,7 +53,14 @@ public final class ProvenWitness {
             && found.operations().length < proving.length
             && !isExplained(problem, model, found, deadline);
     Decision best = isOriginalBetter ? found : minimal.told(proving);
-    return best == found && isExplained(problem, model, found, deadline)
+    // The graph may be unable to reject a witness that is a whole linearizable history.
+    boolean isWrong =
+        best == found
+            ? isExplained(problem, model, found, deadline)
+            : proving.length > SmallProblem.MOST
+                && WitnessBudgets.ofSearches(problem, model, found, deadline).decide(problem)
+                    instanceof Ordered;
+    return isWrong
         ? new Undecided(
             found.operations().length
                 + " operations were reported as non-linearizable, but have a legal order among the"
