@@ -6,15 +6,18 @@ import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.JudgedPart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Formats the statistics of a run . */
 final class StatisticsText {
   private static final int VALUE_WIDTH = 80;
+  private static final String CONFIRMED_BY = "confirmed-by";
 
   private StatisticsText() {}
 
@@ -36,6 +39,23 @@ final class StatisticsText {
       texts.add(part.getKey() + " " + part.getValue().validity().name().toLowerCase(Locale.ROOT));
     }
     return String.join(", ", texts);
+  }
+
+  /** Names the checks that confirmed a violation; empty if the verdict names none. */
+  static String confirmation(Verdict verdict) {
+    var checks = new LinkedHashSet<String>();
+    addConfirming(verdict, checks);
+    return checks.isEmpty() ? "" : CONFIRMED_BY + " " + String.join(", ", checks);
+  }
+
+  private static void addConfirming(Verdict verdict, Set<String> checks) {
+    if (verdict.validity() == Verdict.Validity.INVALID
+        && verdict.stats().get(CONFIRMED_BY) instanceof String check) {
+      checks.add(ValueText.of(check, VALUE_WIDTH));
+    }
+    for (Verdict part : verdict.parts().values()) {
+      addConfirming(part, checks);
+    }
   }
 
   /** Formats the statistics of a verdict, or else of its parts. Zeros and lists are omitted. */

@@ -138,10 +138,12 @@ public final class VerdictText {
     return screen.text() + closing.text();
   }
 
-  /** Adds the performance metrics if there is room. Evidence gaps and witnesses take priority. */
+  /** Adds statistics and metrics if there is room. Evidence gaps and witnesses take priority. */
   static void figures(Screen screen, Conclusion conclusion, FaultSummary summary, int most) {
     var recovered = conclusion.verdict().flatMap(Recovery::in);
     boolean isValid = conclusion.outcome() != Outcome.INVALID;
+    String confirmed = conclusion.verdict().map(StatisticsText::confirmation).orElse("");
+    part(screen, most, s -> s.paragraph("statistics:  ", isValid ? "" : confirmed, 1));
     int room = most - screen.height();
     recovered
         .filter(any -> isValid)
