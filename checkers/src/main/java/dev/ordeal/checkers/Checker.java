@@ -3,6 +3,7 @@ package dev.ordeal.checkers;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -64,5 +65,21 @@ public interface Checker {
    */
   static Checker compose(Map<String, ? extends Checker> parts) {
     return new Composed(parts);
+  }
+
+  /**
+   * Returns a checker that runs two named checkers in order. The worst verdict wins. Unlike {@code
+   * Map.of}, this keeps their order, and accepts a lambda beside any other checker.
+   *
+   * @throws IllegalArgumentException if the names are equal
+   */
+  static Checker compose(String firstName, Checker first, String secondName, Checker second) {
+    if (firstName.equals(secondName)) {
+      throw new IllegalArgumentException("the names must differ, but both were " + firstName);
+    }
+    var parts = new LinkedHashMap<String, Checker>();
+    parts.put(firstName, first);
+    parts.put(secondName, second);
+    return compose(parts);
   }
 }

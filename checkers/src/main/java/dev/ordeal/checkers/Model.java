@@ -3,6 +3,7 @@ package dev.ordeal.checkers;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -199,7 +200,39 @@ public interface Model<S> {
    * @param output the result, if it is known
    */
   record Call(
-      int process, String f, @Nullable Object input, boolean seen, @Nullable Object output) {}
+      int process, String f, @Nullable Object input, boolean seen, @Nullable Object output) {
+
+    /**
+     * Returns an element of an input that is a list, such as the key of {@code [key, value]}.
+     *
+     * @throws IllegalArgumentException if the input is not a list with that index
+     */
+    public @Nullable Object inputAt(int index) {
+      return element("input", input, index);
+    }
+
+    /**
+     * Returns an element of a result that is a list, such as the value of {@code [key, value]}.
+     *
+     * @throws IllegalArgumentException if the result is not a list with that index
+     * @throws IllegalStateException if the result is not {@linkplain #seen known}
+     */
+    public @Nullable Object outputAt(int index) {
+      if (!seen) {
+        throw new IllegalStateException(
+            "this " + f + " is indeterminate and has no result; test call.seen() first");
+      }
+      return element("result", output, index);
+    }
+
+    private @Nullable Object element(String part, @Nullable Object value, int index) {
+      if (value instanceof List<?> list && index >= 0 && index < list.size()) {
+        return list.get(index);
+      }
+      throw new IllegalArgumentException(
+          "the %s of %s must be a list with index %s, but was %s".formatted(part, f, index, value));
+    }
+  }
 
   /**
    * The outcome of applying a call to a state: the next state, or the rule that the call violates.

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,17 @@ public record Op(
    */
   public static Op invoke(String f, @Nullable Object value) {
     return new Op(UNPLACED, 0, UNPLACED, Type.INVOKE, f, value, null);
+  }
+
+  /**
+   * Returns an invocation of {@code f} on a key, whose input is the list {@code [key, value]}.
+   * Unlike with {@code List.of}, the value may be null, as it is in a read.
+   *
+   * @throws IllegalArgumentException if the key or the value is not {@linkplain PlainData plain
+   *     data}
+   */
+  public static Op invoke(String f, Object key, @Nullable Object value) {
+    return invoke(f, Arrays.asList(key, value));
   }
 
   /** Returns a successful completion of this op that repeats its value. */
