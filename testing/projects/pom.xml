@@ -29,6 +29,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-systems</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-bom</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -25,7 +25,12 @@ import org.junit.jupiter.api.Test;
 class ApiStatusTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final List<String> MODULES =
-      List.of("checkers", "results", "harness/toxiproxy", "harness", "nemesis", "workloads");
+      List.of(
+          "checkers", "results", "harness/toxiproxy", "harness", "nemesis", "workloads", "systems");
+
+  /** The internal packages, and the node programs of the module systems. */
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile("\\.internal\\.|\\.systems\\.(?!reference\\.)");
 
   /** Pages for contributors, which may name internal types. */
   private static final Set<String> NOT_FOR_USERS = Set.of("design.md", "building.md");
@@ -70,7 +75,7 @@ class ApiStatusTest {
       for (Path file : below(sources, ".java")) {
         String name = sources.relativize(file).toString().replaceAll("[/\\\\]", ".");
         String text = Files.readString(file);
-        if (!name.contains(".internal.") && text.contains("\npublic ")) {
+        if (!UNSUPPORTED.matcher(name).find() && text.contains("\npublic ")) {
           name = name.substring(0, name.length() - ".java".length());
           var type = Class.forName(name, false, ApiStatusTest.class.getClassLoader());
           TYPES.put(name, new PublicType(type, matches(HIDDEN, text, 0).size()));
@@ -107,7 +112,7 @@ class ApiStatusTest {
     var leaks = new TreeSet<String>();
     for (PublicType type : supported().toList()) {
       for (String name : type.exposed()) {
-        if (name.contains(".internal.")
+        if (UNSUPPORTED.matcher(name).find()
             || TYPES.containsKey(name) && TYPES.get(name).isInternal()) {
           leaks.add(type.type().getName() + " exposes " + name);
         }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -118,9 +119,17 @@ class ReadmeTest {
   }
 
   @Test
-  void the_tutorial_shows_parts_of_the_pom_of_the_orders_example() {
-    String pom = withoutSpaces(read(ROOT.resolve("examples/orders/pom.xml")));
-    assertThat(CODE.matcher(read(ROOT.resolve("docs/start/first-trial.md"))).results())
+  void the_custom_workload_is_shown_whole_and_has_at_most_35_lines() {
+    String file = read(ROOT.resolve("examples/custom-workload/src/test/java/RingTest.java"));
+    assertThat(file.lines()).hasSizeLessThanOrEqualTo(35);
+    assertThat(java(ROOT.resolve("docs/extending/workloads.md"))).contains(file);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start/first-trial.md, orders", "extending/workloads.md, custom-workload"})
+  void a_tutorial_shows_parts_of_the_pom_of_its_example(String page, String example) {
+    String pom = withoutSpaces(read(ROOT.resolve("examples/" + example + "/pom.xml")));
+    assertThat(CODE.matcher(read(ROOT.resolve("docs/" + page))).results())
         .filteredOn(code -> code.group(1).equals("xml"))
         .extracting(code -> withoutSpaces(code.group(2)))
         .isNotEmpty()

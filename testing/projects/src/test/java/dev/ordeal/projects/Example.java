@@ -70,6 +70,13 @@ record Example(Path folder, BuildTool tool) {
     assertThat(build.said()).contains("BUILD SUCCESS");
   }
 
+  /** Runs the tests once with an additional argument, and returns their failure messages. */
+  List<String> failures(String argument) throws IOException, InterruptedException {
+    var command = Stream.concat(tool.test().stream(), Stream.of(argument)).toList();
+    var results = new Build(folder, tool, System.getProperty("ordeal.seed", "")).run(command);
+    return results.values().stream().filter(failure -> !failure.isEmpty()).toList();
+  }
+
   /** Asserts that every test in the classes named {@code *Test} passes. */
   void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
     assertPass("Test", tool.test(), tool.reports(folder), environment);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +24,7 @@ class ExamplesIT {
   private static final List<String> APPLICATIONS = List.of("booking", "shop");
 
   /** The manual's tutorials take their code from these, so every CI build runs them. */
-  private static final List<String> TUTORIALS = List.of("orders", "simulation");
+  private static final List<String> TUTORIALS = List.of("custom-workload", "orders", "simulation");
 
   static List<String> others() throws IOException {
     try (Stream<Path> files = Files.list(Example.ALL)) {
@@ -39,6 +40,14 @@ class ExamplesIT {
   @FieldSource("TUTORIALS")
   void every_test_of_a_tutorial_passes(String name) throws IOException, InterruptedException {
     assertPasses(name);
+  }
+
+  @Test
+  void the_custom_workload_fails_on_the_buggy_ring() throws IOException, InterruptedException {
+    assertThat(Example.copy("custom-workload").failures("-Dring=ring-sloppy"))
+        .singleElement()
+        .asString()
+        .contains("ring is INVALID", "stale-read");
   }
 
   @ParameterizedTest
