@@ -1,5 +1,7 @@
 package dev.ordeal.projects;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import java.io.IOException;
 import java.nio.file.Files;
