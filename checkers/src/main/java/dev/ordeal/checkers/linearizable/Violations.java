@@ -96,7 +96,8 @@ final class Violations {
    */
   Verdict explained(List<ObjectDecision> refuted, UnaryOperator<ObjectDecision> search) {
     var anomalies = new ArrayList<Anomaly>();
-    Confirmation all = Confirmation.GRAPH;
+    // One confirmed witness proves the verdict.
+    boolean isConfirmed = false;
     for (Minimised first :
         refuted.stream().limit(SHOWN_KEYS).parallel().map(this::minimise).toList()) {
       Minimised one = first;
@@ -116,9 +117,9 @@ final class Violations {
         stats.put("precedence", Witnesses.precedence(one.problem(), witness.operations()));
       }
       anomalies.add(Witnesses.explained(history, model, one.part(), one.problem(), witness));
-      all = all.and(confirmation);
+      isConfirmed |= confirmation == Confirmation.GRAPH;
     }
-    return invalid(anomalies, all);
+    return invalid(anomalies, isConfirmed ? Confirmation.GRAPH : Confirmation.SEARCH_ONLY);
   }
 
   private Verdict invalid(List<Anomaly> found, Confirmation confirmation) {

@@ -109,8 +109,9 @@ final class TransactionWitnesses {
   /** One confirmed witness proves the verdict, even if the support of another is not found. */
   private Confirmation confirmAll(List<Anomaly> anomalies) {
     List<Confirmation> each = anomalies.stream().map(this::confirm).toList();
-    Confirmation all = each.stream().reduce(Confirmation.GRAPH, Confirmation::and);
-    return all.isRejected() && each.contains(Confirmation.GRAPH) ? Confirmation.SEARCH_ONLY : all;
+    return each.contains(Confirmation.GRAPH)
+        ? Confirmation.GRAPH
+        : each.stream().reduce(Confirmation.SEARCH_ONLY, Confirmation::and);
   }
 
   private Confirmation confirm(Anomaly anomaly) {
