@@ -34,10 +34,10 @@ class CheckersTest {
   }
 
   @Test
-  void a_slow_read_is_an_anomaly() {
-    var history = History.parse("1s p0 invoke read [0 nil]\n4s p0 ok read [0 nil]");
-    var anomalies = RingTest.latency(history).anomalies();
-    assertEquals(List.of("slow-read"), anomalies.stream().map(Anomaly::name).toList());
+  void a_negative_value_is_an_anomaly() {
+    var history = History.parse("p0 invoke read [0 nil]\np0 ok read [0 -1]");
+    var anomalies = RingTest.range(history).anomalies();
+    assertEquals(List.of("negative"), anomalies.stream().map(Anomaly::name).toList());
   }
 
   private static Verdict readsAfterTwoWrites(int first, int second) {

@@ -5,7 +5,7 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.*;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.reference.ReferenceSystem;
-import java.util.Objects;
+import java.util.*;
 import org.junit.jupiter.api.Test;
 
 class RingTest {
@@ -15,9 +15,9 @@ class RingTest {
     return Model.Step.illegal("stale-read", "the last write was " + last);
   }
 
-  static Verdict latency(History history) {
-    var slow = history.oks("read").filter(op -> op.time() - history.invocation(op).time() > 2e9);
-    return Verdict.of(slow.map(op -> Anomaly.of("slow-read", "it took over 2 s", op)).toList());
+  static Verdict range(History h) {
+    var bad = h.oks("read").filter(op -> ((List<?>) op.value()).get(1) instanceof Long v && v < 0);
+    return Verdict.of(bad.map(op -> Anomaly.of("negative", "no write is below 0", op)).toList());
   }
 
   @Test
@@ -27,7 +27,7 @@ class RingTest {
     var reads = Generators.forEach(i -> Op.invoke("read", i % 5, null)).rate(50);
     var load = Generators.any(writes, reads);
     var model = Model.of("last-write", null, call -> call.inputAt(0), RingTest::step);
-    var checker = Checker.compose("order", Linearizable.of(model), "latency", RingTest::latency);
+    var checker = Checker.compose("order", Linearizable.of(model), "range", RingTest::range);
     var workload = new Workload("ring", ring.client(), load, reads.limit(100), "ring", checker);
     var trial = Trial.named("ring").on(ring.simulated()).workload(workload);
     trial.faults(Plan.parse("partition random-halves, 2 s of every 5 s")).run().assertValid();
