@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The {@code recheck} command: checks a stored history again. */
 @Command(
@@ -55,6 +56,14 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     Verdict checked = runner.by(checker, recheck.historyToCheck());
     boolean reusesChecks = choice.isDefault() && missing.isEmpty();
     Verdict verdict = recheck.verdict(reusesChecks ? recheck.completed(checked) : checked);
+    if (reusesChecks && recheck.contradictsCustomChecker(verdict)) {
+      throw new ParameterException(
+          spec().commandLine(),
+          ("the trial used its own checker, and the registered checker \"%1$s\" has another"
+               + " outcome: name your model with --model, or use the registered one with --checker"
+               + " %1$s")
+              .formatted(info.checker()));
+    }
     Conclusion now = Conclusion.of(verdict, stored.map(Conclusion::ended).orElseGet(Instant::now));
     now = now.withSuppressed(stored.map(Conclusion::suppressed).orElse(List.of())).with(run.work());
     out().print(VerdictText.render(info, reading.history(), now, run.directory()));

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.internal.run.store;
 
+import dev.ordeal.checkers.Checkers;
+import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Machines;
@@ -9,6 +11,7 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.results.recheck.internal.shared.Recheck;
 import dev.ordeal.results.run.Commit;
 import dev.ordeal.results.run.Environment;
 import dev.ordeal.results.run.RunInfo;
@@ -20,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 
 /** Builds the descriptions of a trial and its cluster that are stored with a run. */
 public final class Describe {
@@ -76,6 +80,9 @@ public final class Describe {
 
   private static Map<String, String> options(TrialSettings settings) {
     var options = Wording.of(settings.workload().checker().vocabulary()).options();
+    if (hasCustomCheckerUnderRegisteredName(settings.workload())) {
+      options.put(Recheck.CUSTOM_CHECKER, "true");
+    }
     options.put("recovery", settings.recovery().toString());
     if (!settings.load().equals(Load.UNCHANGED)) {
       options.put("pace", Double.toString(settings.load().pace()));
@@ -86,6 +93,18 @@ public final class Describe {
         .map(nodes -> nodes.isEmpty() ? "all" : String.join(",", nodes))
         .ifPresent(nodes -> options.put("expects-failed-restarts", nodes));
     return options;
+  }
+
+  private static boolean hasCustomCheckerUnderRegisteredName(Workload workload) {
+    String own = workload.checker().vocabulary().speaker();
+    try {
+      return Checkers.named(workload.checkerName())
+          .filter(registered -> !registered.vocabulary().speaker().equals(own))
+          .isPresent();
+    } catch (RuntimeException | ServiceConfigurationError brokenProvider) {
+      // A trial needs no provider. The command line reports the error when it does.
+      return false;
+    }
   }
 
   /** Looks up the commit only once, because a later checkout does not change the loaded classes. */

@@ -43,7 +43,9 @@ public final class RecheckAudit {
       var recheck = new Recheck(run, run.history());
       // The trial's own checker stands in for one that the command line would need a provider for.
       Checker checker =
-          Recheck.checkerOf(run.info()).filter(named -> isAlike(named, own)).orElse(own);
+          run.info().options().containsKey(Recheck.CUSTOM_CHECKER)
+              ? own
+              : Recheck.checkerOf(run.info()).orElse(own);
       Verdict checked = Deadlines.in(Deadlines.STANDARD).judge(checker, recheck.historyToCheck());
       Verdict again = recheck.verdict(recheck.completed(checked));
       return hasGivenUp(again) || summary(again).equals(summary(verdict))
@@ -55,11 +57,6 @@ public final class RecheckAudit {
     } catch (RuntimeException failure) {
       return Optional.of(new AssertionError(directory + " cannot be rechecked", failure));
     }
-  }
-
-  /** A workload may store a registered name for a checker of its own. */
-  private static boolean isAlike(Checker named, Checker own) {
-    return named.vocabulary().speaker().equals(own.vocabulary().speaker());
   }
 
   /** A check that ran out of time depends on the machine, and not only on the history. */

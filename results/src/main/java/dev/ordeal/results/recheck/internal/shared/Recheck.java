@@ -12,6 +12,7 @@ import dev.ordeal.results.StoredFacts;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.Wording;
 import java.time.Duration;
@@ -26,15 +27,20 @@ import java.util.TreeSet;
 
 /** Derives the verdict of a run from its folder, by the rules that its trial applied. */
 public final class Recheck {
+  /** The option of a run whose custom checker has the name of a registered one. */
+  public static final String CUSTOM_CHECKER = "custom-checker";
+
   private final String checkerName;
   private final Optional<Verdict> original;
   private final Optional<JudgedPart> part;
   private final RunFacts facts;
+  private final boolean isCustom;
 
   /** Reads the facts of a run, whose history the caller has read. */
   public Recheck(StoredRun run, History history) {
     RunInfo info = run.info();
     checkerName = info.checker();
+    isCustom = info.options().containsKey(CUSTOM_CHECKER);
     original = ReplacedVerdicts.original(run).flatMap(Conclusion::verdict);
     part = original.flatMap(JudgedPart::of);
     History judged = part.map(some -> some.in(history)).orElse(history);
@@ -57,6 +63,11 @@ public final class Recheck {
     var codes = new TreeSet<>(verdict.counts().keySet());
     VerdictPolicy.findings(verdict).forEach(finding -> codes.add(finding.code()));
     return codes;
+  }
+
+  /** Returns whether the trial had another outcome, from a custom checker of the same name. */
+  public boolean contradictsCustomChecker(Verdict verdict) {
+    return isCustom && original.filter(own -> Outcome.of(own) != Outcome.of(verdict)).isPresent();
   }
 
   /** Returns the history that the checker must get. */
