@@ -3,13 +3,19 @@ package dev.ordeal.systems.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.Trial;
+import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.reference.ReferenceSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the scenarios of the demo in simulation. */
 class DemoTest {
@@ -30,6 +36,16 @@ class DemoTest {
         .map(line -> Path.of(URI.create(line.substring(REPORT.length()))))
         .hasSize(6)
         .allSatisfy(report -> assertThat(report).isNotEmptyFile());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "BUGGY_.*", mode = EnumSource.Mode.MATCH_ALL)
+  @Tag("long")
+  void each_bug_shows_with_every_seed(Scenario scenario, @TempDir Path store) {
+    Trial trial = Trial.named(scenario.name()).store(RunStore.at(store).withoutReports()).quiet();
+    for (long seed = 1; seed <= 100; seed++) {
+      scenario.run(trial.seed(seed), ReferenceSystem::simulated).assertExpected();
+    }
   }
 
   @Test

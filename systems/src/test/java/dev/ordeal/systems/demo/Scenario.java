@@ -68,19 +68,20 @@ enum Scenario {
   }
 
   /**
-   * A holder sends eight requests. While each takes 150 ms, every holder outlasts its lease, and
-   * still writes when the next one does.
+   * A holder reads once and writes six times. If each request takes 220 ms, it begins its last
+   * write after 1,320 ms. Its lease ends after 500 ms, and the next holder needs at most 660 ms
+   * more to acquire, read and write.
    */
   private static Trial lock(Trial trial, Client.Connector client) {
     return trial
         .workload(Locks.fenced(client, ofMillis(500)))
         .faults(
-            slow(Shape.link("clients", "n1+n2+n3"), ofMillis(150))
-                .once(ofMillis(2500))
+            slow(Shape.link("clients", "n1+n2+n3"), ofMillis(220))
+                .once(ofMillis(3500))
                 .after(ofMillis(300))
                 .then(partition(Shape.apart("n1")).once(ofMillis(800)))
                 .then(kill(named("n1")).once(ofMillis(300)).after(ofMillis(300))))
-        .time(ofMillis(5500));
+        .time(ofMillis(6500));
   }
 
   /** Each half has the two nodes that a sloppy quorum needs, so both read and write every key. */
