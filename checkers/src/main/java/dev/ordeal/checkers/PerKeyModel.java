@@ -4,8 +4,11 @@ import dev.ordeal.checkers.vocabulary.Form;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,7 +63,48 @@ final class PerKeyModel<S> implements Model<Map<Object, S>> {
   @Override
   public Optional<Object> key(Call call) {
     Object found = key.apply(new Call(call.process(), call.f(), call.input(), false, null));
-    return Optional.ofNullable(found instanceof Optional<?> some ? some.orElse(null) : found);
+    return Optional.ofNullable(
+        widened(found instanceof Optional<?> some ? some.orElse(null) : found));
+  }
+
+  /** Makes a key with an Integer equal to the same key with a Long, as a history has it. */
+  private static @Nullable Object widened(@Nullable Object key) {
+    if (key instanceof List<?> parts) {
+      return parts.stream().map(PerKeyModel::widened).toList();
+    }
+    return key instanceof Integer number ? (Object) number.longValue() : key;
+  }
+
+  /**
+   * Rejects a key function under which no two functions share a key, although their inputs begin
+   * alike. No read could then observe a write.
+   */
+  @Override
+  public Optional<String> lackingIn(History history) {
+    var functions = new HashMap<Optional<Object>, String>();
+    var byFirstItem = new HashMap<@Nullable Object, Call>();
+    String example = null;
+    for (int at : history.invocations().filter(i -> history.process(i) != Op.NEMESIS).toArray()) {
+      var call = new Call(history.process(at), history.f(at), history.value(at), false, null);
+      if (history.outcome(at) == Op.Type.FAIL) {
+        continue;
+      }
+      if (!functions.computeIfAbsent(key(call), any -> call.f()).equals(call.f())) {
+        return Optional.empty();
+      }
+      if (example == null && call.input() instanceof List<?> items && !items.isEmpty()) {
+        Call other = byFirstItem.computeIfAbsent(items.get(0), any -> call);
+        example = other.f().equals(call.f()) ? null : keyText(other) + " and " + keyText(call);
+      }
+    }
+    String reason =
+        "no two functions share a key, so none can observe another; the key function returned %s:"
+            + " return only the part of the input that identifies the object";
+    return Optional.ofNullable(example).map(reason::formatted);
+  }
+
+  private String keyText(Call call) {
+    return key(call).orElse(null) + " for " + call.f();
   }
 
   @Override

@@ -186,12 +186,13 @@ public final class Linearizable<S> implements Checker {
     }
     var refuted = parts.stream().filter(part -> part.decision() instanceof Refuted).toList();
     var undecided = parts.stream().filter(part -> part.decision() instanceof Undecided).toList();
+    Optional<Verdict> mistake =
+        isCustom(model) ? ModelMistakes.in(model, whole, !refuted.isEmpty()) : Optional.empty();
+    if (mistake.isPresent()) {
+      return mistake.get();
+    }
     if (!refuted.isEmpty()) {
-      Optional<Verdict> undefined =
-          isCustom(model) ? Violations.undefinedFunction(whole, model) : Optional.empty();
-      return undefined.isPresent()
-          ? undefined.get()
-          : invalid(history, refuted, undecided.size(), stats);
+      return invalid(history, refuted, undecided.size(), stats);
     }
     if (confirmation.isRejected()) {
       return confirmation.defect().withStats(stats);

@@ -4,10 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model;
-import dev.ordeal.checkers.Model.Call;
-import dev.ordeal.checkers.Model.Step;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.Diagnosis;
@@ -23,10 +20,8 @@ import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,33 +47,6 @@ final class Violations {
     this.model = model;
     this.deadline = deadline;
     this.stats = stats;
-  }
-
-  /**
-   * Returns an unknown verdict if the model does not define a function. A composed checker accepts
-   * such a function if another of its parts does, and the search then takes it for illegal.
-   */
-  static <S> Optional<Verdict> undefinedFunction(Problem problem, Model<S> model) {
-    var functions = new HashSet<String>();
-    for (int i = 0; i < problem.size(); i++) {
-      String f = problem.history().f(problem.invocation(i));
-      if (functions.add(f) && isUndefined(model, problem.call(i))) {
-        String reason =
-            "the model %s does not know %s: define it, or return Step.to(state) if it has no"
-                + " effect";
-        return Optional.of(
-            Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, reason.formatted(model.name(), f)));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static <S> boolean isUndefined(Model<S> model, Call call) {
-    try {
-      return Step.unknown(call).equals(model.step(model.initial(), call));
-    } catch (RuntimeException notInThisState) {
-      return false;
-    }
   }
 
   /** Returns the verdict with the operations as the search reported them. */

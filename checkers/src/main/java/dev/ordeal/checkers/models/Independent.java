@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of one key's state
  */
 public record Independent<S>(String name, Model<S> model) implements Model<Map<Object, S>> {
+  /** Stands for a key's state of null, which the map cannot hold. */
+  private static final Object NULL = new Object();
 
   /**
    * Returns a model with one compare-and-set register per key, as in {@code cas [key [from to]]}.
@@ -112,12 +114,16 @@ public record Independent<S>(String name, Model<S> model) implements Model<Map<O
         : new Illegal<>(((Illegal<S>) step).name(), ((Illegal<S>) step).because());
   }
 
+  @SuppressWarnings("NullAway") // The state of a custom model may be null.
   private S held(Map<Object, S> state, Call call) {
-    return state.getOrDefault(Objects.requireNonNull(item(call.input(), 0)), model.initial());
+    S held = state.getOrDefault(Objects.requireNonNull(item(call.input(), 0)), model.initial());
+    return held == NULL ? null : held;
   }
 
+  @SuppressWarnings("unchecked")
   private Map<Object, S> with(Map<Object, S> state, Object key, S held) {
-    return Keyed.with(state, key, held.equals(model.initial()) ? null : held);
+    S stored = held == null ? (S) NULL : held;
+    return Keyed.with(state, key, Objects.equals(held, model.initial()) ? null : stored);
   }
 
   private static boolean isOfOneKey(Call call) {
