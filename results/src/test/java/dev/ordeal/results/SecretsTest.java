@@ -101,6 +101,24 @@ class SecretsTest {
   }
 
   @Test
+  void the_credentials_of_common_file_formats_are_known() {
+    Secrets.rememberFile(
+        "settings",
+        """
+        jwt:
+          secret: made-up-1 # a comment
+        <password>made-up-2</password>
+        user bob on >made-up-3 >made-up-4 ~*
+        localhost:5432:db:bob:made-up-5
+        # uses password authentication
+        name: harmless-6
+        """);
+    assertThat(Secrets.redact("made-up-1 made-up-2 made-up-3 made-up-4 made-up-5"))
+        .doesNotContain("made-up");
+    assertThat(Secrets.redact("authentication harmless-6")).doesNotContain("*");
+  }
+
+  @Test
   void a_credential_is_overwritten_across_the_blocks_of_a_file(@TempDir Path folder)
       throws IOException {
     String secret = "p\u00e4ss-4711-across";

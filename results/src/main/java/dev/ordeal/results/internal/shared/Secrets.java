@@ -82,6 +82,21 @@ public final class Secrets {
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
 
   private static final Pattern FILE = Pattern.compile(NAME + "|(?i:token|key)");
+
+  /**
+   * Forms that hold a credential only in a file: YAML or "name value", XML, a Redis ACL, pgpass.
+   */
+  private static final List<Pattern> FILE_CONTEXTS =
+      Stream.of(
+              "(?:"
+                  + NAME
+                  + "|(?i:token))\"?(?:\\s*+[:=]\\s*+|\\s++)[\"']?([^\\s\"'/][^\\s\"']*+)[\"']?,?\\s*+(?:#.*)?$",
+              NAME + ">([^<]++)</",
+              "(?:^user .*?|\\G(?!^)) >(\\S++)",
+              "^[^\\s:]++:(?:\\d++|\\*):[^:]++:[^:]++:(.+)")
+          .map(Pattern::compile)
+          .toList();
+
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----(.*?)-----END");
 
@@ -136,6 +151,12 @@ public final class Secrets {
   /** Notes the credentials in a file that a node is given: its settings, keys or only word. */
   public static void rememberFile(String name, String text) {
     text.lines().forEach(line -> remember(List.of(), Map.of("LINE", line)));
+    for (Pattern context : FILE_CONTEXTS) {
+      text.lines()
+          .filter(line -> !line.strip().startsWith("#"))
+          .flatMap(line -> context.matcher(line).results())
+          .forEach(match -> rememberValue(match.group(1)));
+    }
     PRIVATE_KEY.matcher(text).results().forEach(key -> rememberValue(key.group(1)));
     if (FILE.matcher(name).find() && text.strip().matches("\\S+")) {
       rememberValue(text);
