@@ -199,6 +199,11 @@ public final class LinkProbe {
    * @param onReplies called when the links have been probed; the rest does not need the fault
    */
   Optional<ProbeResult> again(DisturbedLinks.Claim claim, Runnable onReplies) {
+    if (disturbed.isEmpty()) {
+      return Optional.of(
+          new ProbeResult(
+              false, "its shape selects no link; for a single node, use the shape clients"));
+    }
     var answered = disturbed.stream().filter(this::answeredBefore).toList();
     if (answered.isEmpty()) {
       return Optional.of(told(List.of(), Optional.empty()));
