@@ -3,6 +3,7 @@ package dev.ordeal.results.cli;
 import dev.ordeal.history.History;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.shared.PrintedOps;
+import dev.ordeal.results.recheck.internal.shared.ReplacedVerdicts;
 import dev.ordeal.results.report.PhaseText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Json;
@@ -48,6 +49,16 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       out().print(Json.print(all));
     } else {
       out().print(run.details());
+      ReplacedVerdicts.original(run)
+          .map(Conclusion::outcome)
+          .filter(first -> !conclusion.map(Conclusion::outcome).equals(Optional.of(first)))
+          .ifPresent(
+              first ->
+                  out()
+                      .printf(
+                          "recheck --write replaced the first outcome, which was %s: see"
+                              + " verdict.1.json%n",
+                          first.word()));
     }
     if (phases) {
       out().print(PhaseText.table(conclusion.map(Conclusion::phases).orElseGet(run::phases)));

@@ -56,6 +56,8 @@ class RecheckTest extends StoreCommands {
     Path run = finished("lock", VIOLATION).directory();
     String original = Files.readString(run.resolve("verdict.json"));
     assertThat(ordeal("recheck", "lock", "--model", OWN + "#ANYTHING", "--write")).isZero();
+    assertThat(ordeal("show", "lock")).isZero();
+    assertThat(out.toString()).contains("replaced the first outcome, which was invalid");
     String second = Files.readString(run.resolve("verdict.json"));
     assertThat(ordeal("recheck", "lock", "--write")).isEqualTo(1);
     assertThat(out.toString()).contains("the replaced verdict is in verdict.2.json");

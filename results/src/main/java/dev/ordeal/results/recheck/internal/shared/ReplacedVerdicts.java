@@ -16,7 +16,7 @@ public final class ReplacedVerdicts {
   private ReplacedVerdicts() {}
 
   /** Returns the first conclusion that was stored for a run, which is normally the trial's. */
-  static Optional<Conclusion> original(StoredRun run) {
+  public static Optional<Conclusion> original(StoredRun run) {
     Path first = file(run, 1);
     return Files.exists(first) ? Optional.of(RunJson.readConclusion(first)) : run.conclusion();
   }
