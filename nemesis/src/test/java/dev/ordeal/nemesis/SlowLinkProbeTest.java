@@ -61,6 +61,20 @@ class SlowLinkProbeTest extends SimulatedFaults {
         .contains("n2 never used its address for n1");
   }
 
+  @Test
+  void after_a_probe_was_cut_short_the_next_injection_waits_longer() throws Exception {
+    var nemesis = nemesis(CUT);
+    var first = hangingAt(2);
+    World.inject(nemesis, CUT, "a", first);
+    World.takeBack(nemesis, CUT, "a", first);
+    long start = System.nanoTime();
+
+    World.inject(nemesis, CUT, "b", hangingAt(2));
+
+    // A lower bound holds however busy the machine is.
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
+  }
+
   private Cluster hangingAt(int look) {
     var real = world.cluster().capability(Probes.class).orElseThrow();
     var looks = new AtomicInteger();

@@ -166,15 +166,22 @@ public final class LinkObserver {
     return state().seen();
   }
 
-  /** Stops observing, without waiting for a probe. To be called before the links are restored. */
-  public void end() {
+  /**
+   * Stops observing, without waiting for a probe. To be called before the links are restored.
+   *
+   * @return whether the first probe was still waiting for its replies
+   */
+  public boolean end() {
     if (virtual.isPresent() && isOpen()) {
       look();
     }
+    boolean isCutShort;
     synchronized (this) {
       isOver = true;
+      isCutShort = !isChecking && state.seen().equals(CUT_SHORT);
     }
     repetition.end();
+    return isCutShort;
   }
 
   /** Returns the result once the links are restored; replies that came in time still count. */

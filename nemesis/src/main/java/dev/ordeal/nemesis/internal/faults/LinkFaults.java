@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -66,7 +67,7 @@ public final class LinkFaults {
    */
   private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
-  /** The longest such wait on a busy machine. */
+  /** The longest such wait: on a busy machine, or after a heal has cut a probe short. */
   private static final Duration BUSY_PROBE_WAIT = Duration.ofSeconds(4);
 
   private LinkFaults() {}
@@ -79,7 +80,7 @@ public final class LinkFaults {
 
   private static Supplier<Mechanism> does(
       String what, Function<Parameters, Disturbance> disturbance) {
-    return () -> new Disturbing(what, disturbance);
+    return () -> new Disturbing(what, disturbance, new AtomicBoolean());
   }
 
   private static Disturbance cut(Parameters parameters) {
@@ -101,8 +102,10 @@ public final class LinkFaults {
    *
    * @param what the action, such as {@code cut links}, for the message that a backend cannot do it
    * @param disturbance derives the disturbance from the fault's parameters
+   * @param wasCutShort whether the last heal came before its probe had finished
    */
-  private record Disturbing(String what, Function<Parameters, Disturbance> disturbance)
+  private record Disturbing(
+      String what, Function<Parameters, Disturbance> disturbance, AtomicBoolean wasCutShort)
       implements Mechanism {
 
     @Override
@@ -142,8 +145,11 @@ public final class LinkFaults {
       done.putAll(parameters.without(Parameters.SHAPE));
 
       var observer = new LinkObserver(cluster, probe, claim, traffic);
-      undo.add(observer::end);
-      observer.begin(probeWait(Duration.ofNanos(System.nanoTime() - start)));
+      undo.add(() -> wasCutShort.set(observer.end()));
+      observer.begin(
+          wasCutShort.get()
+              ? BUSY_PROBE_WAIT
+              : probeWait(Duration.ofNanos(System.nanoTime() - start)));
       if (!isSilenceMeant && !traffic.isObservable()) {
         done.put("unverified", "traffic");
       }
