@@ -65,9 +65,17 @@ public final class Recheck {
     return codes;
   }
 
-  /** Returns whether the trial had another outcome, from a custom checker of the same name. */
+  /**
+   * Returns whether the trial had another outcome, from a custom checker of the same name. A
+   * verdict that only lacks evidence, such as a deleted file, does not contradict that checker.
+   */
   public boolean contradictsCustomChecker(Verdict verdict) {
-    return isCustom && original.filter(own -> Outcome.of(own) != Outcome.of(verdict)).isPresent();
+    return isCustom
+        && original
+            .filter(own -> Outcome.of(own) != Outcome.of(verdict))
+            .filter(
+                own -> own.validity() != verdict.validity() || Outcome.of(verdict) == Outcome.VALID)
+            .isPresent();
   }
 
   /** Returns the history that the checker must get. */
