@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ class CredentialsTest {
       Files.writeString(data.resolve("state"), "configuration: " + all);
       Files.copy(data.resolve("users"), data.resolve("users.old"));
       Files.writeString(data.resolve("users"), "more", StandardOpenOption.APPEND);
-      try (var server = new ServerSocket(Integer.parseInt(args[0]))) {
+      try (var server =
+          new ServerSocket(Integer.parseInt(args[0]), 0, InetAddress.getByName(args[2]))) {
         while (true) {
           server.accept().close();
         }
@@ -74,7 +76,7 @@ class CredentialsTest {
   private void assertLeavesNone(Service app, String folder, String kind) throws IOException {
     String secret = MARK + "-" + kind;
     Service configured =
-        app.arguments("${port}", "${data}", "--password", secret + "-argument")
+        app.arguments("${port}", "${data}", "${host}", "--password", secret + "-argument")
             .environment("DB_PASSWORD", secret + "-variable")
             .file(folder + "app.conf", "user=app\ndb.password=" + secret + "-setting\n")
             .file(
