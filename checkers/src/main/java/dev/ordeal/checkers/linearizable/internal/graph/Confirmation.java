@@ -37,9 +37,9 @@ public record Confirmation(String by, @Nullable String objection) {
     return objection != null;
   }
 
-  /** Returns the weaker of two outcomes. */
+  /** Returns the other outcome if it is a rejection, and otherwise this one. */
   public Confirmation and(Confirmation other) {
-    return this == GRAPH || other.isRejected() ? other : this;
+    return other.isRejected() ? other : this;
   }
 
   /** Returns the verdict for a rejected result. */
