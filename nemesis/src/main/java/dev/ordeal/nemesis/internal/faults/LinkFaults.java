@@ -68,14 +68,15 @@ public final class LinkFaults {
   private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
   /** The longest such wait: on a busy machine, or after a heal has cut a probe short. */
-  private static final Duration BUSY_PROBE_WAIT = Duration.ofSeconds(4);
+  private static final Duration LONGEST_PROBE_WAIT = Duration.ofSeconds(4);
 
   private LinkFaults() {}
 
   /** If the baseline probe and the injection were slow, the next probe will be slow as well. */
   private static Duration probeWait(Duration preparation) {
     Duration scaled = preparation.multipliedBy(2);
-    return Collections.min(List.of(BUSY_PROBE_WAIT, Collections.max(List.of(PROBE_WAIT, scaled))));
+    return Collections.min(
+        List.of(LONGEST_PROBE_WAIT, Collections.max(List.of(PROBE_WAIT, scaled))));
   }
 
   private static Supplier<Mechanism> does(
@@ -148,7 +149,7 @@ public final class LinkFaults {
       undo.add(() -> wasCutShort.set(observer.end()));
       observer.begin(
           wasCutShort.get()
-              ? BUSY_PROBE_WAIT
+              ? LONGEST_PROBE_WAIT
               : probeWait(Duration.ofNanos(System.nanoTime() - start)));
       if (!isSilenceMeant && !traffic.isObservable()) {
         done.put("unverified", "traffic");
