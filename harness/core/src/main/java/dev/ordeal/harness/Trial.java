@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
@@ -421,6 +422,7 @@ public final class Trial {
         fragileNodes,
         standbys,
         ConfiguredWaivers.addedTo(waivers),
+        Set.of(),
         store,
         quiet,
         this::again,

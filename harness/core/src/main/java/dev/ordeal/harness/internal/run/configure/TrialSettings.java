@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.configure;
 
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Backend;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -29,6 +31,7 @@ import java.util.function.Supplier;
  * @param fragileNodes the nodes that may fail to restart; an empty list stands for all
  * @param standbys the nodes that may reject every request, if the user has declared them
  * @param waivers the codes of the findings that the user accepts
+ * @param accepted the anomalies that the user accepts, and that must therefore hide no other
  * @param command builds the command that reruns the trial
  * @param onStart receives the directory of the run when it starts
  */
@@ -51,6 +54,7 @@ public record TrialSettings(
     Optional<List<String>> fragileNodes,
     Optional<List<String>> standbys,
     List<String> waivers,
+    Set<Symptom> accepted,
     RunStore store,
     boolean isQuiet,
     Supplier<String> command,
@@ -87,6 +91,7 @@ public record TrialSettings(
         fragileNodes,
         standbys,
         waivers,
+        accepted,
         store,
         isQuiet,
         command,
@@ -127,6 +132,7 @@ public record TrialSettings(
         fragileNodes,
         standbys,
         waivers,
+        accepted,
         store,
         isQuiet,
         command,

@@ -1,0 +1,87 @@
+package dev.ordeal.checkers.internal.experiments;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a run did with its list of experiments. Together with the verdicts of its sessions, this
+ * determines the result of each experiment and of the whole.
+ *
+ * @param entries the list, which begins with {@link #BASELINE}
+ * @param command the command that repeats the whole run
+ */
+public record ExperimentLog(
+    List<Entry> entries,
+    List<Session> sessions,
+    List<Acceptance> acceptances,
+    List<Exclusion> exclusions,
+    Optional<Shard> shard,
+    String command) {
+  /** The name of the load without faults with which a session begins. */
+  public static final String BASELINE = "baseline";
+
+  /** The name under which a failure is listed that no experiment repeats on a fresh stack. */
+  public static final String SEQUENCE = "several experiments in sequence";
+
+  /**
+   * An experiment of the list.
+   *
+   * @param target the link or service that it tests; empty for the baseline
+   * @param command the command that runs only this experiment
+   * @param omission why it is not run; absent if it has run, or is still due
+   */
+  public record Entry(String name, String target, String command, Optional<Omission> omission) {}
+
+  /** Why an experiment is not run, with a clause for display. */
+  public record Omission(Reason reason, String text) {}
+
+  /** Why an experiment is not run. */
+  public enum Reason {
+    /** The trial's time is used up. */
+    TIME,
+    EXCLUDED,
+    NOT_SELECTED,
+    OTHER_SHARD,
+    /** It cannot be run on this stack. */
+    UNSUPPORTED,
+    /** The run ended before its turn. Only this reason keeps a run from being valid. */
+    STOPPED
+  }
+
+  /**
+   * One start of the stack, on which experiments ran until one did not pass. It is stored as an
+   * ordinary run.
+   *
+   * @param number counted from 1
+   * @param error why it ended without a verdict; empty if it has one, or has not ended
+   */
+  public record Session(int number, List<Attempt> attempts, String error) {}
+
+  /**
+   * One execution of an experiment.
+   *
+   * @param position where it begins in the history of its session; it lasts until the next one
+   * @param start the time of that position
+   * @param detail why its fault had no effect; otherwise empty
+   */
+  public record Attempt(
+      String experiment,
+      int position,
+      Duration start,
+      Duration duration,
+      Ending ending,
+      String detail,
+      List<String> notes) {}
+
+  /** How an attempt ended. */
+  public enum Ending {
+    /** It is still running, or the system did not pass its check. */
+    UNFINISHED,
+    CHECKED,
+    /** Its fault did not take effect. */
+    UNCONFIRMED,
+    /** Its event did not occur, or its fault did not take effect and the user has waived that. */
+    SKIPPED
+  }
+}

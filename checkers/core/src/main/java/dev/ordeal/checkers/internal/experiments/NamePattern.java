@@ -1,0 +1,28 @@
+package dev.ordeal.checkers.internal.experiments;
+
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The name of an experiment, in which {@code *} stands for any text. */
+public record NamePattern(String text) {
+  /** Throws an {@code IllegalArgumentException} if the text is blank. */
+  public NamePattern {
+    if (text.isBlank()) {
+      throw new IllegalArgumentException(
+          "the name of an experiment must not be blank: copy one from the verdict, or use * for any"
+              + " text");
+    }
+  }
+
+  /** Returns whether this stands for only one name. */
+  public boolean isExact() {
+    return !text.contains("*");
+  }
+
+  /** Returns whether this matches a whole name. */
+  public boolean matches(String name) {
+    return name.matches(
+        Stream.of(text.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+  }
+}

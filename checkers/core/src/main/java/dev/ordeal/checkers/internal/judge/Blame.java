@@ -1,0 +1,144 @@
+package dev.ordeal.checkers.internal.judge;
+
+import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
+import static dev.ordeal.checkers.internal.experiments.ExperimentLog.SEQUENCE;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
+import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which experiment caused the anomalies of one symptom in a session. Damage can surface
+ * late, as a delayed retry or a leak does. An experiment is therefore blamed only if a witness lies
+ * within it, or if it has the same symptom as the only experiment on a fresh stack.
+ *
+ * @param attempt the attempt that the result shows
+ * @param detail why the anomalies are not blamed on the experiment that revealed them
+ * @param suspect the experiment that must run alone before this is final
+ */
+record Blame(
+    String experiment,
+    Session session,
+    Attempt attempt,
+    List<Anomaly> anomalies,
+    String detail,
+    Optional<String> suspect) {
+
+  /** Returns one blame for each symptom of each session. */
+  static List<Blame> in(ExperimentLog log, Map<Integer, Verdict> verdicts) {
+    var all = new ArrayList<Blame>();
+    for (Session session : log.sessions()) {
+      anomalies(session, verdicts).stream()
+          .collect(Collectors.groupingBy(Symptom::of, LinkedHashMap::new, Collectors.toList()))
+          .values()
+          .forEach(alike -> all.add(of(alike, session, log, verdicts)));
+    }
+    return all;
+  }
+
+  private static List<Anomaly> anomalies(Session session, Map<Integer, Verdict> verdicts) {
+    return verdicts.getOrDefault(session.number(), Verdict.valid()).anomalies();
+  }
+
+  private static Blame of(
+      List<Anomaly> alike, Session session, ExperimentLog log, Map<Integer, Verdict> verdicts) {
+    Anomaly first =
+        alike.stream().filter(one -> isWithinOne(one, session)).findFirst().orElse(alike.get(0));
+    Attempt seen = at(first.breaks(), session);
+    if (experiments(session).size() <= 1
+        || isWithinOne(first, session)
+        || log.acceptances().stream().anyMatch(one -> one.covers(seen.experiment(), first))) {
+      return new Blame(seen.experiment(), session, seen, alike, "", Optional.empty());
+    }
+    var untried = new ArrayList<String>();
+    for (Attempt suspect : suspects(first, session)) {
+      var alone =
+          log.sessions().stream()
+              .filter(one -> experiments(one).equals(List.of(suspect.experiment())))
+              .filter(one -> verdicts.containsKey(one.number()))
+              .toList();
+      if (alone.stream()
+          .flatMap(one -> anomalies(one, verdicts).stream())
+          .anyMatch(Symptom.of(first)::covers)) {
+        return new Blame(suspect.experiment(), session, suspect, alike, "", Optional.empty());
+      } else if (alone.isEmpty()) {
+        untried.add(suspect.experiment());
+      }
+    }
+    String detail =
+        "it appeared at \"%s\", which %s on a fresh stack"
+            .formatted(
+                seen.experiment(),
+                untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
+    // A check can miss a duplicate that comes later, but not an effect that is missing.
+    var late =
+        origin(first, session)
+            .filter(
+                any ->
+                    untried.isEmpty() && isObserved(first) && !VerdictPolicy.mayBeDueToHang(first))
+            .filter(one -> !one.experiment().equals(BASELINE));
+    return new Blame(
+        late.map(Attempt::experiment).orElse(SEQUENCE),
+        session,
+        late.orElse(seen),
+        alike,
+        detail,
+        untried.stream().findFirst());
+  }
+
+  private static List<String> experiments(Session session) {
+    return session.attempts().stream()
+        .map(Attempt::experiment)
+        .filter(name -> !name.equals(BASELINE))
+        .toList();
+  }
+
+  /** The witness of a stuck system shows when it was stuck, but not since when it was damaged. */
+  private static boolean isWithinOne(Anomaly anomaly, Session session) {
+    Attempt seen = at(anomaly.breaks(), session);
+    return anomaly.name().equals("hung-call")
+        || (!AnomalyTrait.LIVENESS.isOf(anomaly.name())
+            && origin(anomaly, session).orElse(seen).equals(seen));
+  }
+
+  /** Without observers, the checks between the experiments may all have missed the damage. */
+  private static List<Attempt> suspects(Anomaly anomaly, Session session) {
+    Attempt seen = at(anomaly.breaks(), session);
+    int from =
+        isObserved(anomaly) ? seen.position() : origin(anomaly, session).orElse(seen).position();
+    return session.attempts().stream()
+        .filter(one -> one.position() >= from && one.position() <= seen.position())
+        .filter(one -> !one.experiment().equals(BASELINE))
+        .toList();
+  }
+
+  private static boolean isObserved(Anomaly anomaly) {
+    return Observers.isObservation(anomaly.breaks().f());
+  }
+
+  /** Returns where the witness begins, or where an observed entity had its latest action. */
+  private static Optional<Attempt> origin(Anomaly anomaly, Session session) {
+    return anomaly.witness().stream()
+        .filter(op -> !op.isNemesis() && !Observers.isObservation(op.f()))
+        .reduce((earlier, later) -> isObserved(anomaly) ? later : earlier)
+        .map(op -> at(op, session));
+  }
+
+  private static Attempt at(Op op, Session session) {
+    return session.attempts().stream()
+        .reduce((earlier, later) -> later.position() <= op.index() ? later : earlier)
+        .orElseThrow();
+  }
+}

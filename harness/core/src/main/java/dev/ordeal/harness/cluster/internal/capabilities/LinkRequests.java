@@ -1,0 +1,38 @@
+package dev.ordeal.harness.cluster.internal.capabilities;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import java.util.List;
+
+/** The capability to list the kinds of request that nodes have sent through their links. */
+public interface LinkRequests {
+  /** What a request does. */
+  enum Role {
+    /** It sets up a connection, and so recurs after a reset. */
+    HANDSHAKE,
+    /** It only keeps a connection or a pool alive. */
+    UPKEEP,
+    READ,
+    /** It changes data within a transaction. */
+    WRITE,
+    /**
+     * It may make a lasting change: a commit, a write outside a transaction, or an acknowledgement.
+     */
+    COMMIT,
+    /** It stands for all requests in an encrypted or unknown protocol. */
+    OPAQUE
+  }
+
+  /**
+   * A kind of request.
+   *
+   * @param name the same in every run, such as {@code INSERT orders}
+   * @param count how many have been sent since the cluster was opened
+   */
+  record Request(Link link, String name, Role role, boolean hasResponse, long count) {}
+
+  /** Returns the kinds of request, each link's in the order in which they first occurred. */
+  List<Request> seen();
+
+  /** Returns the greatest number of connections that were open on a link at once. */
+  int mostConnections(Link link);
+}
