@@ -5,6 +5,7 @@ import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.JudgedPart;
 import dev.ordeal.results.run.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,5 +53,17 @@ final class Interruption {
         .map(Gap::text)
         .findFirst()
         .or(() -> end.verdict().flatMap(JudgedPart::of).map(part -> LOST));
+  }
+
+  /** A session that ends early does not interrupt its run, which continues with another. */
+  static Optional<String> ofExperiments(Optional<Conclusion> conclusion) {
+    if (conclusion.flatMap(Conclusion::verdict).isEmpty()) {
+      return Optional.of(conclusion.isEmpty() ? KILLED : BROKE);
+    }
+    return conclusion.flatMap(Conclusion::verdict).stream()
+        .flatMap(verdict -> verdict.evidence().causes().stream())
+        .map(Gap::text)
+        .filter(List.of(KILLED, BROKE)::contains)
+        .findFirst();
   }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the result files of a run in progress to its directory: first the run's configuration,
@@ -27,6 +29,7 @@ public final class RunFolder {
   private final Path directory;
 
   private final boolean writesReport;
+  private volatile @Nullable RunInfo described;
 
   RunFolder(Path directory, boolean writesReport) {
     this.directory = directory;
@@ -60,6 +63,7 @@ public final class RunFolder {
    * the run can be identified even if the JVM is killed.
    */
   public void describe(RunInfo info) {
+    described = info;
     AtomicFiles.write(directory.resolve(INFO), RunJson.print(info));
   }
 
@@ -70,12 +74,24 @@ public final class RunFolder {
    * @throws IllegalStateException if the journal of this run was opened before
    */
   public Journal journal() {
+    reserveRoom();
+    return Journal.create(directory.resolve(HISTORY));
+  }
+
+  void reserveRoom() {
     try {
       Files.write(directory.resolve(ROOM), new byte[ROOM_BYTES]);
     } catch (IOException none) {
       // The journal will soon fail too, and reports the error.
     }
-    return Journal.create(directory.resolve(HISTORY));
+  }
+
+  RunInfo info() {
+    return Objects.requireNonNull(described, "the run has not been described");
+  }
+
+  boolean writesReport() {
+    return writesReport;
   }
 
   /**

@@ -6,6 +6,8 @@ import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.history.JsonLines.TornLine;
 import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.results.internal.contents.SessionFolders;
+import dev.ordeal.results.report.ExperimentText;
 import dev.ordeal.results.report.IncompleteText;
 import dev.ordeal.results.report.PagePart;
 import dev.ordeal.results.report.ReportPage;
@@ -33,6 +35,11 @@ import java.util.function.Function;
  * large: the limits are 4 MiB for {@code run.json}, 64 MiB for {@code verdict.json} and 16 MiB for
  * one line of the history. To stay within its limit, a very large verdict keeps only its first 100
  * anomalies, and states that.
+ *
+ * <p>A run of the default plan on a stack has one session for each start of the stack, and each is
+ * itself a stored run in {@code sessions/<n>}. The conclusion, text and report cover all of them.
+ * The history is that of the session with the first anomaly, or with a finding, or else of the
+ * longest.
  */
 public final class StoredRun {
   private final Path directory;
@@ -97,7 +104,10 @@ public final class StoredRun {
   public Reading reading() {
     Path file = directory.resolve(RunFolder.HISTORY);
     if (!Files.exists(file)) {
-      return new Reading(History.of(List.of()), Optional.empty());
+      return experiments()
+          .flatMap(all -> all.session(all.judge().leadingSession()))
+          .map(StoredRun::reading)
+          .orElseGet(() -> new Reading(History.of(List.of()), Optional.empty()));
     }
     if (!Files.isRegularFile(file)) {
       throw new CorruptRunException(file, "not a regular file", new IOException("not a file"));
@@ -127,7 +137,9 @@ public final class StoredRun {
    * @throws CorruptRunException if verdict.json cannot be read
    */
   public Optional<String> missing() {
-    return conclusion().flatMap(this::missing);
+    return experiments()
+        .map(StoredExperiments::missing)
+        .orElseGet(() -> conclusion().flatMap(this::missing));
   }
 
   /**
@@ -138,7 +150,13 @@ public final class StoredRun {
    * @throws CorruptRunException if verdict.json cannot be read
    */
   public Optional<String> interruption() {
-    return Interruption.of(conclusion(), StoredFacts.recorded(this));
+    return StoredExperiments.isIn(directory)
+        ? Interruption.ofExperiments(conclusion())
+        : Interruption.of(conclusion(), StoredFacts.recorded(this));
+  }
+
+  private Optional<StoredExperiments> experiments() {
+    return StoredExperiments.in(directory);
   }
 
   private Optional<String> missing(Conclusion end) {
@@ -179,27 +197,35 @@ public final class StoredRun {
    * @return the text of {@code verdict.txt}
    */
   public String conclude(Conclusion reached, History history) {
-    return conclude(reached, history, true);
+    // The report of a session is written with that of its run.
+    return conclude(reached, history, SessionFolders.runOf(directory).isEmpty());
   }
 
   String conclude(Conclusion reached, History history, boolean writesReport) {
     giveUpRoom();
+    Optional<StoredExperiments> all = experiments();
+    if (all.isPresent()) {
+      return all.get().conclude(all.get().judge(), reached, writesReport);
+    }
     Conclusion conclusion = reached.with(work());
     AtomicFiles.write(directory.resolve(RunFolder.VERDICT), RunJson.print(conclusion));
     RunInfo info = info();
     String text = VerdictText.render(info, history, conclusion, directory);
     AtomicFiles.write(directory.resolve(RunFolder.VERDICT_TEXT), text);
     if (writesReport) {
-      draw(info, history, conclusion, text);
+      draw(
+          () ->
+              AtomicFiles.write(
+                  directory.resolve(ReportPage.FILE),
+                  ReportPage.render(info, history, Optional.of(conclusion), text, directory)));
     }
     return text;
   }
 
   /** Writes the HTML report. It comes last, so that a failure here cannot lose the verdict. */
-  private void draw(RunInfo info, History history, Conclusion conclusion, String text) {
+  void draw(Runnable write) {
     try {
-      String page = ReportPage.render(info, history, Optional.of(conclusion), text, directory);
-      AtomicFiles.write(directory.resolve(ReportPage.FILE), page);
+      write.run();
     } catch (RuntimeException | VirtualMachineError | LinkageError undrawn) {
       System.getLogger(StoredRun.class.getName())
           .log(
@@ -243,6 +269,10 @@ public final class StoredRun {
    * @throws CorruptRunException if a file cannot be read
    */
   public String page() {
+    var ofExperiments = experimentPages();
+    if (ofExperiments.isPresent()) {
+      return ofExperiments.get().apply(Optional.empty());
+    }
     Reading reading = reading();
     Optional<Conclusion> end = conclusion();
     return ReportPage.render(info(), reading.history(), end, text(reading, end), directory);
@@ -255,11 +285,23 @@ public final class StoredRun {
    * @throws CorruptRunException if a file cannot be read
    */
   public Function<PagePart, String> pages() {
+    var ofExperiments = experimentPages();
+    if (ofExperiments.isPresent()) {
+      return ofExperiments.get().compose(Optional::of);
+    }
     Reading reading = reading();
     Optional<Conclusion> end = conclusion();
     RunInfo info = info();
     String text = text(reading, end);
     return part -> ReportPage.render(info, reading.history(), end, text, directory, part);
+  }
+
+  private Optional<Function<Optional<PagePart>, String>> experimentPages() {
+    Optional<Path> whole = SessionFolders.runOf(directory);
+    var session = whole.stream().mapToInt(any -> SessionFolders.number(directory)).findFirst();
+    return StoredExperiments.in(whole.orElse(directory))
+        .map(StoredExperiments::view)
+        .map(run -> part -> ReportPage.render(run, session, part));
   }
 
   /**
@@ -275,8 +317,9 @@ public final class StoredRun {
    * DB_PASSWORD} is replaced wherever it occurs, unless it has fewer than 6 characters, is a word
    * of at most 8 letters, or equals the value of an ordinary variable.
    *
-   * <p>The faults of one step of a plan, and up to four faults that overlap, are blamed together.
-   * The first rule that applies chooses the {@code suspect}:
+   * <p>A run of experiments names the experiments that failed. In any other run, the faults of one
+   * step of a plan, and up to four faults that overlap, are blamed together. The first rule that
+   * applies chooses the {@code suspect}:
    *
    * <ol>
    *   <li>If the load had met no fault, and the default plan had crashed the first start: no fault,
@@ -298,7 +341,9 @@ public final class StoredRun {
    * @throws UncheckedIOException if a file is deleted while it is being read
    */
   public String text() {
-    return text(reading(), conclusion());
+    return experiments()
+        .map(all -> ExperimentText.render(all.view()))
+        .orElseGet(() -> text(reading(), conclusion()));
   }
 
   /**
@@ -308,6 +353,10 @@ public final class StoredRun {
    * @throws CorruptRunException if a file cannot be read
    */
   public String details() {
+    Optional<StoredExperiments> all = experiments();
+    if (all.isPresent()) {
+      return ExperimentText.detailed(all.get().view());
+    }
     return conclusion()
         .filter(end -> missing(end).isEmpty())
         .map(end -> VerdictText.detailed(info(), history(), end, directory))

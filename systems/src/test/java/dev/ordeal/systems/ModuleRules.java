@@ -24,6 +24,7 @@ abstract class ModuleRules {
       Set.of(
           "checkers.actions.internal",
           "checkers.internal.events",
+          "checkers.internal.experiments",
           "checkers.internal.facts",
           "checkers.internal.finalstate",
           "checkers.internal.judge",

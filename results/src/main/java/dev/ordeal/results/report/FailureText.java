@@ -12,6 +12,7 @@ import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.contents.DataArchives;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.EvidenceText;
 import dev.ordeal.results.report.internal.text.FaultSummary;
@@ -64,13 +65,19 @@ public final class FailureText {
     }
     var screen = new Screen();
     Anomaly first = verdict.anomalies().get(0);
-    headline(screen, info, history, verdict);
+    long operations = Math.max(history.invocations().count(), reportedCount(verdict));
+    headline(
+        screen,
+        info,
+        verdict,
+        " in " + operations + (operations == 1 ? " operation" : " operations"));
     screen.cause(prefix(verdict), first.because());
     var summary = new FaultSummary(info, history);
     var faults = ActiveFaults.of(summary.timeline(), first);
     var diagnosis = NodeDiagnosis.ofStuck(info, history, conclusion, dir);
     boolean isDiagnosed = !diagnosis.lines(NodeDiagnosis.LINES).isEmpty();
-    var suspect = summary.suspect(first);
+    // Only the run to which a session belongs can tell which experiment is to blame.
+    var suspect = summary.suspect(first).filter(any -> SessionFolders.runOf(dir).isEmpty());
     Screen below = below(info, summary, verdict, suspect, faults, isDiagnosed);
     if (dir.equals(VerdictText.NOWHERE)) {
       // Without a stored run, there is no other place to read what limits the verdict.
@@ -85,17 +92,28 @@ public final class FailureText {
         .ifPresent(option -> closing.command("to confirm:  ", option));
     closing.paragraph("data:        ", DataArchives.describe(dir), 2);
     VerdictText.closing(closing, info, conclusion, dir);
-    int under = below.height() + closing.height();
-    int least = OpLines.witness(first, faults, LEAST_WITNESS).size();
-    List<String> clues = diagnosis.lines(LINES - screen.height() - under - least);
-    int room = Math.max(LEAST_WITNESS, LINES - screen.height() - under - clues.size());
-    int needed = OpLines.witness(first, faults, LINES).size();
-    int forWitness = Math.max(Math.min(needed, LEAST_BESIDE_ARGUMENT), room - height(first));
-    screen.all(OpLines.witness(first, faults, Math.min(room, forWitness)));
-    argument(screen, first.argument(), room - Math.min(needed, forWitness));
-    screen.all(clues).all(List.of(below.text().split("\n")));
+    proof(
+        screen,
+        first,
+        faults,
+        diagnosis,
+        LINES - screen.height() - below.height() - closing.height());
+    screen.add(below);
     VerdictText.metrics(screen, conclusion, summary, LINES - closing.height());
     return screen.text() + closing.text();
+  }
+
+  /** Adds the witness, the argument and the diagnosis, in about {@code most} lines. */
+  static void proof(
+      Screen screen, Anomaly anomaly, ActiveFaults faults, NodeDiagnosis diagnosis, int most) {
+    int least = OpLines.witness(anomaly, faults, LEAST_WITNESS).size();
+    List<String> clues = diagnosis.lines(most - least);
+    int room = Math.max(LEAST_WITNESS, most - clues.size());
+    int needed = OpLines.witness(anomaly, faults, LINES).size();
+    int forWitness = Math.max(Math.min(needed, LEAST_BESIDE_ARGUMENT), room - height(anomaly));
+    screen.all(OpLines.witness(anomaly, faults, Math.min(room, forWitness)));
+    argument(screen, anomaly.argument(), room - Math.min(needed, forWitness));
+    screen.all(clues);
   }
 
   private static int height(Anomaly anomaly) {
@@ -178,7 +196,7 @@ public final class FailureText {
   }
 
   /** Adds the meaning and the usual cause of an anomaly, if its name is known. */
-  private static void explain(Screen below, Anomaly anomaly) {
+  static void explain(Screen below, Anomaly anomaly) {
     AnomalyTable.named(anomaly.name())
         .ifPresent(
             kind ->
@@ -203,7 +221,7 @@ public final class FailureText {
   }
 
   /** Adds the headline. The anomaly names move to a second line if both do not fit on one. */
-  private static void headline(Screen screen, RunInfo info, History history, Verdict verdict) {
+  static void headline(Screen screen, RunInfo info, Verdict verdict, String tail) {
     var counts = verdict.counts();
     var kinds = new ArrayList<String>();
     counts.entrySet().stream()
@@ -213,10 +231,9 @@ public final class FailureText {
       int more = counts.size() - KINDS;
       kinds.add("... " + more + (more == 1 ? " more kind" : " more kinds"));
     }
-    long operations = Math.max(history.invocations().count(), reportedCount(verdict));
     String is = " is INVALID:";
     String head = ValueText.escape(info.trial(), Screen.COLUMNS - is.length()) + is;
-    String tail = " in " + operations + (operations == 1 ? " operation" : " operations");
+
     String what = String.join(", ", kinds);
     if (head.length() + 1 + what.length() + tail.length() <= Screen.COLUMNS) {
       screen.line(head + " " + what + tail);

@@ -2,13 +2,18 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.history.History;
+import dev.ordeal.results.internal.contents.SessionFolders;
+import dev.ordeal.results.internal.experiments.ExperimentRun;
 import dev.ordeal.results.report.internal.page.HtmlPage;
 import dev.ordeal.results.report.internal.page.PageData;
+import dev.ordeal.results.report.internal.page.PageExperiments;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
 
 /**
@@ -38,6 +43,7 @@ public final class ReportPage {
           "ask.js",
           "services.js",
           "points.js",
+          "experiments.js",
           "main.js");
 
   private static final HtmlPage PAGE =
@@ -81,6 +87,40 @@ public final class ReportPage {
     var data = new PageData(info, history, conclusion).of(part).plain(text, dir);
     data.put("served", true);
     return PAGE.render(info.trial(), text, data);
+  }
+
+  /**
+   * Returns a report of a run of experiments.
+   *
+   * @param session the session to report; empty for the whole run
+   * @param served the time range that a browser has requested; empty for a file
+   */
+  public static String render(ExperimentRun run, OptionalInt session, Optional<PagePart> served) {
+    String text = ExperimentText.render(run);
+    var pages = new PageExperiments(run);
+    var data =
+        pages.ofSession(
+            session.orElse(run.judge().leadingSession()), text, served.orElse(PagePart.BEST));
+    served.ifPresent(any -> data.put("served", true));
+    return PAGE.render(run.info().trial(), text, session.isPresent() ? data : pages.ofWhole(data));
+  }
+
+  /**
+   * Passes each report of a run of experiments to a consumer, with its file. Reads each session
+   * once.
+   */
+  public static void renderAll(ExperimentRun run, String text, BiConsumer<Path, String> files) {
+    var pages = new PageExperiments(run);
+    int number = run.judge().leadingSession();
+    var leading = pages.ofSession(number, text, PagePart.BEST);
+    for (Path session : SessionFolders.in(run.directory())) {
+      int own = SessionFolders.number(session);
+      var data = own == number ? leading : pages.ofSession(own, text, PagePart.BEST);
+      files.accept(session.resolve(FILE), PAGE.render(run.info().trial(), text, data));
+    }
+    files.accept(
+        run.directory().resolve(FILE),
+        PAGE.render(run.info().trial(), text, pages.ofWhole(leading)));
   }
 
   /** Returns the HTML report of a history file that was checked outside a trial. */

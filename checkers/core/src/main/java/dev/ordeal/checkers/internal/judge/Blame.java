@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * @param detail why the anomalies are not blamed on the experiment that revealed them
  * @param suspect the experiment that must run alone before this is final
  */
-record Blame(
+public record Blame(
     String experiment,
     Session session,
     Attempt attempt,

@@ -96,6 +96,11 @@ public final class ExperimentJudge {
     return List.copyOf(rows);
   }
 
+  /** Returns the experiment that caused each symptom of each session. */
+  public List<Blame> blames() {
+    return List.copyOf(blames);
+  }
+
   /** Returns the experiments whose results need a session in which they run alone. */
   public List<String> unresolved() {
     return List.copyOf(unresolved);

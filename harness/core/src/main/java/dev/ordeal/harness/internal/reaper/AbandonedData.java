@@ -1,5 +1,7 @@
 package dev.ordeal.harness.internal.reaper;
 
+import dev.ordeal.results.RunFolder;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Deletes the nodes' data folders that remain after the test JVM was killed. Normally the reaper, a
@@ -44,9 +47,12 @@ public final class AbandonedData implements Cleanup {
     ReaperHandle.shared().release(AbandonedData.class, data.toAbsolutePath().toString());
   }
 
-  /** Deletes those of the folders that were registered by a JVM that has ended. */
+  /**
+   * Deletes those of the folders that were registered by a JVM that has ended, and likewise the
+   * data of the sessions beside them.
+   */
   public static void sweep(Collection<Path> folders) {
-    for (Path folder : folders) {
+    for (Path folder : folders.stream().flatMap(AbandonedData::withSessions).toList()) {
       if (isAbandoned(folder)) {
         LOG.log(
             Level.INFO,
@@ -57,6 +63,16 @@ public final class AbandonedData implements Cleanup {
           LOG.log(Level.WARNING, folder + " cannot be deleted: " + failure);
         }
       }
+    }
+  }
+
+  private static Stream<Path> withSessions(Path data) {
+    try {
+      return Stream.concat(
+          Stream.of(data),
+          SessionFolders.in(data.resolveSibling("")).stream().map(RunFolder::dataOf));
+    } catch (UncheckedIOException unreadable) {
+      return Stream.of(data);
     }
   }
 

@@ -12,7 +12,6 @@ import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.LossSuspects;
 import dev.ordeal.results.report.internal.diagnosis.WitnessCycle;
-import dev.ordeal.results.report.internal.text.FaultSummary;
 import dev.ordeal.results.report.internal.text.Suspect;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,13 +20,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts anomalies to data for the HTML report: their explanations and their witnesses. */
 final class PageAnomalies {
   /** The maximum number of anomalies in a report. */
-  private static final int MOST = 100;
+  static final int MOST = 100;
 
   private static final int MOST_OPS = 200;
   private static final int WORDS = 2_000;
@@ -39,16 +39,21 @@ final class PageAnomalies {
    * Returns the anomalies as plain data.
    *
    * @param cycles the dependency cycles of the verdict
-   * @param summary the faults that may have caused them
+   * @param blame returns the fault or the experiment that caused an anomaly
    */
   static List<Map<String, @Nullable Object>> of(
-      List<Anomaly> anomalies, List<Cycle> cycles, FaultSummary summary) {
-    return anomalies.stream().limit(MOST).map(anomaly -> one(anomaly, cycles, summary)).toList();
+      List<Anomaly> anomalies,
+      List<Cycle> cycles,
+      FaultTimeline timeline,
+      Function<Anomaly, Optional<Suspect>> blame) {
+    return anomalies.stream()
+        .limit(MOST)
+        .map(anomaly -> one(anomaly, cycles, timeline, blame.apply(anomaly)))
+        .toList();
   }
 
   private static Map<String, @Nullable Object> one(
-      Anomaly anomaly, List<Cycle> cycles, FaultSummary summary) {
-    FaultTimeline timeline = summary.timeline();
+      Anomaly anomaly, List<Cycle> cycles, FaultTimeline timeline, Optional<Suspect> suspect) {
     var suspects = LossSuspects.of(timeline.history(), anomaly, timeline.faults());
     var data = new LinkedHashMap<String, @Nullable Object>();
     data.put("name", ValueText.escape(anomaly.name(), WORDS));
@@ -68,7 +73,7 @@ final class PageAnomalies {
     data.put(
         "suspects",
         suspects.faults().stream().map(fault -> PageOps.micros(fault.began().time())).toList());
-    var suspect = summary.suspect(anomaly);
+
     data.put("culprit", suspect.filter(Suspect::isCulprit).map(Suspect::text).orElse(""));
     data.put("suspect", suspect.filter(one -> !one.isCulprit()).map(Suspect::text).orElse(""));
     data.put("cycle", cycle(anomaly, cycles));

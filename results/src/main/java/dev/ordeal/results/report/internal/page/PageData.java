@@ -6,6 +6,8 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.Blame;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.history.History;
@@ -23,17 +25,20 @@ import dev.ordeal.results.report.internal.text.FaultSummary;
 import dev.ordeal.results.report.internal.text.IsolationText;
 import dev.ordeal.results.report.internal.text.NodeDiagnosis;
 import dev.ordeal.results.report.internal.text.StatisticsText;
+import dev.ordeal.results.report.internal.text.Suspect;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +58,7 @@ public final class PageData {
   private final FaultSummary summary;
   private final List<AppliedFault> faults;
   private PagePart part = PagePart.BEST;
+  private Function<Anomaly, Optional<Suspect>> suspects;
 
   public PageData(RunInfo info, History history, Optional<Conclusion> conclusion) {
     this.info = info;
@@ -61,12 +67,33 @@ public final class PageData {
     this.anomalies = verdict().map(Verdict::anomalies).orElse(List.of());
     this.summary = new FaultSummary(info, history);
     this.faults = summary.timeline().faults();
+    var known = new IdentityHashMap<Anomaly, Optional<Suspect>>();
+    this.suspects = anomaly -> known.computeIfAbsent(anomaly, summary::suspect);
   }
 
   /** Selects the time range whose operations are shown, and returns this object. */
   public PageData of(PagePart requested) {
     part = requested;
     return this;
+  }
+
+  /** Replaces the suspects with the experiments that the judge blames, and returns this object. */
+  PageData blaming(List<Blame> blames) {
+    suspects =
+        anomaly ->
+            blames.stream()
+                .filter(one -> Symptom.of(one.anomalies().get(0)).equals(Symptom.of(anomaly)))
+                .findFirst()
+                .map(one -> Suspect.of(one, summary.timeline()));
+    return this;
+  }
+
+  private List<AppliedFault> blamed() {
+    return anomalies.stream()
+        .limit(PageAnomalies.MOST)
+        .flatMap(one -> suspects.apply(one).stream())
+        .flatMap(one -> one.faults().stream())
+        .toList();
   }
 
   private Optional<Verdict> verdict() {
@@ -105,8 +132,8 @@ public final class PageData {
     data.put("lanes", lanes);
     data.put("operations", operations);
     var cycles = verdict().map(Cycle::in).orElse(List.of());
-    data.put("anomalies", PageAnomalies.of(anomalies, cycles, summary));
-    data.put("faults", PageFaults.of(faults, info.cluster().nodes(), summary::name));
+    data.put("anomalies", PageAnomalies.of(anomalies, cycles, summary.timeline(), suspects));
+    data.put("faults", PageFaults.of(faults, blamed(), info.cluster().nodes(), summary::name));
     data.put("services", PageServices.of(info.cluster(), faults));
     data.put("points", PagePoints.of(summary.timeline(), anomalies).orElse(null));
     data.put("ops", PageOps.of(history, values, shown, held(values, shown, operations)));
@@ -144,21 +171,24 @@ public final class PageData {
     for (Anomaly anomaly : anomalies.stream().limit(MOST_MOMENTS).toList()) {
       Origin.of(history, anomaly).ifPresent(origin -> moments.add(origin.end()));
       moments.add(anomaly.breaks().time());
-      var suspects = LossSuspects.of(history, anomaly, faults);
-      suspects.faults().forEach(fault -> moments.add(fault.began().time()));
+      LossSuspects.of(history, anomaly, faults)
+          .faults()
+          .forEach(fault -> moments.add(fault.began().time()));
     }
     return moments.isEmpty() ? List.of(end / 2) : moments.stream().limit(MOST_MOMENTS).toList();
   }
 
   /** Returns the obligations, the unmet ones first, as rows of name, status, codes and detail. */
-  private List<List<String>> obligations() {
+  List<List<String>> obligations() {
     return verdict().map(Verdict::evidence).orElse(Evidence.none()).obligations().stream()
         .sorted(Comparator.comparing(Obligation::status))
         .map(
             one ->
                 List.of(
                     ValueText.escape(one.name(), WORDS),
-                    one.status().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    one.status() == Obligation.Status.NOT_APPLICABLE
+                        ? "not tested"
+                        : one.status().name().toLowerCase(Locale.ROOT),
                     ValueText.escape(String.join(", ", one.codes()), WORDS),
                     ValueText.message(one.detail(), WORDS)))
         .toList();
@@ -194,7 +224,7 @@ public final class PageData {
   }
 
   /** Returns the evidence of the verdict as pairs of label and text. */
-  private List<List<String>> facts() {
+  List<List<String>> facts() {
     var facts = new ArrayList<List<String>>();
     if (anomalies.isEmpty()) {
       fact(facts, "guarantee", Guarantees.of(info.checker()));

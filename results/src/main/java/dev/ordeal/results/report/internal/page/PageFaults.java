@@ -16,12 +16,15 @@ final class PageFaults {
   private PageFaults() {}
 
   static List<Map<String, @Nullable Object>> of(
-      List<AppliedFault> faults, List<String> nodes, UnaryOperator<String> names) {
-    return faults.stream().map(fault -> one(fault, nodes, names)).toList();
+      List<AppliedFault> faults,
+      List<AppliedFault> blamed,
+      List<String> nodes,
+      UnaryOperator<String> names) {
+    return faults.stream().map(fault -> one(fault, blamed.contains(fault), nodes, names)).toList();
   }
 
   private static Map<String, @Nullable Object> one(
-      AppliedFault fault, List<String> nodes, UnaryOperator<String> names) {
+      AppliedFault fault, boolean isBlamed, List<String> nodes, UnaryOperator<String> names) {
     Op injected = fault.injection();
 
     var data = new LinkedHashMap<String, @Nullable Object>();
@@ -32,6 +35,7 @@ final class PageFaults {
     data.put("to", fault.isHealed() ? PageOps.micros(fault.healed().time()) : null);
     data.put("bit", !fault.isIneffective());
     data.put("nodes", fault.targets().nodes().stream().filter(nodes::contains).distinct().toList());
+    data.put("blamed", isBlamed);
     return data;
   }
 }

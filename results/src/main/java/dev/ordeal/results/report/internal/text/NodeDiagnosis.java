@@ -3,6 +3,7 @@ package dev.ordeal.results.report.internal.text;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
+import dev.ordeal.results.internal.experiments.SessionRun;
 import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.DumpedThread;
 import dev.ordeal.results.report.internal.diagnosis.LastSuccess;
@@ -49,6 +50,14 @@ public final class NodeDiagnosis {
   private final List<Clue> waiting = new ArrayList<>();
 
   private NodeDiagnosis() {}
+
+  /** Returns the diagnosis of a session whose system was stuck; it is empty for any other. */
+  public static NodeDiagnosis ofStuck(SessionRun session) {
+    return session
+        .conclusion()
+        .map(end -> ofStuck(session.info(), session.history(), end, session.directory()))
+        .orElseGet(NodeDiagnosis::new);
+  }
 
   /** Returns the diagnosis of a run whose system was stuck; it is empty for any other run. */
   public static NodeDiagnosis ofStuck(

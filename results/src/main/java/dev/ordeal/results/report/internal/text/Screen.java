@@ -110,6 +110,28 @@ public final class Screen {
     return this;
   }
 
+  /** Adds untrusted text under a label, escaped and wrapped, however long it is. */
+  public Screen lines(String label, String text) {
+    return paragraph(label, text, UNLIMITED);
+  }
+
+  /** Adds texts to be copied, such as code or paths. Each is escaped, and keeps its one line. */
+  public Screen verbatim(String label, List<String> texts) {
+    for (int i = 0; i < texts.size(); i++) {
+      lines.add(
+          INDENT
+              + (i == 0 ? label : " ".repeat(label.length()))
+              + ValueText.escape(texts.get(i), COMMAND));
+    }
+    return this;
+  }
+
+  /** Adds the lines of another screen as they are. */
+  public Screen add(Screen other) {
+    lines.addAll(other.lines);
+    return this;
+  }
+
   public Screen all(List<String> more) {
     more.forEach(this::line);
     return this;

@@ -2,6 +2,8 @@ package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.judge.Blame;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.Op;
@@ -55,6 +57,30 @@ public record Suspect(
                 .allMatch(fault -> text.belongsTo(fault, episode));
     return text.line(episode, later)
         .map(line -> new Suspect(line, isAlone, text.plan(episode), episode.faults()));
+  }
+
+  /**
+   * Returns the experiment that the judge blames, with its faults in the timeline of its session.
+   */
+  public static Suspect of(Blame blame, FaultTimeline timeline) {
+    int from = blame.attempt().position();
+    int to =
+        blame.session().attempts().stream()
+            .mapToInt(ExperimentLog.Attempt::position)
+            .filter(at -> at > from)
+            .min()
+            .orElse(Integer.MAX_VALUE);
+    var faults =
+        timeline.faults().stream()
+            .filter(one -> one.began().position() >= from && one.began().position() < to)
+            .toList();
+    boolean isCertain = blame.detail().isEmpty();
+    return new Suspect(
+        ValueText.escape(
+            blame.experiment() + (isCertain ? "" : ": " + blame.detail()), Integer.MAX_VALUE),
+        isCertain,
+        Optional.empty(),
+        blame.experiment().equals(ExperimentLog.SEQUENCE) ? List.of() : faults);
   }
 
   private static Optional<Suspect> of(FirstStartReport report) {

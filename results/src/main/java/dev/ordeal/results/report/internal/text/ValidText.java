@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class ValidText {
   static final int LINES = 8;
 
-  private record Limit(String label, String text) {}
+  /** A remark that limits a verdict. */
+  public record Limit(String label, String text) {}
 
   private ValidText() {}
 
@@ -28,11 +29,8 @@ public final class ValidText {
       String headline, Conclusion conclusion, FaultSummary summary, String checker, Path dir) {
     Evidence evidence = conclusion.verdict().orElseThrow().evidence();
     List<Limit> limits = limits(evidence, conclusion.suppressed());
-    String checks = subjects(evidence, Kind.CHECK);
-    boolean isWaived = with(evidence, Status.WAIVED).anyMatch(one -> one.kind() == Kind.CHECK);
     var screen = new Screen().line(headline);
-    screen.paragraph(
-        "checked:     ", !checks.isEmpty() ? checks : isWaived ? "nothing" : checker, 1);
+    screen.paragraph("checked:     ", checked(evidence, checker), 1);
     screen.paragraph("tested:      ", tested(evidence, summary), limits.isEmpty() ? 3 : 2);
     int shown = Math.min(limits.size(), LINES - 1 - screen.height());
     for (int i = 0; i < shown; i++) {
@@ -47,7 +45,15 @@ public final class ValidText {
     return screen.text() + "  report:      " + report + more + "\n";
   }
 
-  private static String tested(Evidence evidence, FaultSummary summary) {
+  /** Returns the checks that were decided. */
+  public static String checked(Evidence evidence, String checker) {
+    String checks = subjects(evidence, Kind.CHECK);
+    boolean isWaived = with(evidence, Status.WAIVED).anyMatch(one -> one.kind() == Kind.CHECK);
+    return !checks.isEmpty() ? checks : isWaived ? "nothing" : checker;
+  }
+
+  /** Returns the faults that took effect, and the links that met them. */
+  public static String tested(Evidence evidence, FaultSummary summary) {
     String faults =
         evidence.faults().entrySet().stream()
             .filter(kind -> kind.getValue().bit() > 0)
@@ -76,6 +82,13 @@ public final class ValidText {
       limits.add(new Limit("waived:      ", waived));
     }
     problems.forEach(problem -> limits.add(new Limit("problem:     ", problem)));
+    limits.addAll(remarks(evidence));
+    return limits;
+  }
+
+  /** Returns the notes that limit a verdict and what was not tested, the most important first. */
+  public static List<Limit> remarks(Evidence evidence) {
+    var limits = new ArrayList<Limit>();
     notes(evidence, NoteKind.CRASH).forEach(note -> limits.add(new Limit("note:        ", note)));
     var untested = new ArrayList<>(notes(evidence, NoteKind.UNTESTED));
     with(evidence, Status.NOT_APPLICABLE)

@@ -78,9 +78,10 @@ function offerPart() {
 }
 
 function main() {
-  byId('outcome').textContent = run.outcome.toUpperCase();
-  byId('outcome').classList.add(run.outcome);
-  byId('trial').textContent = run.trial + (run.anomalies.length ? ': ' + run.anomalies[0].name : '');
+  const outcome = run.experiments ? run.experiments.outcome : run.outcome;
+  byId('outcome').textContent = outcome.toUpperCase();
+  byId('outcome').classList.add(outcome);
+  byId('trial').textContent = run.trial + (run.anomalies.length && !run.experiments ? ': ' + run.anomalies[0].name : '');
   lights(byId('reason')).textContent = run.reason;
   describe('facts', run.facts);
   describe('about', Object.entries(run.about));
@@ -112,6 +113,7 @@ function main() {
   listenToTimeline();
   plots.make();
   view.watchers.push(drawTimeline, plots.draw, rest);
+  if (run.experiments) listExperiments(run.experiments);
   redraw();
 }
 

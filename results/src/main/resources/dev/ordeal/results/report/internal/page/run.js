@@ -10,7 +10,7 @@ let Operation;
 /**
  * A fault, from the invocation of its injection until it was healed.
  * @typedef {{f: string, text: string, seen: string, from: number, to: ?number, bit: boolean,
- *   nodes: !Array<string>}}
+ *   blamed: boolean, nodes: !Array<string>}}
  */
 let Fault;
 
@@ -69,6 +69,25 @@ let PointFault;
 let Point;
 
 /**
+ * Where an experiment ran. `anomaly` is a position among those of its session, or negative.
+ * @typedef {{session: number, from: number, to: number, anomaly: number, witness: string, logs: !Array<string>}}
+ */
+let Attempt;
+
+/**
+ * @typedef {{name: string, status: string, reason: string, notes: !Array<string>, command: string,
+ *   accept: !Array<string>, attempt: (!Attempt|undefined)}}
+ */
+let Experiment;
+
+/**
+ * The results of a whole run, or of one session. The rest of the report shows `session`.
+ * @typedef {{outcome: string, summary: string, session: number, isWhole: boolean,
+ *   remarks: !Array<!Array<string>>, rows: !Array<!Experiment>}}
+ */
+let Experiments;
+
+/**
  * The data that PageData computed for the run. Operations and plots are stored in columns.
  * @typedef {{trial: string, outcome: string, reason: string, promise: string, about: !Object<string, string>,
  *   facts: !Array<!Array<string>>, text: string, end: number, nodes: !Array<string>, clientsAt: !Array<string>,
@@ -84,7 +103,7 @@ let Point;
  *   recovery: !Array<{what: string, fault: string, at: number, after: number}>,
  *   roles: !Object<string, !Array<!Array<?>>>, logs: !Object<string, !Array<!Array<?>>>, test: ?{name: string, text: string},
  *   clues: !Array<!Array<string>>, obligations: !Array<!Array<string>>,
- *   diagram: ?Diagram, served: (boolean|undefined)}}
+ *   diagram: ?Diagram, experiments: (!Experiments|undefined), served: (boolean|undefined)}}
  */
 let Run;
 

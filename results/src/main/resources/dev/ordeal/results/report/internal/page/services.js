@@ -6,8 +6,11 @@ function listServices() {
     if (!faults.length) return html('td', {});
     const confirmed = faults.filter((fault) => fault.bit).length;
     const title = faults.map((fault) => fault.seen).join('\n');
-    return html('td', {}, html('span', {class: 'cell ' + (confirmed ? 'valid' : 'inconclusive'), title},
-      confirmed + ' of ' + faults.length));
+    const isBlamed = faults.some((fault) => fault.blamed);
+    // Only a valid run shows that the system survived a fault.
+    const kind = isBlamed ? ' invalid' : !confirmed ? ' inconclusive' : run.outcome === 'valid' ? ' valid' : '';
+    return html('td', {}, html('span', {class: 'cell' + kind, title},
+      (isBlamed ? '✗ ' : '') + confirmed + ' of ' + faults.length));
   };
   const row = (one) => {
     const met = one.faults.map((at) => run.faults[at]);

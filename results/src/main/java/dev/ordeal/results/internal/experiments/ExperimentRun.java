@@ -1,0 +1,38 @@
+package dev.ordeal.results.internal.experiments;
+
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.Outcome;
+import dev.ordeal.results.run.RunInfo;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * A run of experiments, as its texts and reports need it.
+ *
+ * @param conclusion empty if the run was killed or is still running
+ * @param damage what has become of a file on which the conclusion rests
+ * @param sessions reads a session by its number, anew at each call
+ */
+public record ExperimentRun(
+    RunInfo info,
+    ExperimentJudge judge,
+    Optional<Conclusion> conclusion,
+    Optional<String> damage,
+    Path directory,
+    IntFunction<SessionRun> sessions) {
+  /** Returns the stored verdict, or else that of the sessions that have ended. */
+  public Verdict verdict() {
+    return conclusion.flatMap(Conclusion::verdict).orElseGet(judge::verdict);
+  }
+
+  /** Returns the outcome as a listing names it. Only a violation survives damage. */
+  public String outcome() {
+    return conclusion
+        .map(Conclusion::outcome)
+        .map(one -> damage.isPresent() && one != Outcome.INVALID ? "incomplete" : one.word())
+        .orElse("unfinished");
+  }
+}

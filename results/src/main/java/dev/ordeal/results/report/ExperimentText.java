@@ -1,0 +1,245 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.SuspiciousEndings;
+import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.judge.VerdictPolicy;
+import dev.ordeal.checkers.internal.timeline.Crash;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.history.History;
+import dev.ordeal.results.internal.contents.DataArchives;
+import dev.ordeal.results.internal.environment.ShellSyntax;
+import dev.ordeal.results.internal.experiments.ExperimentRun;
+import dev.ordeal.results.internal.experiments.SessionRun;
+import dev.ordeal.results.report.internal.text.ActiveFaults;
+import dev.ordeal.results.report.internal.text.EvidenceText;
+import dev.ordeal.results.report.internal.text.FailureGroup;
+import dev.ordeal.results.report.internal.text.FaultSummary;
+import dev.ordeal.results.report.internal.text.ListLimits;
+import dev.ordeal.results.report.internal.text.NodeDiagnosis;
+import dev.ordeal.results.report.internal.text.RowText;
+import dev.ordeal.results.report.internal.text.Screen;
+import dev.ordeal.results.report.internal.text.Suspect;
+import dev.ordeal.results.report.internal.text.ValidText;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/**
+ * Formats the results of a run of experiments for the console. The verdict fits one screen, unless
+ * its distinct failures, acceptances and exclusions need more.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public final class ExperimentText {
+  private static final int ALL = 10_000;
+  private static final int REASON_WIDTH = 200;
+
+  /** The number of lines that a witness keeps, however many failures follow it. */
+  private static final int LEAST_PROOF = 6;
+
+  private ExperimentText() {}
+
+  /** Returns the one line that announces a result, without a line break. */
+  public static String line(ExperimentRow row) {
+    String reason = RowText.reason(row).lines().findFirst().orElse("");
+    String status = RowText.status(row.status());
+    return "  %-12s %7s  %s%s"
+        .formatted(
+            row.status().compareTo(Status.ACCEPTED) > 0 ? status.toUpperCase(Locale.ROOT) : status,
+            row.attempt()
+                .map(one -> String.format(Locale.ROOT, "%.1f s", one.duration().toMillis() / 1e3))
+                .orElse(""),
+            ValueText.escape(row.name(), ALL),
+            reason.isEmpty() ? "" : " (" + ValueText.message(reason, REASON_WIDTH) + ")");
+  }
+
+  /** Returns the verdict text. */
+  public static String render(ExperimentRun run) {
+    return render(run, FailureGroup.NAMED);
+  }
+
+  /** Returns the verdict text with all notes and statistics, followed by the whole list. */
+  public static String detailed(ExperimentRun run) {
+    return run.judge().rows().stream()
+        .map(row -> line(row) + "\n")
+        .collect(Collectors.joining("", render(run, ALL) + "\n", ""));
+  }
+
+  /** Returns the result of one experiment, with its own witnesses and commands. */
+  public static String of(ExperimentRun run, ExperimentRow row) {
+    var screen = new Screen();
+    if (row.status() == Status.FAILED) {
+      FailureGroup.of(row, run.judge())
+          .forEach(group -> addProven(screen, run, group, ALL, FailureText.LINES));
+    } else {
+      var own =
+          VerdictPolicy.findings(run.verdict()).stream()
+              .filter(gap -> gap.text().equals(row.detail()))
+              .toList();
+      ListLimits.addUndecided(screen, List.of(row), own, ALL);
+      ListLimits.addNotes(screen, List.of(row), ALL);
+    }
+    addReport(screen, run);
+    return ValueText.escape(row.name(), ALL)
+        + (row.status() == Status.FAILED ? " " : " is ")
+        + RowText.status(row.status()).toUpperCase(Locale.ROOT)
+        + "\n"
+        + screen.text();
+  }
+
+  private static String render(ExperimentRun run, int most) {
+    var screen = new Screen();
+    addHeadline(screen, run);
+    run.conclusion().ifPresent(end -> screen.cause("", end.message()));
+    var groups = FailureGroup.in(run.judge());
+    var below = new Screen();
+    for (FailureGroup group : groups.stream().skip(1).toList()) {
+      below.paragraph("", group.symptom() + ": " + group.anomaly().because(), most);
+      group.addTo(below, most);
+    }
+    below.lines("results:     ", RowText.counts(run.judge().rows()));
+    addLimits(below, run, most);
+    if (groups.isEmpty() || most == ALL) {
+      addEvidence(below, run, most);
+    }
+    addClosing(below, run, most);
+    if (!groups.isEmpty()) {
+      int room = FailureText.LINES - (most == ALL ? 0 : screen.height() + below.height());
+      addProven(screen, run, groups.get(0), most, room);
+    }
+    return screen.add(below).text();
+  }
+
+  private static void addHeadline(Screen screen, ExperimentRun run) {
+    String coverage =
+        RowText.coverage(run.judge().rows())
+            + run.judge().log().shard().map(shard -> " (shard " + shard.text() + ")").orElse("");
+    if (run.conclusion().filter(end -> end.outcome() == Outcome.INVALID).isPresent()) {
+      FailureText.headline(screen, run.info(), run.verdict(), "; " + coverage);
+      return;
+    }
+    boolean hasFailed = run.conclusion().filter(end -> end.verdict().isEmpty()).isPresent();
+    String head =
+        ValueText.escape(run.info().trial(), VerdictText.TRIAL_WIDTH)
+            + (hasFailed ? " " : " is ")
+            + run.outcome().toUpperCase(Locale.ROOT).replace('-', ' ')
+            + ": "
+            + coverage;
+    String tail =
+        run.conclusion()
+            .map(
+                end ->
+                    FailureText.reportedCount(run.verdict())
+                        + " operations, "
+                        + Duration.between(run.info().started(), end.ended()).toSeconds()
+                        + " s")
+            .orElse("killed or still running");
+    String whole = head + ", " + tail;
+    screen.all(whole.length() <= Screen.COLUMNS ? List.of(whole) : List.of(head, "  " + tail));
+  }
+
+  /** Adds a group with its witness, in about {@code room} lines. */
+  private static void addProven(
+      Screen screen, ExperimentRun run, FailureGroup group, int most, int room) {
+    int end = screen.height() + room;
+    Anomaly anomaly = group.anomaly();
+    SessionRun session = run.sessions().apply(group.blame().session().number());
+    FaultTimeline timeline = new FaultSummary(session.info(), session.history()).timeline();
+    var diagnosis = NodeDiagnosis.ofStuck(session);
+    screen.cause("", group.symptom() + ": " + anomaly.because());
+    var below = new Screen();
+    below.paragraph(
+        "hint:        ",
+        Suspect.of(group.blame(), timeline).hint(anomaly, session.info().cluster().services()),
+        2);
+    // A client that reports wrong completion types can make a correct system look buggy.
+    SuspiciousEndings.of(session.history()).stream()
+        .limit(1)
+        .forEach(note -> below.cause("note:        ", note));
+    Crash.sentences(Crash.in(timeline)).forEach(note -> below.cause("note:        ", note));
+    group.addTo(below, most);
+    FailureText.proof(
+        screen,
+        anomaly,
+        ActiveFaults.of(timeline, anomaly),
+        diagnosis,
+        Math.max(LEAST_PROOF, end - screen.height() - below.height()));
+    var explanation = new Screen();
+    FailureText.explain(explanation, anomaly);
+    if (screen.height() + explanation.height() + below.height() <= end) {
+      screen.add(explanation);
+    }
+    screen.add(below);
+  }
+
+  private static void addLimits(Screen screen, ExperimentRun run, int most) {
+    List<ExperimentRow> rows = run.judge().rows();
+    var findings =
+        run.conclusion()
+            .flatMap(Conclusion::verdict)
+            .map(VerdictPolicy::findings)
+            .orElse(List.of());
+    ListLimits.addUndecided(screen, rows, findings, most);
+    if (run.conclusion().filter(end -> end.outcome() == Outcome.INCONCLUSIVE).isPresent()) {
+      screen.all(
+          NodeDiagnosis.ofStuck(run.sessions().apply(run.judge().leadingSession()))
+              .lines(NodeDiagnosis.LINES));
+    }
+    ListLimits.addNotRun(screen, rows, most);
+    ListLimits.exceptions(run.judge(), run.verdict().evidence())
+        .forEach(one -> screen.lines("%-13s".formatted(one.get(0) + ":"), one.get(1)));
+    ListLimits.addNotes(screen, rows, most);
+  }
+
+  private static void addEvidence(Screen screen, ExperimentRun run, int most) {
+    Evidence evidence = run.verdict().evidence();
+    var summary = new FaultSummary(run.info(), History.of(List.of()));
+    if (run.conclusion().filter(end -> end.outcome() == Outcome.VALID).isPresent()) {
+      screen.paragraph("checked:     ", ValidText.checked(evidence, run.info().checker()), most);
+      screen.paragraph("tested:      ", ValidText.tested(evidence, summary), most);
+    }
+    var remarks = ValidText.remarks(evidence);
+    remarks.stream().limit(most).forEach(one -> screen.paragraph(one.label(), one.text(), most));
+    ListLimits.addRest(screen, remarks.size() - most);
+    if (most == ALL && !evidence.operations().isEmpty()) {
+      evidence.notes().stream()
+          .filter(note -> evidence.kindOf(note) == Evidence.NoteKind.OBSERVATION)
+          .forEach(note -> screen.cause("note:        ", note));
+      screen.lines("operations:  ", EvidenceText.operations(evidence));
+      screen.lines("faults:      ", summary.text(evidence));
+    }
+  }
+
+  private static void addClosing(Screen screen, ExperimentRun run, int most) {
+    run.damage()
+        .ifPresent(
+            damage -> screen.cause("problem:     ", damage + "; the verdict is unverifiable"));
+    var problems = run.conclusion().map(Conclusion::suppressed).orElse(List.of());
+    problems.stream().limit(most).forEach(problem -> screen.cause("problem:     ", problem));
+    ListLimits.addRest(screen, problems.size() - most);
+    if (most == ALL || run.conclusion().filter(end -> end.outcome() == Outcome.VALID).isEmpty()) {
+      screen.paragraph("data:        ", DataArchives.describe(run.directory()), 2);
+      screen.command("reproduce:   ", run.judge().log().command());
+    }
+    addReport(screen, run);
+  }
+
+  private static void addReport(Screen screen, ExperimentRun run) {
+    if (run.conclusion().isPresent()) {
+      screen.verbatim(
+          "report:      ", List.of(run.directory().resolve(ReportPage.FILE).toString()));
+    } else {
+      screen.command(
+          "to check:    ",
+          "ordeal recheck " + ShellSyntax.local().quote(run.directory().toString()));
+    }
+  }
+}
