@@ -81,7 +81,7 @@ public final class Journal implements AutoCloseable {
     if (broken != null) {
       throw failure(broken);
     }
-    encoder.append(op.index() == Op.UNPLACED ? op.withIndex(added) : op);
+    encoder.appendCompactly(op.index() == Op.UNPLACED ? op.withIndex(added) : op);
     added++;
   }
 

@@ -37,6 +37,11 @@ final class Arena {
   static final byte LONGS = 8;
 
   /**
+   * The number of a result that is kept as an object, which shares most items with an earlier one.
+   */
+  static final byte SHARED = 9;
+
+  /**
    * The maximum size of a list that is decoded lazily, by skipping the items before the wanted one.
    */
   static final int SHORT = 4;
@@ -49,7 +54,10 @@ final class Arena {
 
   private final String[] strings;
 
-  Arena(byte[] bytes, String[] strings) {
+  private final List<Object> shared;
+
+  Arena(byte[] bytes, String[] strings, List<Object> shared) {
+    this.shared = shared;
     this.bytes = bytes;
     this.strings = strings;
   }
@@ -76,6 +84,7 @@ final class Arena {
       case LONG -> signed(cursor);
       case DOUBLE -> Double.longBitsToDouble(fixed(cursor));
       case STRING -> strings[(int) unsigned(cursor)];
+      case SHARED -> shared.get((int) unsigned(cursor));
       case LIST -> list(cursor, isView);
       case MAP -> map(cursor, isView);
       case LONGS -> isView ? longs(cursor) : PlainData.list(longs(cursor).toArray());
@@ -283,6 +292,8 @@ final class Arena {
   }
 
   boolean sameAs(Arena that) {
-    return Arrays.equals(bytes, that.bytes) && Arrays.equals(strings, that.strings);
+    return Arrays.equals(bytes, that.bytes)
+        && Arrays.equals(strings, that.strings)
+        && shared.equals(that.shared);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class ArenaWriter {
   private static final int SPARE = 32;
 
   private final Map<String, Integer> numbers = new HashMap<>();
+  private final List<Object> shared = new ArrayList<>();
   private String[] strings = new String[16];
   private byte[] bytes = new byte[1024];
   private int size;
@@ -71,6 +73,13 @@ public final class ArenaWriter {
     }
   }
 
+  /** Writes a reference to the whole value of an op. */
+  void writeShared(List<?> value) {
+    put(Arena.SHARED);
+    unsigned(shared.size());
+    shared.add(value);
+  }
+
   /** Writes a whole number. */
   public void writeLong(long number) {
     put(Arena.LONG);
@@ -117,14 +126,14 @@ public final class ArenaWriter {
 
   /** Decodes the value at a position, and the error that follows it, as those of an op. */
   public Op read(int at, long time, int process, Op.Type type, String f) {
-    var arena = new Arena(bytes, strings);
+    var arena = new Arena(bytes, strings, shared);
     var cursor = new Arena.Cursor(at);
     return new Op(Op.UNPLACED, time, process, type, f, arena.read(cursor), arena.read(cursor));
   }
 
   /** Returns the error that follows the value at a position. */
   @Nullable Object error(int at) {
-    var arena = new Arena(bytes, strings);
+    var arena = new Arena(bytes, strings, shared);
     return arena.read(new Arena.Cursor(arena.next(at)));
   }
 
@@ -199,6 +208,8 @@ public final class ArenaWriter {
 
   Arena finish() {
     return new Arena(
-        Arrays.copyOf(bytes, size + Long.BYTES), Arrays.copyOf(strings, numbers.size()));
+        Arrays.copyOf(bytes, size + Long.BYTES),
+        Arrays.copyOf(strings, numbers.size()),
+        List.copyOf(shared));
   }
 }

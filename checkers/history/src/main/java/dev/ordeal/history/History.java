@@ -256,7 +256,9 @@ public final class History implements Iterable<Op> {
 
   /** Returns the {@code ok} completions of the client operations of function {@code f}. */
   public Stream<Op> oks(String f) {
-    return clientOps().filter(op -> op.type() == Type.OK && op.f().equals(f));
+    return IntStream.range(0, size())
+        .filter(at -> type(at) == Type.OK && f(at).equals(f))
+        .mapToObj(this::get);
   }
 
   /** Returns the last op of any process that has the given type and function, if there is one. */

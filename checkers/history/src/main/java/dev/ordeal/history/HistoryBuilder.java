@@ -3,6 +3,7 @@ package dev.ordeal.history;
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ public final class HistoryBuilder {
   private final OpenNemesisOps nemesis = new OpenNemesisOps();
   private final BitSet ofNemesis = new BitSet();
 
+  private final LongResults results = new LongResults();
   private int size;
   private long[] times;
   private int[] processes;
@@ -62,7 +64,11 @@ public final class HistoryBuilder {
     }
     int f = arena.number(op.f());
     int at = arena.size();
-    arena.write(op.value());
+    if (LongResults.isLong(op)) {
+      writeLongResult(op.withIndex(size));
+    } else {
+      arena.write(op.value());
+    }
     arena.write(op.error());
     if (op.isNemesis() && partner < 0) {
       nemesis.add(size, op);
@@ -73,6 +79,17 @@ public final class HistoryBuilder {
     at = partner < 0 ? at : arena.once(at, values[partner]);
     append(op.time(), op.process(), op.type(), op.cause(), f, partner, at);
     return this;
+  }
+
+  private void writeLongResult(Op result) {
+    var shared = results.delta(result).map(delta -> expanded(result.f(), delta));
+    shared.ifPresentOrElse(arena::writeShared, () -> arena.write(result.value()));
+    results.add(shared.map(result::withValue).orElse(result));
+  }
+
+  /** Returns the value of a function's next result. */
+  List<?> expanded(String f, Delta delta) {
+    return results.apply(f, delta);
   }
 
   /** Appends an op whose value and error are in the arena already, at the given position. */

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class JsonLineEncoder {
 
   private byte[] buffer = new byte[512];
   private int size;
+  private final LongResults results = new LongResults();
 
   /** Creates an encoder with a small buffer, which grows as needed. */
   public JsonLineEncoder() {}
@@ -48,6 +50,22 @@ public final class JsonLineEncoder {
 
   /** Appends one op as a line to the bytes that {@link #take} returns. */
   public void append(Op op) {
+    append(op, Optional.empty());
+  }
+
+  /**
+   * Appends the next op of a history, with a {@link Delta} instead of its value if that is shorter.
+   */
+  public void appendCompactly(Op op) {
+    if (LongResults.isLong(op)) {
+      append(op, results.delta(op));
+      results.add(op);
+    } else {
+      append(op);
+    }
+  }
+
+  private void append(Op op, Optional<Delta> delta) {
     ascii("{\"index\":");
     number(op.index());
     ascii(",\"time\":");
@@ -62,7 +80,10 @@ public final class JsonLineEncoder {
           case INFO -> ",\"type\":\"info\",\"f\":";
         });
     string(op.f());
-    if (op.value() != null) {
+    if (delta.isPresent()) {
+      ascii(",\"" + Delta.FIELD + "\":");
+      any(delta.get().fields());
+    } else if (op.value() != null) {
       ascii(",\"value\":");
       any(op.value());
     }

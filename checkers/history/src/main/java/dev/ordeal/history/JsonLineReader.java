@@ -127,7 +127,7 @@ final class JsonLineReader {
     }
     Op op = decoder.op(line, line.length).orElse(null);
     if (op == null) {
-      op = op(line);
+      op = op(expanded(fields(line), builder));
     }
     if (op.index() != Op.UNPLACED && op.index() != builder.size()) {
       throw new MalformedHistoryException(
@@ -143,10 +143,25 @@ final class JsonLineReader {
     builder.add(op);
   }
 
-  private static Op op(byte[] line) throws NoJsonException {
+  private static Map<String, @Nullable Object> expanded(
+      Map<String, @Nullable Object> fields, HistoryBuilder builder) {
+    if (fields.containsKey(Delta.FIELD)) {
+      Delta delta =
+          Delta.in(fields.remove(Delta.FIELD))
+              .filter(any -> !fields.containsKey("value"))
+              .orElseThrow(
+                  () ->
+                      new MalformedHistoryException(
+                          "a delta must have a base and parts, and replaces the value"));
+      fields.put("value", builder.expanded(String.valueOf(fields.get("f")), delta));
+    }
+    return fields;
+  }
+
+  private static Map<String, @Nullable Object> fields(byte[] line) throws NoJsonException {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
-      return op(StrictJson.object(text, PlainData.MAX_DEPTH + 1));
+      return StrictJson.object(text, PlainData.MAX_DEPTH + 1);
     } catch (CharacterCodingException e) {
       throw new NoJsonException("not UTF-8");
     } catch (EOFException e) {

@@ -14,8 +14,10 @@ import java.util.Optional;
  * {"index":7,"time":4012000000,"process":3,"type":"ok","f":"acquire","value":{"token":17}}
  * </pre>
  *
- * Times are in nanoseconds, process -1 is the nemesis, and a null value or error is omitted. The
- * input may be untrusted, so parsing is strict and bounded by {@link Limits}.
+ * Times are in nanoseconds, process -1 is the nemesis, and a null value or error is omitted. A
+ * stored run may have a long result as a {@code delta} from the previous one, which this class
+ * reads but never writes. The input may be untrusted, so parsing is strict and bounded by {@link
+ * Limits}.
  */
 public final class JsonLines {
 

@@ -33,6 +33,7 @@ final class Outline {
 
   static long of(Arena arena, int at) {
     return switch (arena.at(at)) {
+      case Arena.SHARED -> NONE;
       case Arena.MAP -> ofMap(arena, at + 1);
       case Arena.LONGS -> OF_LONG_LIST | 1 << Arena.LONG;
       case Arena.LIST ->

@@ -115,7 +115,10 @@ public final class PlainData {
       return longs.behind(first).map(rest -> rest);
     }
     boolean matches =
-        list.size() >= beginning.size() && list.subList(0, beginning.size()).equals(beginning);
+        list instanceof ChunkedList whole && beginning instanceof ChunkedList prefix
+            ? whole.startsWith(prefix)
+            : list.size() >= beginning.size()
+                && list.subList(0, beginning.size()).equals(beginning);
     return matches ? Optional.of(list.subList(beginning.size(), list.size())) : Optional.empty();
   }
 
@@ -132,7 +135,7 @@ public final class PlainData {
     return checked(deepest) + 1;
   }
 
-  private static int depth(@Nullable Object item) {
+  static int depth(@Nullable Object item) {
     // A failing test for an interface is slow, so the common scalars are excluded first.
     boolean isScalar = item instanceof Long || item instanceof String;
     return !isScalar && item instanceof Plain plain ? plain.depth() : 0;

@@ -1,5 +1,6 @@
 package dev.ordeal.history.formats.internal.readers;
 
+import dev.ordeal.history.Delta;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
@@ -10,7 +11,10 @@ import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -177,10 +181,34 @@ public final class OpForms implements EdnReader.Items {
       }
     }
     round(map);
-    records.addMap(line, map, null);
+    int size = tape.size();
+    records.addMap(line, isJson ? expanded(map) : map, null);
     if (isOwn) {
-      checkIndex(records.fields().at(Meaning.INDEX));
+      checkIndex(tape.find(map, "index"));
     }
+    tape.truncate(size);
+  }
+
+  /** Returns the position of a record, or of a copy that has the value instead of its delta. */
+  private int expanded(int map) {
+    Delta delta = Delta.in(tape.object(tape.find(map, Delta.FIELD))).orElse(null);
+    if (delta == null) {
+      return map;
+    } else if (!isOwn) {
+      throw new MalformedHistoryException(
+          "a stored history with deltas must not be edited: run ordeal convert on it first");
+    }
+    var fields =
+        new LinkedHashMap<Object, @Nullable Object>(
+            (Map<?, ?>) Objects.requireNonNull(tape.object(map)));
+    var ops = records.importer().ops();
+    long base = ops.size() - count + delta.base();
+    boolean isKnown = base >= 0 && base < ops.size() && ops.f((int) base).equals(fields.get("f"));
+    fields.remove(Delta.FIELD);
+    fields.put("value", delta.appliedTo(isKnown ? ops.op((int) base, 0).value() : null));
+    int copy = tape.size();
+    tape.add(fields);
+    return copy;
   }
 
   private boolean beginsWithOwnFields(int map) {
