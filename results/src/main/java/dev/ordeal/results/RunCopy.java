@@ -1,6 +1,9 @@
 package dev.ordeal.results;
 
+import dev.ordeal.results.internal.contents.SessionFolders;
 import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.run.CorruptRunException;
+import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,7 +21,7 @@ import java.util.UUID;
 final class RunCopy {
   /** The files that make up a run, in the order in which they are copied, after all others. */
   static final List<String> ESSENTIAL =
-      List.of(RunFolder.HISTORY, RunFolder.VERDICT, RunFolder.INFO);
+      List.of(SessionFolders.LOG, RunFolder.HISTORY, RunFolder.VERDICT, RunFolder.INFO);
 
   private RunCopy() {}
 
@@ -27,9 +30,32 @@ final class RunCopy {
    * equal, or if {@code part} is a copy that was taken before the run ended or was cut short.
    */
   static boolean covers(Path run, Path part) throws IOException {
-    return covers(run, part, RunFolder.INFO, false)
+    for (Path session : SessionFolders.in(part)) {
+      Path own = SessionFolders.of(run, SessionFolders.number(session));
+      if (!covers(own, session, RunFolder.VERDICT, false)
+          || !covers(own, session, RunFolder.HISTORY, true)) {
+        return false;
+      }
+    }
+    return (covers(run, part, RunFolder.INFO, false) || isEarlierState(part, run))
+        && (Files.exists(run.resolve(SessionFolders.LOG))
+            || !Files.exists(part.resolve(SessionFolders.LOG)))
         && covers(run, part, RunFolder.VERDICT, false)
         && covers(run, part, RunFolder.HISTORY, true);
+  }
+
+  /** A run of experiments completes its run.json only when it ends. */
+  private static boolean isEarlierState(Path part, Path run) {
+    if (SessionFolders.in(run).isEmpty() || Files.exists(part.resolve(RunFolder.VERDICT))) {
+      return false;
+    }
+    try {
+      RunInfo early = StoredRun.open(part).info();
+      RunInfo late = StoredRun.open(run).info();
+      return early.started().equals(late.started()) && early.again().equals(late.again());
+    } catch (NoSuchRunException | CorruptRunException unreadable) {
+      return false;
+    }
   }
 
   private static boolean covers(Path run, Path part, String name, boolean mayGrow)
@@ -57,6 +83,11 @@ final class RunCopy {
    * run covers the directory after every step, so the next merge completes an interrupted copy.
    */
   static void copy(Path run, Path target) throws IOException {
+    for (Path session : SessionFolders.in(run)) {
+      copy(
+          session,
+          Files.createDirectories(SessionFolders.of(target, SessionFolders.number(session))));
+    }
     List<Path> files;
     try (var all = Files.list(run)) {
       files =

@@ -1,5 +1,6 @@
 package dev.ordeal.results;
 
+import dev.ordeal.results.internal.contents.SessionFolders;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
@@ -212,12 +213,12 @@ public final class RunMerge {
     @Override
     public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
       Path parent = directory.getParent();
-      boolean isData =
-          directory.endsWith(RunFolder.DATA)
+      boolean isPart =
+          (directory.endsWith(RunFolder.DATA) || directory.endsWith(SessionFolders.SESSIONS))
               && !directory.equals(top)
               && parent != null
               && (isTimed(parent) || info(parent).isPresent());
-      if (isData) {
+      if (isPart) {
         return FileVisitResult.SKIP_SUBTREE;
       }
       if (isRun(directory)) {

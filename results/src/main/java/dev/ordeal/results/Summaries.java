@@ -43,7 +43,14 @@ final class Summaries {
 
   private static RunSummary of(
       String trial, String time, StoredRun run, RunInfo info, Optional<Conclusion> conclusion) {
-    Optional<Verdict> verdict = conclusion.flatMap(Conclusion::verdict);
+    Optional<Verdict> verdict =
+        conclusion
+            .flatMap(Conclusion::verdict)
+            .or(
+                () ->
+                    StoredExperiments.in(run.directory())
+                        .map(all -> all.judge().verdict())
+                        .filter(soFar -> !soFar.anomalies().isEmpty()));
     Optional<Evidence> evidence =
         verdict.map(Verdict::evidence).filter(reported -> !reported.operations().isEmpty());
     History history = evidence.isPresent() ? History.builder().build() : run.history();

@@ -1,11 +1,14 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.PrintedOps;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -61,13 +64,20 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
       description = "Omit the operations that were invoked after this time.")
   private long to = Long.MAX_VALUE;
 
+  @Option(
+      names = "--experiment",
+      paramLabel = "NAME",
+      description =
+          "Print only the operations of this experiment, from the history of its session.")
+  private @Nullable String experiment;
+
   @Override
   public Integer call() {
     if (from > to) {
       throw wrong("--from must not be later than --to: swap them");
     }
     StoredRun run = run();
-    Reading reading = run.reading();
+    Reading reading = (experiment == null ? run : narrowedTo(experiment, run)).reading();
     History history = reading.history();
     requireSelectable(history);
     List<Op> ops =
@@ -82,6 +92,30 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
     reading.torn().ifPresent(torn -> out().println("# " + torn));
     out().flush();
     return ExitCode.of(run.conclusion());
+  }
+
+  /** Limits the time range to an experiment, and returns its session. */
+  private StoredRun narrowedTo(String name, StoredRun run) {
+    var all =
+        StoredExperiments.in(run.directory())
+            .orElseThrow(() -> wrong("this run has no experiments: omit --experiment"));
+    ExperimentRow row =
+        all.judge().rows().stream()
+            .filter(one -> one.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () -> wrong("there is no experiment \"" + name + "\": ordeal show lists them"));
+    var attempt =
+        row.attempt().orElseThrow(() -> wrong("the experiment \"" + name + "\" was not run"));
+    from = Math.max(from, attempt.start().toNanos());
+    to =
+        all.log().sessions().stream()
+            .filter(one -> one.number() == row.session())
+            .flatMap(one -> one.attempts().stream())
+            .filter(one -> one.position() > attempt.position())
+            .mapToLong(one -> one.start().toNanos() - 1)
+            .reduce(to, Math::min);
+    return StoredRun.open(SessionFolders.of(run.directory(), row.session()));
   }
 
   private void requireSelectable(History history) {

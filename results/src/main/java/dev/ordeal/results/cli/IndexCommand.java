@@ -57,7 +57,7 @@ final class IndexCommand implements Callable<Integer> {
     Path page = folder.resolve(ReportPage.FILE);
     try {
       if (!Files.exists(page)) {
-        PageFile.write(page, StoredRun.open(folder).page());
+        PageFile.writeAll(StoredRun.open(folder));
       }
     } catch (CorruptRunException unreadable) {
       // The index lists the run as corrupt.

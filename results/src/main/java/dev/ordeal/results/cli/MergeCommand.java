@@ -8,6 +8,7 @@ import dev.ordeal.results.report.ValueText;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -27,8 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "merge",
     description =
-        "Copies the runs of other stores into this one, for example to combine the shards of a seed"
-            + " sweep.",
+        "Copies the runs of other stores into this one, and checks that no shard of a list of"
+            + " experiments is missing.",
     mixinStandardHelpOptions = true)
 final class MergeCommand implements Callable<Integer> {
   private static final int WIDTH = 2_000;
@@ -52,14 +53,26 @@ final class MergeCommand implements Callable<Integer> {
     }
     RunStore store = Objects.requireNonNull(main).store();
     int code = ExitCode.VALID;
+    var merged = new HashSet<Path>();
     for (Path other : others) {
-      code = Math.max(code, merge(other, store, command.getOut(), command.getErr()));
+      List<Entry> entries = RunMerge.into(store, other);
+      entries.stream()
+          .filter(one -> one.result() != Result.LEFT_OUT)
+          .forEach(one -> merged.add(Path.of(one.detail())));
+      code = Math.max(code, report(other, entries, store, command.getOut(), command.getErr()));
+    }
+    for (ShardAudit audit : ShardAudit.of(merged, store)) {
+      command.getOut().println(ValueText.escape(audit.summary(), WIDTH));
+      for (String problem : audit.problems()) {
+        command.getErr().println("  " + ValueText.escape(problem, WIDTH));
+        code = Math.max(code, ExitCode.UNKNOWN);
+      }
     }
     return code;
   }
 
-  private static int merge(Path other, RunStore store, PrintWriter out, PrintWriter err) {
-    List<Entry> entries = RunMerge.into(store, other);
+  private static int report(
+      Path other, List<Entry> entries, RunStore store, PrintWriter out, PrintWriter err) {
     if (entries.isEmpty()) {
       err.println(
           other

@@ -1,5 +1,8 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.report.ReportPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +18,14 @@ final class PageFile {
     } catch (IOException e) {
       throw new UncheckedIOException("the HTML report cannot be written: " + e, e);
     }
+  }
+
+  /** Writes the report into the directory of a run, and those of its sessions into theirs. */
+  static void writeAll(StoredRun run) {
+    StoredExperiments.in(run.directory())
+        .ifPresentOrElse(
+            StoredExperiments::writeReports,
+            () -> write(run.directory().resolve(ReportPage.FILE), run.page()));
   }
 
   /** Returns whether two paths lead to one regular file. */

@@ -1,11 +1,13 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
+import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.internal.recheck.ReplacedVerdicts;
 import dev.ordeal.results.report.PhaseText;
 import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.ExperimentJson;
 import dev.ordeal.results.run.Json;
 import dev.ordeal.results.run.RunJson;
 import java.util.LinkedHashMap;
@@ -45,6 +47,12 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       all.put("directory", run.directory().toString());
       all.put("run", RunJson.plain(run.info()));
       all.put("conclusion", conclusion.map(RunJson::plain).orElse(null));
+      StoredExperiments.in(run.directory())
+          .ifPresent(
+              list ->
+                  all.put(
+                      "experiments",
+                      list.judge().rows().stream().map(ExperimentJson::plain).toList()));
       missing.ifPresent(problem -> all.put("missing", problem));
       out().print(Json.print(all));
     } else {

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.results.NoSuchRunException;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import dev.ordeal.results.report.PagePart;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.StorePage;
@@ -23,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,13 +108,18 @@ final class StoreServer implements AutoCloseable {
   /** Renders a report. That of a running trial reloads itself every two seconds. */
   private Response page(HttpExchange exchange, String path) {
     Optional<Path> folder =
-        store.runs().stream().filter(run -> path.equals(pageOf(run))).findFirst();
+        store.runs().stream()
+            .filter(run -> path.contains(String.valueOf(run.getFileName())))
+            .flatMap(run -> Stream.concat(Stream.of(run), SessionFolders.in(run).stream()))
+            .filter(run -> path.equals(pageOf(run)))
+            .findFirst();
     if (folder.isEmpty()) {
       return refused(NOT_FOUND, "no such page: " + path);
     }
     StoredRun run = StoredRun.open(folder.get());
     PagePart part = part(exchange.getRequestURI().getQuery());
-    Optional<Conclusion> end = run.conclusion();
+    Optional<Conclusion> end =
+        SessionFolders.runOf(folder.get()).map(StoredRun::open).orElse(run).conclusion();
     if (end.isEmpty()) {
       exchange.getResponseHeaders().set("Refresh", "2");
       return new Response(200, "text/html", run.pages().apply(part));

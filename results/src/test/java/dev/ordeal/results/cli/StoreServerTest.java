@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.ExperimentSample;
 import dev.ordeal.results.Samples;
 import java.io.IOException;
 import java.net.Socket;
@@ -57,6 +58,19 @@ class StoreServerTest extends StoreCommands {
         .startsWith("HTTP/1.1 200")
         .contains("accepted p3's write with token 17")
         .doesNotContain("Refresh:");
+  }
+
+  @Test
+  void a_run_of_experiments_is_served_with_its_sessions() throws IOException {
+    var run = new ExperimentSample(store()).passed("first").failed("second");
+    String path = "/shop/" + run.directory().getFileName();
+    assertThat(gets(path + "/report.html"))
+        .contains("Refresh: 2", "woke in session 1", "woke in session 2");
+    run.conclude();
+    assertThat(gets(path + "/sessions/1/report.html"))
+        .contains("woke in session 1")
+        .doesNotContain("Refresh:", "woke in session 2");
+    assertThat(gets(path + "/sessions/3/report.html")).startsWith("HTTP/1.1 404");
   }
 
   @Test

@@ -6,7 +6,10 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.ExperimentSample;
+import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.internal.text.NodeDiagnosisTest;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Diagram;
@@ -87,6 +90,45 @@ class PageInBrowserTest {
     var culprit = browser.findElement(By.cssSelector("#picture .breaks"));
     assertThat(culprit.getRect().getY()).isLessThan(720);
     assertThat(text("picture")).contains("p3 at n4", "write token 17 value 1", "pause n4");
+  }
+
+  @Test
+  void a_run_of_experiments_opens_with_its_list_whose_rows_lead_to_their_sessions(
+      @TempDir Path store) {
+    var run =
+        new ExperimentSample(RunStore.at(store))
+            .passed(ExperimentSample.PASSES)
+            .failed(ExperimentSample.FAILS);
+    run.conclude();
+    browser.get(run.directory().resolve("report.html").toUri().toString());
+    var rows = browser.findElements(By.cssSelector("#experiments details"));
+    assertThat(rows.get(0).getRect().getY()).isLessThan(200);
+    assertThat(rows.get(0).getText())
+        .contains(
+            "failed",
+            ExperimentSample.FAILS,
+            "<- stale-token-write",
+            "woke in session 2",
+            ".accept(")
+        .doesNotContain("started");
+    assertThat(text("meaning")).contains("culprit\n" + ExperimentSample.FAILS);
+
+    rows.get(2).click();
+    rows.get(2).findElement(By.tagName("a")).click();
+    assertThat(text("session")).isEqualTo("Session 1");
+    assertThat(browser.getCurrentUrl()).contains("sessions/1/report.html#from=", "op=4");
+    assertThat(browser.manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+  }
+
+  @Test
+  void only_the_cell_of_a_blamed_fault_is_red_and_none_of_an_invalid_run_is_green()
+      throws Exception {
+    show(
+        StoredRun.open(RunStore.at(Path.of("src/test/resources/stored/format-9")).runs().get(0))
+            .page());
+    assertThat(browser.findElements(By.cssSelector("#services .invalid"))).hasSize(1);
+    assertThat(browser.findElements(By.cssSelector("#services .valid"))).isEmpty();
+    assertThat(text("obligations")).doesNotContain("not applicable");
   }
 
   @Test

@@ -2,8 +2,11 @@ package dev.ordeal.results.internal.recheck;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.facts.RunFacts;
+import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.judge.RepeatedCheck;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
@@ -54,6 +57,14 @@ public final class Recheck {
   /** Returns the checker that a run names, or empty if the class path has none of that name. */
   public static Optional<Checker> checkerOf(RunInfo info) {
     return Checkers.named(info.checker()).map(Wording.among(info.options())::on);
+  }
+
+  /** Returns the verdict of a run of experiments, which cannot be valid if it did not end. */
+  public static Verdict ofExperiments(StoredRun run, ExperimentJudge judge) {
+    Verdict verdict = judge.verdict();
+    return run.interruption()
+        .map(why -> verdict.withEvidence(Evidence.missing(Gap.Cause.INTERRUPTED, "", why)))
+        .orElse(verdict);
   }
 
   /** Returns the names of a verdict's anomalies and the codes of its findings. */

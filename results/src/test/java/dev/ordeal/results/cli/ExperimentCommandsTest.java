@@ -1,0 +1,153 @@
+package dev.ordeal.results.cli;
+
+import static dev.ordeal.results.ExperimentSample.FAILS;
+import static dev.ordeal.results.ExperimentSample.PASSES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
+import dev.ordeal.history.History;
+import dev.ordeal.results.ExperimentSample;
+import dev.ordeal.results.RunStore;
+import dev.ordeal.results.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the commands on finished, killed, damaged and sharded runs of experiments. */
+class ExperimentCommandsTest extends StoreCommands {
+  @TempDir private Path jobs;
+  private int started;
+
+  @Test
+  void a_run_is_listed_shown_and_rechecked() {
+    var run =
+        new ExperimentSample(store()).passed(PASSES).failed(FAILS).omitted("late", Reason.TIME);
+    run.conclude();
+    assertThat(ordeal("list")).isZero();
+    assertThat(out.toString()).hasLineCount(2).contains("invalid");
+    assertThat(ordeal("show", "shop")).isEqualTo(1);
+    assertThat(out.toString())
+        .containsPattern("passed +4.0 s  " + PASSES)
+        .containsPattern("not run +late");
+    ordeal("show", "shop", "--json");
+    assertThat(out.toString()).contains("\"status\": \"not-run\"");
+    assertThat(ordeal("recheck", "shop", "--write")).isEqualTo(1);
+    assertThat(out.toString()).contains(FAILS, "the same: invalid").doesNotContain("DIFFER");
+    assertThat(run.directory().resolve("sessions/1/verdict.1.json")).exists();
+    assertThat(ordeal("recheck", run.directory().resolve("sessions/1").toString(), "--write"))
+        .isEqualTo(3);
+  }
+
+  @Test
+  void a_recheck_reads_the_history_of_every_session() throws IOException {
+    var run = new ExperimentSample(store()).passed(PASSES).passed("second");
+    run.conclude();
+    assertThat(ordeal("recheck", "shop")).isZero();
+    Files.copy(
+        finished("other", VIOLATION).directory().resolve("history.jsonl"),
+        run.directory().resolve("sessions/2/history.jsonl"),
+        StandardCopyOption.REPLACE_EXISTING);
+    assertThat(ordeal("recheck", "shop")).isEqualTo(1);
+    assertThat(out.toString()).contains("failed:      second");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_killed_run_keeps_its_results_and_is_never_valid(boolean hasSessionEnded) {
+    var run =
+        new ExperimentSample(store())
+            .session(PASSES, Samples.CORRECT, Ending.CHECKED, hasSessionEnded);
+    assertThat(ordeal("show", "shop")).isEqualTo(2);
+    assertThat(out.toString()).contains("is UNFINISHED: 1 of 1 experiment", "1 passed");
+    ordeal("history", "shop");
+    assertThat(History.parse(out.toString())).isEqualTo(CORRECT);
+    assertThat(ordeal("index")).isZero();
+    assertThat(run.directory().resolve("sessions/1/report.html")).content().contains(PASSES);
+    for (int times = 0; times < 2; times++) {
+      assertThat(ordeal("recheck", "shop", "--write")).as("%s%s", out, err).isEqualTo(2);
+      assertThat(out.toString()).contains("was killed", "1 passed");
+    }
+  }
+
+  @Test
+  void a_recheck_finds_the_violation_of_a_killed_session() {
+    new ExperimentSample(store()).session(FAILS, Samples.VIOLATION, Ending.UNFINISHED, false);
+    assertThat(ordeal("recheck", "shop")).isEqualTo(1);
+    assertThat(out.toString()).contains("failed:      " + FAILS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"experiments.json", "sessions/2/history.jsonl", "sessions/2/verdict.json"})
+  void a_valid_run_that_has_lost_a_file_is_corrupt(String file) throws IOException {
+    var run = new ExperimentSample(store()).passed(PASSES).passed("second");
+    run.conclude();
+    Files.delete(run.directory().resolve(file));
+    for (String command : List.of("show", "recheck")) {
+      assertThat(ordeal(command, "shop")).isEqualTo(4);
+      assertThat(out.toString()).doesNotContain("is VALID");
+    }
+  }
+
+  @Test
+  void the_history_of_one_experiment_comes_from_its_session() {
+    new ExperimentSample(store()).passed(PASSES).failed(FAILS).conclude();
+    ordeal("history", "shop", "--experiment", PASSES);
+    assertThat(out.toString()).contains("token 17").doesNotContain("token 16", "token 18");
+    ordeal("history", "shop", "--experiment", "baseline");
+    assertThat(out.toString()).contains("token 16").doesNotContain("token 17");
+    assertThat(ordeal("history", "shop", "--experiment", "typo")).isEqualTo(3);
+  }
+
+  private ExperimentSample shard(String job, String shard, String own, String other) {
+    return new ExperimentSample(
+            RunStore.at(jobs.resolve(job)), Samples.START.plusSeconds(started++))
+        .shard(shard)
+        .passed(own)
+        .omitted(other, Reason.OTHER_SHARD);
+  }
+
+  private int merge(String job) {
+    return ordeal("merge", jobs.resolve(job).toString());
+  }
+
+  @Test
+  void shards_are_merged_until_none_is_missing_or_unfinished() {
+    shard("one", "1/2", "a", "b").conclude();
+    var second = shard("two", "2/2", "b", "a");
+    assertThat(merge("one")).isEqualTo(2);
+    assertThat(err.toString()).contains("shard 2/2 is missing");
+    assertThat(merge("two")).isEqualTo(2);
+    assertThat(err.toString()).contains("shard 2/2 is incomplete");
+    second.conclude();
+    assertThat(merge("")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("shop: 2 of 2 experiments in 2 of 2 shards: 2 passed");
+    assertThat(store().runs()).hasSize(2);
+    assertThat(ordeal("recheck", "shop")).isZero();
+
+    shard("next-build", "1/2", "a", "b").conclude();
+    assertThat(merge("next-build")).isEqualTo(2);
+    assertThat(err.toString()).contains("shard 2/2 is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1/2, a, shard 1/2 is duplicated",
+    "2/3, b, disagree on the number",
+    "2/2, c, '\"b\" was left to a shard that did not run it'"
+  })
+  void shards_that_do_not_add_up_fail_the_merge(String shard, String own, String problem) {
+    shard("one", "1/2", "a", "b").conclude();
+    shard("two", shard, own, own.equals("a") ? "b" : "a").conclude();
+    assertThat(merge("")).isEqualTo(2);
+    assertThat(err.toString()).contains(problem);
+  }
+}
