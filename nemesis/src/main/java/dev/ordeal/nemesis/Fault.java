@@ -239,6 +239,61 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
+   * Returns a fault that holds requests before the server, until its heal releases them in order.
+   * Later data on the same connection waits behind them. If the client closes the connection or
+   * dies meanwhile, they are never delivered.
+   *
+   * <p>The fault is confirmed if a request was held. Of several holds, the newest takes a request.
+   * A link holds at most 32 MiB, and resets a connection that exceeds this.
+   */
+  public static Fault holdRequests(Shape shape) {
+    return of(ConnectionFaults.HOLD, shape.word(), "requests");
+  }
+
+  /**
+   * Returns a fault like {@link #holdRequests} that delivers requests, and holds their responses.
+   */
+  public static Fault holdResponses(Shape shape) {
+    return of(ConnectionFaults.HOLD, shape.word(), "responses");
+  }
+
+  /**
+   * Returns a copy of this fault that affects only the requests with a name. A {@link #disconnect}
+   * then resets the connection, or the HTTP/2 stream, instead of delivering such a request.
+   *
+   * @param name such as {@code COMMIT after INSERT orders}, {@code HSET order:N} or {@code POST
+   *     /charges/N}; a fault whose name matches nothing reports the names on its links
+   * @throws IllegalStateException unless this is a hold, a disconnect, a loss of responses or an
+   *     HTTP error
+   */
+  public Fault atRequest(String name) {
+    return with(ConnectionFaults.REQUEST, name);
+  }
+
+  /**
+   * Returns a copy of this fault whose injections each affect at most so many requests, responses
+   * or connections on each link.
+   *
+   * @throws IllegalArgumentException if {@code count} is not positive
+   * @throws IllegalStateException unless {@link #atRequest} applies to this fault
+   */
+  public Fault atMost(int count) {
+    return with(ConnectionFaults.COUNT, Integer.toString(count));
+  }
+
+  private Fault with(String key, String value) {
+    if (FaultKinds.find(inject).flatMap(kind -> kind.key(ConnectionFaults.REQUEST)).isEmpty()) {
+      throw new IllegalStateException(
+          "only hold, disconnect, lose-responses and http-error can select requests, but the fault"
+              + " was "
+              + inject);
+    }
+    var more = new LinkedHashMap<>(aim);
+    more.put(key, value);
+    return new Fault(inject, heal, more);
+  }
+
+  /**
    * Returns a failover of a service with one node, as its clients see it: new connections to its
    * name work, and the old primary is read-only or gone for good. No data is lost.
    */

@@ -122,7 +122,13 @@ class ConnectionFaultsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"lose-responses %s 1", "silence %s", "disconnect %s", "http-error %s 503 after 1"})
+      strings = {
+        "lose-responses %s 1",
+        "silence %s",
+        "hold %s",
+        "disconnect %s",
+        "http-error %s 503 after 1"
+      })
   void a_fault_that_meets_only_probes_is_not_confirmed(String text) throws Exception {
     Fault fault = Plan.parse(text.formatted(LINK.word())).faults().get(0);
     var nemesis = RealFaults.nemesis(fault);

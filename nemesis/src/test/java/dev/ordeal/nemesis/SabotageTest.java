@@ -80,6 +80,7 @@ class SabotageTest {
           Map.entry("starve-files", STARVED),
           Map.entry("lose-responses", COUNTED),
           Map.entry("silence", COUNTED),
+          Map.entry("hold", COUNTED),
           Map.entry("disconnect", COUNTED),
           Map.entry("http-error", COUNTED),
           Map.entry("failover", "FailoverTest.a_name_that_is_not_used_is_not_confirmed"),

@@ -194,6 +194,41 @@ class RealClientsTest {
     assertThat(silenced).isNotDone();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void faults_select_requests_by_name(Protocol protocol) throws Exception {
+    api = protocol.behind(rig);
+    add(rig, "http_before", ",\"request\":\"GET /other\"");
+    assertThat(api.call("0", "", LONG)).isEqualTo(OK);
+    remove(rig);
+    var names =
+        JsonParser.parseString(rig.wire().get("/ordeal/requests").body())
+            .getAsJsonArray()
+            .get(0)
+            .getAsJsonObject()
+            .getAsJsonArray("requests");
+    assertThat(names).hasSize(1);
+    String once = ",\"count\":1,\"request\":" + names.get(0).getAsJsonObject().get("name");
+    var types =
+        List.of(
+            "disconnect",
+            "http_before",
+            "hold_requests",
+            "lose_and_reset",
+            "http_after",
+            "hold_responses");
+    for (int i = 0; i < types.size(); i++) {
+      String id = "1" + i;
+      add(rig, types.get(i), once);
+      Future<String> result = threads.submit(() -> api.call(id, "body", LONG));
+      await().atMost(LONG).until(() -> rig.wire().get("/ordeal/faults/f").body().contains("1"));
+      assertThat(api.processed().contains(id)).as(types.get(i)).isEqualTo(i >= 3);
+      assertThat(types.get(i).startsWith("hold") && result.isDone()).isFalse();
+      remove(rig);
+      assertThat(result.get()).as(types.get(i)).isEqualTo(List.of(BROKEN, "503", OK).get(i % 3));
+    }
+  }
+
   /** Begins a call without a deadline, and returns its responses. */
   private Future<List<String>> echo(MethodDescriptor<String, String> method, String... messages) {
     var result = new CompletableFuture<List<String>>();

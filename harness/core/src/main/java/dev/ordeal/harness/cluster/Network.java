@@ -107,6 +107,22 @@ public interface Network {
      */
     record FailingHttp(int status, boolean isProcessed, double probability)
         implements OfConnections {}
+
+    /**
+     * Holds requests before the server, until the heal releases them in order.
+     *
+     * @param isOfResponses whether the requests pass, and their responses are held instead
+     */
+    record Holding(boolean isOfResponses) implements OfConnections {}
+
+    /**
+     * Restricts a hold, a disconnection, a loss of responses or an HTTP error to some requests.
+     *
+     * @param request the name of the requests, such as {@code INSERT orders}; empty for all
+     * @param count how many are affected at most on each link; empty for any number
+     */
+    record Selecting(OfConnections fault, Optional<String> request, Optional<Integer> count)
+        implements OfConnections {}
   }
 
   /** A handle for an active network fault. */

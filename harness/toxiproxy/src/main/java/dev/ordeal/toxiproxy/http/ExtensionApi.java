@@ -58,6 +58,7 @@ final class ExtensionApi {
   }
 
   void addTo(Api api) {
+    new RequestsApi(calls, proxies).addTo(api);
     api.on("GET", "/ordeal/proxies", (request, names) -> list());
     api.on("POST", "/ordeal/change", (request, names) -> change(request));
     api.on("GET", "/ordeal/connections", (request, names) -> connections());
@@ -83,7 +84,8 @@ final class ExtensionApi {
 
   private Response addFault(String name, Request request) {
     Fields fields = Fields.of("a fault", Json.firstValue(request.body()));
-    fields.allowOnly("a fault", List.of("type", "proxies", "probability", "status"));
+    fields.allowOnly(
+        "a fault", List.of("type", "proxies", "probability", "status", "request", "count"));
     ConnectionFault fault = ConnectionFault.of(fields);
     List<String> on = proxyNames(fields);
     calls.run(() -> proxies.addFault(name, on, fault));

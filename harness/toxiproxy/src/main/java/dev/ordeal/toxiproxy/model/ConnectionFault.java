@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.model;
 
 import java.util.Locale;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -8,10 +9,13 @@ import org.apiguardian.api.API;
  *
  * @param probability the share of the requests or responses that it affects
  * @param status the HTTP status, for the two HTTP kinds
+ * @param request the name of the only requests that it affects
+ * @param count how many it affects at most, on all its proxies together
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record ConnectionFault(Kind kind, double probability, int status) {
+public record ConnectionFault(
+    Kind kind, double probability, int status, Optional<String> request, long count) {
   /**
    * What the fault does.
    *
@@ -28,12 +32,21 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     SILENCE_REQUESTS,
     /** Like {@link #SILENCE}, but makes the sessions of a database read-only. */
     DEMOTE,
-    /** Like {@link #SILENCE}, but resets the connections. */
+    /** Like {@link #SILENCE}, but resets the connections, or else those of named requests. */
     DISCONNECT,
     /** Responds to an HTTP or gRPC request with an error, and does not forward it. */
     HTTP_BEFORE,
     /** Replaces the response to an HTTP or gRPC request with an error. */
-    HTTP_AFTER
+    HTTP_AFTER,
+    /** Holds requests before the server until the fault is removed. */
+    HOLD_REQUESTS,
+    /** Holds responses before the client until the fault is removed. */
+    HOLD_RESPONSES
+  }
+
+  /** Creates a fault of any number of requests, whatever their names. */
+  public ConnectionFault(Kind kind, double probability, int status) {
+    this(kind, probability, status, Optional.empty(), Long.MAX_VALUE);
   }
 
   /**
@@ -51,7 +64,17 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     if (status < 400 || status > 599) {
       throw Refusal.badRequest("status must be from 400 to 599, but was " + status);
     }
-    return new ConnectionFault(kind, probability, (int) status);
+    long count = fields.whole("count").orElse(Long.MAX_VALUE);
+    if (count < 1) {
+      throw Refusal.badRequest("count must be positive, but was " + count);
+    }
+    var fault = new ConnectionFault(kind, probability, (int) status, fields.text("request"), count);
+    if (fault.isOfOpenConnections()
+        && kind != Kind.DISCONNECT
+        && (fault.request.isPresent() || count < Long.MAX_VALUE)) {
+      throw Refusal.badRequest("request and count do not apply to a silence or a demotion");
+    }
+    return fault;
   }
 
   /** Returns whether the fault affects what is open when it is added, rather than at random. */
@@ -59,7 +82,7 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     return kind == Kind.SILENCE
         || kind == Kind.SILENCE_REQUESTS
         || kind == Kind.DEMOTE
-        || kind == Kind.DISCONNECT;
+        || (kind == Kind.DISCONNECT && request.isEmpty());
   }
 
   private static Kind kind(String word) {
@@ -70,7 +93,8 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     }
     throw Refusal.badRequest(
         "type must be one of lose_and_reset, lose_and_silence, silence, silence_requests,"
-            + " demote, disconnect, http_before, http_after, but was '"
+            + " demote, disconnect, http_before, http_after, hold_requests, hold_responses,"
+            + " but was '"
             + word
             + "'");
   }

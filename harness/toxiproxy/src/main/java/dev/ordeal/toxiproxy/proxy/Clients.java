@@ -7,6 +7,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
+import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -19,13 +20,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -64,7 +69,11 @@ final class Clients implements Connection.Owner {
   private final ConnectionFaults faults;
   private final Use ofAll;
   private Optional<TlsContexts> tls = Optional.empty();
+  private final Map<Leftover, Long> ids = new LinkedHashMap<>();
   private long accepted;
+  private long numbered;
+  private int open;
+  private int mostOpen;
 
   Clients(Resources resources, String proxy, Supplier<Terms> terms) {
     this.resources = resources;
@@ -145,6 +154,9 @@ final class Clients implements Connection.Owner {
           new Connection(
               resources, setup(now, id, use), Peer.of(resources.loop(), client), server, this);
       connections.add(connection);
+      if (connection.isSubjectTo(faults)) {
+        mostOpen = Math.max(mostOpen, ++open);
+      }
       resources.events().add("connected", proxy, "connection " + id);
       now.toxics().forEach(connection::add);
       connection.start();
@@ -181,23 +193,24 @@ final class Clients implements Connection.Owner {
   }
 
   /** Adds a connection fault, unless one of this name is active. Probes are not affected. */
-  void add(String name, ConnectionFault fault) {
+  void add(String name, ConnectionFault fault, AtomicLong left) {
     if (faults.has(name)) {
       return;
     }
-    ConnectionFaults.Active active = faults.add(name, fault);
+    ConnectionFaults.Active active = faults.add(name, fault, left);
     resources.events().add("fault_added", proxy, name + ": " + fault);
     if (fault.isOfOpenConnections()) {
-      var open = connections.stream().filter(one -> one.isSubjectTo(faults)).toList();
-      var taken = open.stream().filter(one -> !one.exchanges().isSparedBy(active)).toList();
+      var subject = connections.stream().filter(one -> one.isSubjectTo(faults)).toList();
+      var taken = subject.stream().filter(one -> !one.exchanges().isSparedBy(active)).toList();
       taken.forEach(connection -> connection.exchanges().take(active, false));
-      active.awaitRequest(open.isEmpty() || taken.size() < open.size());
+      active.awaitRequest(subject.isEmpty() || taken.size() < subject.size());
     }
   }
 
   @Override
-  public SilentConnection adopt(Peer client, Peer server, Runnable whenUsed) {
-    var adopted = new SilentConnection(resources.loop(), client, server, whenUsed, silent::remove);
+  public SilentConnection adopt(Peer client, Peer server, Expectation expected, Runnable whenUsed) {
+    var adopted =
+        new SilentConnection(resources.loop(), client, server, expected, whenUsed, silent::remove);
     silent.add(adopted);
     adopted.start();
     return adopted;
@@ -205,7 +218,7 @@ final class Clients implements Connection.Owner {
 
   /** Closes the silent connections, which {@link #drop} and {@link #resetNow} leave open. */
   void closeSilent() {
-    List.copyOf(silent).forEach(SilentConnection::close);
+    List.copyOf(silent).forEach(SilentConnection::reset);
   }
 
   @Override
@@ -213,6 +226,7 @@ final class Clients implements Connection.Owner {
     connections.remove(connection);
     ConnectionView view = connection.view();
     if (connection.isSubjectTo(faults)) {
+      open--;
       faults.connectionEnded();
       ended.add(view);
       if (ended.size() > MOST_ENDED) {
@@ -283,10 +297,11 @@ final class Clients implements Connection.Owner {
 
   /** Returns when a client other than a probe last used the proxy. */
   LastUse lastUse() {
-    var waits = new ArrayList<Moment>();
-    silent.forEach(one -> waits.add(one.firstRequest()));
-    connections.forEach(one -> waits.addAll(one.exchanges().pendingRequests()));
-    var pending = waits.stream().flatMap(since -> at(since).stream()).toList();
+    var pending =
+        leftovers().keySet().stream()
+            .flatMap(one -> one.pending().stream())
+            .flatMap(one -> at(one.since()).stream())
+            .toList();
     return new LastUse(
         proxy,
         at(ofAll.upstream()),
@@ -299,5 +314,42 @@ final class Clients implements Connection.Owner {
   private Optional<Instant> at(Moment moment) {
     OptionalLong last = moment.last();
     return last.isEmpty() ? Optional.empty() : Optional.of(resources.events().at(last.getAsLong()));
+  }
+
+  /** Returns the leftovers with their ids. */
+  private Map<Leftover, Long> leftovers() {
+    var all = new LinkedHashSet<Leftover>(silent);
+    connections.forEach(one -> all.addAll(one.exchanges().leftovers()));
+    ids.keySet().retainAll(all);
+    all.forEach(one -> ids.computeIfAbsent(one, any -> numbered++));
+    return ids;
+  }
+
+  void endLeftovers(LongPredicate which, Consumer<Leftover> end) {
+    leftovers().entrySet().stream()
+        .filter(one -> which.test(one.getValue()))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(end);
+    resources.loop().flushCloses();
+  }
+
+  LinkReport report() {
+    var unanswered = new ArrayList<LinkReport.Unanswered>();
+    leftovers()
+        .forEach((one, id) -> one.pending().ifPresent(call -> unanswered.add(view(id, call))));
+    return new LinkReport(proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered);
+  }
+
+  private LinkReport.Unanswered view(long id, Leftover.Pending one) {
+    long millis =
+        TimeUnit.NANOSECONDS.toMillis(resources.loop().now() - one.since().last().orElseThrow());
+    return new LinkReport.Unanswered(
+        id,
+        one.protocol(),
+        faults.calls().nameOf(one.call()),
+        one.call().waiting(),
+        millis,
+        one.isUndetectable());
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the option {@code keepEnds}, the proxy instead forwards a half-close as a half-close, and a reset
  * as a reset. It also resets a stream that it has cut short, which must not look complete.
  */
-final class Connection {
+final class Connection implements Leftover {
   /**
    * The settings of a connection.
    *
@@ -50,7 +50,7 @@ final class Connection {
     void ended(Connection connection);
 
     /** Takes over the sockets of a connection that has gone silent. */
-    SilentConnection adopt(Peer client, Peer server, Runnable whenUsed);
+    SilentConnection adopt(Peer client, Peer server, Expectation expected, Runnable whenUsed);
   }
 
   private static final String OPEN = "open";
@@ -90,8 +90,25 @@ final class Connection {
   }
 
   void start() {
-    client.start(new Side(client, upstream, downstream, this::fromClient));
-    server.start(new Side(server, downstream, upstream, this::fromServer));
+    client.start(new Side(client, upstream, downstream, this::fromClient, this::clientEnded));
+    server.start(new Side(server, downstream, upstream, this::fromServer, this::serverEnded));
+  }
+
+  private void clientEnded(End how) {
+    exchanges.dropHeldRequests();
+    upstream.endInput(how);
+  }
+
+  private void serverEnded(End how) {
+    exchanges.afterHeldResponses(() -> downstream.endInput(how));
+  }
+
+  /** Reads all that the client has sent behind a held request, which may end with its close. */
+  void noticeClosedClient() {
+    for (long seen = -1; exchanges.holdsRequests() && seen < setup.upstream().received(); ) {
+      seen = setup.upstream().received();
+      upstream.readable(this::fromClient, this::clientEnded);
+    }
   }
 
   private void fromClient(ByteBuffer bytes) {
@@ -144,17 +161,20 @@ final class Connection {
    * @param hasLostData whether the caller has already discarded data
    */
   void silence(Runnable whenUsed, boolean hasLostData) {
-    boolean isUsed = hasLostData || upstream.held() + downstream.held() > 0;
+    boolean isUsed =
+        hasLostData || exchanges.holdsRequests() || upstream.held() + downstream.held() > 0;
     ended("silenced by the proxy");
     over = true;
     upstream.abort(End.CLOSED);
     downstream.abort(End.CLOSED);
+    exchanges.dropHeld();
     owner.ended(this);
-    SilentConnection silent = owner.adopt(client, server, whenUsed);
+    Expectation expected = exchanges.expectation();
+    SilentConnection silent = owner.adopt(client, server, expected, whenUsed);
     if (isUsed) {
       silent.used();
     }
-    if (hasLostData || exchanges.awaitsResponse()) {
+    if (expected.pending().isPresent() || (hasLostData && exchanges.isMultiplexed())) {
       silent.requested();
     }
   }
@@ -181,7 +201,8 @@ final class Connection {
   }
 
   /** Resets both sockets immediately (RST), discarding buffered data. */
-  void reset() {
+  @Override
+  public void reset() {
     ended("reset by the proxy");
     resetBoth();
   }
@@ -235,6 +256,7 @@ final class Connection {
       over = true;
       client.close();
       server.close();
+      exchanges.dropHeld();
       owner.ended(this);
     }
   }
@@ -258,12 +280,13 @@ final class Connection {
   }
 
   /** One of the two sockets: the source of one link and the sink of the other. */
-  private record Side(Peer peer, Link from, Link to, Consumer<ByteBuffer> reader)
+  private record Side(
+      Peer peer, Link from, Link to, Consumer<ByteBuffer> reader, Consumer<End> atEnd)
       implements ReadyHandler {
     @Override
     public void ready(SelectionKey key) {
       if (key.isReadable()) {
-        from.readable(reader);
+        from.readable(reader, atEnd);
       }
       if (key.isValid() && key.isWritable()) {
         to.pump();

@@ -3,14 +3,22 @@ package dev.ordeal.toxiproxy.proxy;
 import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.model.Passed;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
+import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.Effects;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The active {@link ConnectionFault}s of one proxy, by name. */
@@ -20,12 +28,41 @@ final class ConnectionFaults {
     private final ConnectionFault fault;
     private final SplittableRandom random;
     private final Set<Passed> passed = EnumSet.noneOf(Passed.class);
+    private final Set<HoldQueue> held = new LinkedHashSet<>();
+    private final AtomicLong left;
+    private boolean isRemoved;
     private long affected;
     private boolean awaitsRequest;
 
-    private Active(ConnectionFault fault, SplittableRandom random) {
+    private Active(ConnectionFault fault, SplittableRandom random, AtomicLong left) {
+      this.left = left;
       this.fault = fault;
       this.random = random;
+    }
+
+    /** Uses up one of the times that the fault may act, and returns whether one was left. */
+    boolean claim() {
+      return left.getAndDecrement() > 0;
+    }
+
+    private boolean strikes(Kind kind) {
+      return fault.kind() == kind && random.nextDouble() < fault.probability() && claim();
+    }
+
+    private boolean selects(Call call) {
+      return fault.request().map(call::hasName).orElse(true);
+    }
+
+    private boolean isNamed() {
+      return fault.request().isPresent();
+    }
+
+    void holds(HoldQueue queue) {
+      held.add(queue);
+    }
+
+    boolean isRemoved() {
+      return isRemoved;
     }
 
     int status() {
@@ -61,10 +98,14 @@ final class ConnectionFaults {
     }
   }
 
+  private static final long MOST_HELD_BYTES = 32L << 20;
+
+  private final CallTable calls = new CallTable();
   private final Map<String, Active> active = new LinkedHashMap<>();
   private final Obstacles obstacles = new Obstacles();
   private final long seed;
   private long added;
+  private long heldBytes;
 
   ConnectionFaults(long seed) {
     this.seed = seed;
@@ -82,19 +123,23 @@ final class ConnectionFaults {
     return active.isEmpty();
   }
 
-  Active add(String name, ConnectionFault fault) {
+  Active add(String name, ConnectionFault fault, AtomicLong left) {
     // Connections derive their seeds from the non-negative numbers.
-    var one = new Active(fault, Seeds.random(seed, -2 - added++));
+    var one = new Active(fault, Seeds.random(seed, -2 - added++), left);
     active.put(name, one);
     return one;
   }
 
   void remove(String name) {
-    active.remove(name);
+    Active one = active.remove(name);
+    if (one != null) {
+      one.isRemoved = true;
+      one.held.forEach(HoldQueue::release);
+    }
   }
 
   void clear() {
-    active.clear();
+    List.copyOf(active.keySet()).forEach(this::remove);
   }
 
   long affected(String name) {
@@ -144,13 +189,54 @@ final class ConnectionFaults {
     return null;
   }
 
-  /** Decides at random whether a fault of this kind affects the next message, and returns it. */
-  @Nullable Active draw(Kind kind) {
-    for (Active one : active.values()) {
-      if (one.fault.kind() == kind && one.random.nextDouble() < one.fault.probability()) {
+  /** Decides at random whether a fault of this kind affects a request, and returns it. */
+  @Nullable Active draw(Kind kind, Call call) {
+    return first(active.values(), kind, one -> one.selects(call));
+  }
+
+  @Nullable Active drawNamed(Kind kind, Call call) {
+    return first(active.values(), kind, one -> one.isNamed() && one.selects(call));
+  }
+
+  @Nullable Active drawUnnamed(Kind kind) {
+    return first(active.values(), kind, one -> !one.isNamed());
+  }
+
+  /** Prefers the newest hold, so that it can take over from an older one without a gap. */
+  @Nullable Active drawHold(Kind kind, Call call) {
+    var newestFirst = new ArrayList<>(active.values());
+    Collections.reverse(newestFirst);
+    return first(newestFirst, kind, one -> one.selects(call));
+  }
+
+  private static @Nullable Active first(
+      Collection<Active> faults, Kind kind, Predicate<Active> applies) {
+    for (Active one : faults) {
+      if (applies.test(one) && one.strikes(kind)) {
         return one;
       }
     }
     return null;
+  }
+
+  /** Returns whether a fault needs the boundaries of requests and responses. */
+  boolean selectsRequests() {
+    return !isEmpty()
+        && active.values().stream()
+            .anyMatch(
+                one ->
+                    one.isNamed()
+                        || one.fault.kind() == Kind.HOLD_REQUESTS
+                        || one.fault.kind() == Kind.HOLD_RESPONSES);
+  }
+
+  /** Adds to the number of held bytes, and returns whether that is within its limit. */
+  boolean buffer(int bytes) {
+    heldBytes += bytes;
+    return heldBytes <= MOST_HELD_BYTES;
+  }
+
+  CallTable calls() {
+    return calls;
   }
 }

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the protocol of one connection, passes its data on, and loses responses. HTTP/2 loses
- * them stream by stream. In any other protocol, a response is the first data from the server after
- * data from the client. An interim HTTP response, such as {@code 100 Continue}, does not count.
+ * them stream by stream. In any other protocol, unless a fault names its request, a response is the
+ * first data from the server after data from the client. An interim HTTP response, such as {@code
+ * 100 Continue}, does not count.
  */
 final class Exchanges {
   /** What the code of each protocol works with. */
@@ -36,6 +37,7 @@ final class Exchanges {
 
   private final Parts parts;
   private final ConnectionFaults faults;
+  private final RequestGate gate;
   private final HttpExchanges http;
   private final DatabaseSession session = new DatabaseSession();
   private final ByteQueue greeting = new ByteQueue();
@@ -48,6 +50,7 @@ final class Exchanges {
   Exchanges(Parts parts) {
     this.parts = parts;
     this.faults = parts.faults;
+    this.gate = new RequestGate(parts);
     this.http =
         new HttpExchanges(
             new Parts(
@@ -55,19 +58,45 @@ final class Exchanges {
                 faults,
                 parts.connection,
                 new FilteredOutlet(parts.upstream, session::fromClient),
-                new FilteredOutlet(parts.downstream, session::fromServer)));
+                new FilteredOutlet(gate, session::fromServer)));
   }
 
-  boolean awaitsResponse() {
-    return isMultiplexed() ? http2 != null && http2.awaitsResponse() : awaitsResponse;
+  Expectation expectation() {
+    return http2 == null ? gate.expectation() : http2.expectation();
   }
 
-  /** Returns since when each silenced HTTP/2 request has waited. */
-  List<Moment> pendingRequests() {
-    return http2 == null ? List.of() : http2.pendingRequests();
+  boolean holdsRequests() {
+    return !gate.requests().isOpen() || (http2 != null && !http2.requests().isOpen());
   }
 
-  private boolean isMultiplexed() {
+  void dropHeldRequests() {
+    gate.requests().drop();
+    if (http2 != null) {
+      http2.requests().drop();
+    }
+  }
+
+  void dropHeld() {
+    dropHeldRequests();
+    responses().drop();
+  }
+
+  void afterHeldResponses(Runnable action) {
+    responses().then(action);
+  }
+
+  private HoldQueue responses() {
+    return http2 == null ? gate.responses() : http2.responses();
+  }
+
+  /** Returns the silenced HTTP/2 streams, or the connection if it is demoted. */
+  List<Leftover> leftovers() {
+    return http2 != null
+        ? http2.silencedStreams()
+        : session.isDemoted() ? List.of(parts.connection) : List.of();
+  }
+
+  boolean isMultiplexed() {
     return http2 != null && !http2.isForeign();
   }
 
@@ -85,11 +114,11 @@ final class Exchanges {
   void take(Active fault, boolean hasRequest) {
     if (fault.isDemotion()) {
       session.demote(fault);
-    } else if (fault.isDisconnection()) {
+    } else if (!fault.isDisconnection()) {
+      parts.connection.silence(fault::count, hasRequest);
+    } else if (fault.claim()) {
       fault.count();
       parts.connection.reset();
-    } else {
-      parts.connection.silence(fault::count, hasRequest);
     }
   }
 
@@ -97,6 +126,14 @@ final class Exchanges {
     if (!hasClientSent) {
       recognise(bytes);
     }
+    if (http2 == null) {
+      gate.fromClient(bytes, this::toServer);
+    } else {
+      toServer(bytes);
+    }
+  }
+
+  private void toServer(ByteBuffer bytes) {
     awaitsResponse = true;
     Active waiting = faults.isEmpty() ? null : faults.awaitingRequest();
     if (waiting != null && !isSparedBy(waiting)) {
@@ -161,7 +198,7 @@ final class Exchanges {
     }
     ByteBuffer frames = http2 == null ? http.fromServer(bytes) : bytes;
     if (http2 == null && http.isUpgraded()) {
-      http2 = Http2Exchanges.upgraded(parts);
+      http2 = Http2Exchanges.upgraded(parts, http.lastRequest());
     }
     if (http2 != null) {
       http2.fromServer(frames);
@@ -169,13 +206,13 @@ final class Exchanges {
   }
 
   private boolean lose() {
-    Active resetting = faults.draw(Kind.LOSE_AND_RESET);
+    Active resetting = faults.drawUnnamed(Kind.LOSE_AND_RESET);
     if (resetting != null) {
       resetting.count();
       parts.connection.reset();
       return true;
     }
-    Active silencing = faults.draw(Kind.LOSE_AND_SILENCE);
+    Active silencing = faults.drawUnnamed(Kind.LOSE_AND_SILENCE);
     if (silencing != null) {
       parts.connection.silence(silencing::count, true);
     }

@@ -5,6 +5,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
 import dev.ordeal.toxiproxy.proxy.internal.http2.Frame;
 import dev.ordeal.toxiproxy.proxy.internal.http2.FrameRelay;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,6 +30,8 @@ final class Http2Exchanges {
   private final Connection connection;
   private final Outlet upstream;
   private final Outlet downstream;
+  private final HoldQueue requests;
+  private final HoldQueue responses;
   private final FrameRelay toServer = FrameRelay.toServer();
   private final FrameRelay toClient;
   private final Http2Stream.Shared shared;
@@ -51,15 +54,24 @@ final class Http2Exchanges {
     this.upstream = parts.upstream();
     this.downstream = parts.downstream();
     this.toClient = FrameRelay.toClient(greeting);
-    this.shared = new Http2Stream.Shared(loop, faults, toServer, toClient);
+    this.requests = new HoldQueue(parts);
+    this.responses = new HoldQueue(parts);
+    this.shared =
+        new Http2Stream.Shared(
+            loop,
+            faults,
+            toServer,
+            toClient,
+            call -> hold(responses, Kind.HOLD_RESPONSES, call),
+            this::edited);
     relay(toClient, this::onServerFrame);
   }
 
   /** Begins to follow a connection that an HTTP/1.1 request has upgraded. */
-  static Http2Exchanges upgraded(Exchanges.Parts parts) {
+  static Http2Exchanges upgraded(Exchanges.Parts parts, Call request) {
     var exchanges = new Http2Exchanges(parts, ByteBuffer.allocate(0));
     exchanges.lastOpened = 1;
-    exchanges.open.put(1, Http2Stream.ofUpgrade(exchanges.shared));
+    exchanges.open.put(1, Http2Stream.ofUpgrade(exchanges.shared, request));
     return exchanges;
   }
 
@@ -70,7 +82,7 @@ final class Http2Exchanges {
 
   void fromClient(ByteBuffer bytes) {
     if (isForeign) {
-      upstream.send(bytes);
+      requests.pass(bytes, upstream::send);
     } else {
       toServer.add(bytes);
       relay(toServer, this::onClientFrame);
@@ -79,7 +91,7 @@ final class Http2Exchanges {
 
   void fromServer(ByteBuffer bytes) {
     if (isForeign) {
-      downstream.send(bytes);
+      responses.pass(bytes, downstream::send);
     } else {
       toClient.add(bytes);
       relay(toClient, this::onServerFrame);
@@ -98,8 +110,8 @@ final class Http2Exchanges {
   }
 
   private void flush() {
-    upstream.send(toServer.output());
-    downstream.send(toClient.output());
+    requests.pass(toServer.output(), upstream::send);
+    responses.pass(toClient.output(), downstream::send);
   }
 
   /** Stops following the connection. If any frame was edited, it cannot continue. */
@@ -130,15 +142,42 @@ final class Http2Exchanges {
   private Http2Stream begin(Frame head) {
     faults.obstacles().sawHttp();
     var stream = Http2Stream.of(shared, head);
+    faults.calls().add(stream.call());
     Active fault = faults.awaitingRequest();
     if (fault != null && stream.needsTimeout()) {
       stream.silence(fault);
+    } else if ((fault = faults.drawNamed(Kind.DISCONNECT, stream.call())) != null) {
+      stream.disconnect(fault);
     } else if (downstream.hasRoom()
         && !head.field(":method").equals("CONNECT")
-        && (fault = faults.draw(Kind.HTTP_BEFORE)) != null) {
+        && (fault = faults.draw(Kind.HTTP_BEFORE, stream.call())) != null) {
       stream.reject(fault, head);
+    } else {
+      hold(requests, Kind.HOLD_REQUESTS, stream.call());
     }
     return stream;
+  }
+
+  /** Later streams wait too, because header blocks must keep their order. */
+  private void hold(HoldQueue queue, Kind kind, Call call) {
+    Active fault = faults.drawHold(kind, call);
+    if (fault != null) {
+      flush();
+      queue.hold(fault);
+    }
+  }
+
+  HoldQueue requests() {
+    return requests;
+  }
+
+  HoldQueue responses() {
+    return responses;
+  }
+
+  private void edited(int id, Http2Stream stream) {
+    review(id, stream);
+    flush();
   }
 
   private void onServerFrame(Frame frame) {
@@ -171,7 +210,7 @@ final class Http2Exchanges {
 
   /** The server's idle timeout would otherwise free a client that has no timeout of its own. */
   private void keepAlive() {
-    isKeptAlive = !connection.isOver() && !isForeign && !pendingRequests().isEmpty();
+    isKeptAlive = !connection.isOver() && !isForeign && !silencedStreams().isEmpty();
     if (isKeptAlive) {
       loop.at(
           loop.now() + KEEP_ALIVE.toNanos(),
@@ -183,15 +222,21 @@ final class Http2Exchanges {
     }
   }
 
-  boolean awaitsResponse() {
-    return open.values().stream().anyMatch(Http2Stream::awaitsResponse);
+  Expectation expectation() {
+    var pending =
+        open.values().stream()
+            .filter(stream -> stream.awaitsResponse() && stream.needsTimeout())
+            .map(Http2Stream::call)
+            .filter(Call::mayHang)
+            .findFirst();
+    boolean mayStream = isForeign || faults.obstacles().grpcMethods().mayHaveStreams();
+    return new Expectation("http2", pending, mayStream ? Call.Wait.UNKNOWN : Call.Wait.SHARED);
   }
 
-  /** Returns since when each silenced request has waited. */
-  List<Moment> pendingRequests() {
+  List<Leftover> silencedStreams() {
     return open.values().stream()
         .filter(Http2Stream::lacksResponse)
-        .map(Http2Stream::silenced)
+        .map(Leftover.class::cast)
         .toList();
   }
 }

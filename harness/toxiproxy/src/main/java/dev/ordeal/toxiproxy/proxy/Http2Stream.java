@@ -7,8 +7,13 @@ import dev.ordeal.toxiproxy.proxy.internal.http2.ErrorResponses;
 import dev.ordeal.toxiproxy.proxy.internal.http2.Frame;
 import dev.ordeal.toxiproxy.proxy.internal.http2.FrameRelay;
 import dev.ordeal.toxiproxy.proxy.internal.http2.Hpack.Field;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
+import dev.ordeal.toxiproxy.proxy.internal.requests.HttpCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +21,15 @@ import org.jspecify.annotations.Nullable;
  * its frames are discarded in both directions, and the proxy grants each sender the flow control
  * window that the real receiver now cannot. Other streams are not affected.
  */
-final class Http2Stream {
+final class Http2Stream implements Leftover {
   /** What the streams of one connection share. */
   record Shared(
-      EventLoop loop, ConnectionFaults faults, FrameRelay toServer, FrameRelay toClient) {}
+      EventLoop loop,
+      ConnectionFaults faults,
+      FrameRelay toServer,
+      FrameRelay toClient,
+      Consumer<Call> beforeResponse,
+      BiConsumer<Integer, Http2Stream> afterReset) {}
 
   /**
    * How long a discarded response may continue before it is cancelled. Cancelling at once would
@@ -29,6 +39,7 @@ final class Http2Stream {
 
   private final Shared shared;
   private final int id;
+  private final Call call;
   private final boolean isGrpc;
   private final Moment silenced;
   private boolean isRequestComplete;
@@ -45,7 +56,8 @@ final class Http2Stream {
   /** The gRPC call, if it has no deadline. */
   private GrpcMethods.@Nullable Call unbounded;
 
-  private Http2Stream(Shared shared, int id, boolean isGrpc) {
+  private Http2Stream(Shared shared, int id, Call call, boolean isGrpc) {
+    this.call = call;
     this.shared = shared;
     this.id = id;
     this.isGrpc = isGrpc;
@@ -56,16 +68,25 @@ final class Http2Stream {
   static Http2Stream of(Shared shared, Frame head) {
     String type = head.field("content-type");
     boolean isGrpc = type.equals("application/grpc") || type.startsWith("application/grpc+");
-    var stream = new Http2Stream(shared, head.stream(), isGrpc);
+    String path = head.field(":path");
+    Call call =
+        isGrpc
+            ? HttpCalls.ofGrpc(path)
+            : HttpCalls.of(head.field(":method"), path, Call.Wait.SHARED);
+    var stream = new Http2Stream(shared, head.stream(), call, isGrpc);
     if (isGrpc && head.field("grpc-timeout").isEmpty()) {
-      stream.unbounded = shared.faults.obstacles().grpcMethods().follow(head.field(":path"));
+      stream.unbounded = shared.faults.obstacles().grpcMethods().follow(path);
     }
     return stream;
   }
 
   /** Returns the stream of the HTTP/1.1 request that upgraded the connection. */
-  static Http2Stream ofUpgrade(Shared shared) {
-    var stream = new Http2Stream(shared, 1, false);
+  static Http2Stream ofUpgrade(Shared shared, Call request) {
+    Call call =
+        request.mayHang()
+            ? new Call(request.verb(), request.subject(), request.role(), Call.Wait.SHARED)
+            : request;
+    var stream = new Http2Stream(shared, 1, call, false);
     stream.isRequestComplete = true;
     stream.awaitsResponse = true;
     return stream;
@@ -73,7 +94,8 @@ final class Http2Stream {
 
   /** Cancels a stream that the server has promised, and of which the client knows nothing. */
   static Http2Stream ofDiscardedPush(Shared shared, int id) {
-    var stream = new Http2Stream(shared, id, false);
+    var stream =
+        new Http2Stream(shared, id, new Call("push", Call.Role.READ, Call.Wait.NONE), false);
     stream.clientWaits = false;
     stream.intercept();
     stream.cancel();
@@ -150,20 +172,22 @@ final class Http2Stream {
   }
 
   private void drawFault() {
-    Active fault = shared.faults.draw(Kind.LOSE_AND_RESET);
+    Active fault = shared.faults.draw(Kind.LOSE_AND_RESET, call);
     if (fault != null) {
       intercept();
       fault.count();
-      clientWaits = false;
-      shared.toClient.reset(id, FrameRelay.INTERNAL_ERROR);
-    } else if (needsTimeout() && (fault = shared.faults.draw(Kind.LOSE_AND_SILENCE)) != null) {
+      resetClient();
+    } else if (needsTimeout()
+        && (fault = shared.faults.draw(Kind.LOSE_AND_SILENCE, call)) != null) {
       intercept();
       fault.count();
       silenced.isNow();
     } else if ((isGrpc || !hasResponseBegun)
-        && (fault = shared.faults.draw(Kind.HTTP_AFTER)) != null) {
+        && (fault = shared.faults.draw(Kind.HTTP_AFTER, call)) != null) {
       intercept();
       fail(fault);
+    } else {
+      shared.beforeResponse.accept(call);
     }
   }
 
@@ -214,7 +238,33 @@ final class Http2Stream {
     return clientWaits && silenced.last().isPresent();
   }
 
-  Moment silenced() {
-    return silenced;
+  Call call() {
+    return call;
+  }
+
+  /** Discards the request, and resets the stream. */
+  void disconnect(Active fault) {
+    intercept();
+    isOpenAtServer = false;
+    fault.count();
+    resetClient();
+  }
+
+  private void resetClient() {
+    clientWaits = false;
+    shared.toClient.reset(id, FrameRelay.INTERNAL_ERROR);
+  }
+
+  @Override
+  public Optional<Pending> pending() {
+    return Optional.of(new Pending(isGrpc ? "grpc" : "http", call, silenced, false))
+        .filter(any -> call.mayHang());
+  }
+
+  @Override
+  public void reset() {
+    resetClient();
+    cancel();
+    shared.afterReset.accept(id, this);
   }
 }

@@ -1,14 +1,18 @@
 package dev.ordeal.toxiproxy.proxy;
 
+import static dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming.STATUS_AT;
+
 import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
-import dev.ordeal.toxiproxy.proxy.HttpFraming.Step;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
+import dev.ordeal.toxiproxy.proxy.internal.requests.HttpCalls;
+import dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming;
+import dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming.Step;
 import dev.ordeal.toxiproxy.toxic.End;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * anything else, all its data passes unchanged.
  */
 final class HttpExchanges {
-  private static final Pattern REQUEST = Pattern.compile("(?!CONNECT )[A-Z-]+ \\S+ HTTP/1\\.1");
-  private static final Pattern RESPONSE = Pattern.compile("HTTP/1\\.[01] [1-5][0-9]{2}(?s: .*)?");
-  private static final int STATUS_AT = "HTTP/1.1 ".length();
   private static final int MOST_PIPELINED = 1024;
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -30,11 +31,11 @@ final class HttpExchanges {
   private final Connection connection;
   private final Outlet upstream;
   private final Outlet downstream;
-  private final HttpFraming requests = new HttpFraming(REQUEST);
-  private final HttpFraming responses = new HttpFraming(RESPONSE);
+  private final HttpFraming requests = HttpFraming.ofRequests();
+  private final HttpFraming responses = HttpFraming.ofResponses();
 
-  /** For each forwarded request that awaits the end of its response, whether it is a HEAD. */
-  private final Queue<Boolean> awaited = new ArrayDeque<>();
+  /** The forwarded requests that await the end of their responses. */
+  private final Queue<Call> awaited = new ArrayDeque<>();
 
   /** The fault that discards the current request. */
   private @Nullable Active rejecting;
@@ -62,6 +63,10 @@ final class HttpExchanges {
     return isUpgraded;
   }
 
+  Call lastRequest() {
+    return HttpCalls.ofLine(requests.startLine());
+  }
+
   /** Returns whether these bytes of the server are known to precede the response to a request. */
   boolean isInterim(ByteBuffer bytes) {
     return isWithinRequest()
@@ -82,7 +87,8 @@ final class HttpExchanges {
     for (Step step = Step.END; !isForeign && hasMore(step, rest); ) {
       // An error must not overtake the response to a pipelined request.
       if (edits && requests.isBetweenMessages() && awaited.isEmpty() && downstream.hasRoom()) {
-        rejecting = requests.peek(rest).isEmpty() ? null : faults.draw(Kind.HTTP_BEFORE);
+        String line = requests.peek(rest);
+        rejecting = line.isEmpty() ? null : faults.draw(Kind.HTTP_BEFORE, HttpCalls.ofLine(line));
       }
       int from = rest.position();
       step = requests.advance(rest);
@@ -118,7 +124,7 @@ final class HttpExchanges {
       faults.obstacles().sawHttp();
       requests.beginBody(true, 0);
       if (rejecting == null) {
-        awaited.add(isHead);
+        awaited.add(lastRequest());
       } else if (requests.expectsContinue()) {
         respond("HTTP/1.1 100 Continue\r\n\r\n");
       }
@@ -144,7 +150,10 @@ final class HttpExchanges {
       }
       if (edits && responses.isBetweenMessages() && !isWithinRequest()) {
         String line = responses.peek(rest);
-        replacing = line.isEmpty() || isInterim(line) ? null : faults.draw(Kind.HTTP_AFTER);
+        replacing =
+            line.isEmpty() || isInterim(line)
+                ? null
+                : faults.draw(Kind.HTTP_AFTER, awaited.element());
       }
       int from = rest.position();
       step = responses.advance(rest);
@@ -174,12 +183,8 @@ final class HttpExchanges {
         giveUp();
       }
     } else if (step == Step.HEAD) {
-      boolean isHead = awaited.element();
-      boolean hasBody =
-          !isHead
-              && !isInterim(line)
-              && !line.startsWith("204", STATUS_AT)
-              && !line.startsWith("304", STATUS_AT);
+      boolean isHead = awaited.element().verb().equals("HEAD");
+      boolean hasBody = !isHead && responses.allowsBody();
       if (replacing != null) {
         // A body without a length may never end, so the client must not reuse the connection.
         fail(replacing, isHead, responses.closes() || (hasBody && !responses.hasLength()));

@@ -42,6 +42,7 @@ final class Link implements Outlet {
   private @Nullable Timer timer;
   private @Nullable End ending;
   private boolean inputEnded;
+  private boolean sourceEnded;
 
   /** The bytes that this link was given to forward, which a connection fault may have edited. */
   private long accepted;
@@ -89,14 +90,15 @@ final class Link implements Outlet {
    * Called when the source has data or has reached the end of its stream.
    *
    * @param reader receives the data, and passes it to {@link #take} or {@link #send}
+   * @param atEnd receives the end of the stream, and passes it to {@link #endInput}
    */
-  void readable(Consumer<ByteBuffer> reader) {
-    for (int i = 0; i < READS_PER_TURN && !inputEnded; i++) {
+  void readable(Consumer<ByteBuffer> reader, Consumer<End> atEnd) {
+    for (int i = 0; i < READS_PER_TURN && !inputEnded && !sourceEnded; i++) {
       ByteBuffer buffer = loop.readBuffer().clear();
       if (!chain.isEmpty()) {
         buffer.limit(CHUNK_BYTES);
       }
-      int count = read(buffer);
+      int count = read(buffer, atEnd);
       if (count <= 0) {
         return;
       }
@@ -110,17 +112,23 @@ final class Link implements Outlet {
   }
 
   /** Treats a read error as the end of the input. Data read before it is still delivered. */
-  private int read(ByteBuffer buffer) {
+  private int read(ByteBuffer buffer, Consumer<End> atEnd) {
     try {
       int count = source.read(buffer);
       if (count < 0) {
-        endInput(End.FINISHED);
+        endSource(End.FINISHED, atEnd);
       }
       return count;
     } catch (IOException e) {
-      endInput(keepEnds ? End.RESET : End.FINISHED);
+      endSource(keepEnds ? End.RESET : End.FINISHED, atEnd);
       return -1;
     }
+  }
+
+  private void endSource(End how, Consumer<End> atEnd) {
+    sourceEnded = true;
+    source.wantRead(false);
+    atEnd.accept(how);
   }
 
   @Override
@@ -132,14 +140,14 @@ final class Link implements Outlet {
     }
   }
 
-  /** The buffer must be the event loop's read buffer. */
   @Override
+  @SuppressWarnings("ReferenceEquality") // Only the read buffer itself can be borrowed.
   public void take(ByteBuffer buffer) {
     if (inputEnded) {
       return;
     }
     accepted += buffer.remaining();
-    if (chain.isEmpty() && outbox.isEmpty() && leftover == null) {
+    if (buffer == loop.readBuffer() && chain.isEmpty() && outbox.isEmpty() && leftover == null) {
       writeThrough(buffer);
     } else {
       chain.inlet().add(copy(buffer));
@@ -210,7 +218,7 @@ final class Link implements Outlet {
 
   private void arrange(long wake) {
     wakeAt(wake);
-    source.wantRead(!inputEnded && hasRoom());
+    source.wantRead(!inputEnded && !sourceEnded && hasRoom());
     sink.wantWrite(leftover != null || !outbox.isEmpty());
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
 import dev.ordeal.toxiproxy.model.ToxicView;
+import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.toxic.Toxic;
 import java.time.Instant;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.apiguardian.api.API;
 
 /**
@@ -239,7 +242,8 @@ public final class Proxies {
    * @throws Refusal with status 404 if a proxy does not exist
    */
   public void addFault(String name, List<String> on, ConnectionFault fault) {
-    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().add(name, fault));
+    var left = new AtomicLong(fault.count());
+    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().add(name, fault, left));
   }
 
   /** Returns how much a connection fault has affected, for each proxy on which it is active. */
@@ -365,6 +369,16 @@ public final class Proxies {
   /** Returns the retained events with a sequence number greater than {@code seq}. */
   public List<Event> eventsSince(long seq) {
     return resources.events().since(seq);
+  }
+
+  /** Returns the requests of each proxy. */
+  public List<LinkReport> reports() {
+    return proxies.values().stream().map(proxy -> proxy.clients().report()).toList();
+  }
+
+  /** Resets some of the silent or read-only connections of a proxy, or only ends their input. */
+  public void endLeftovers(String name, LongPredicate ids, boolean resets) {
+    proxy(name).clients().endLeftovers(ids, resets ? Leftover::reset : Leftover::hangUp);
   }
 
   private Proxy proxy(String name) {

@@ -6,6 +6,7 @@ import dev.ordeal.toxiproxy.proxy.internal.packets.ClientSocket;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
  * <p>Where possible, the client's packets are dropped, so that its TCP keep-alive and {@code
  * TCP_USER_TIMEOUT} work. The proxy then polls the kernel for what the client does.
  */
-final class SilentConnection {
+final class SilentConnection implements Leftover {
   private static final long POLL = Duration.ofMillis(100).toNanos();
   private static final long ACK_POLL = Duration.ofMillis(2).toNanos();
 
@@ -26,6 +27,7 @@ final class SilentConnection {
   private final EventLoop loop;
   private final Peer client;
   private final Peer server;
+  private final Expectation expected;
   private final Consumer<SilentConnection> whenOver;
   private final Moment firstRequest;
   private final Runnable whenUsed;
@@ -42,18 +44,20 @@ final class SilentConnection {
       EventLoop loop,
       Peer client,
       Peer server,
+      Expectation expected,
       Runnable whenUsed,
       Consumer<SilentConnection> whenOver) {
     this.loop = loop;
     this.client = client;
     this.server = server;
+    this.expected = expected;
     this.whenUsed = whenUsed;
     this.whenOver = whenOver;
     this.firstRequest = new Moment(loop);
   }
 
   void start() {
-    drain(client, this::close);
+    drain(client, this::reset);
     drain(server, server::close);
     long deadline = loop.now() + LONGEST_ACK_DELAY;
     ClientSocket.of(client.socket()).ifPresent(socket -> vanish(socket, deadline));
@@ -85,7 +89,7 @@ final class SilentConnection {
     if (report.isOpen()) {
       loop.at(loop.now() + POLL, () -> watch(socket));
     } else {
-      close();
+      reset();
     }
   }
 
@@ -111,8 +115,19 @@ final class SilentConnection {
     }
   }
 
-  Moment firstRequest() {
-    return firstRequest;
+  @Override
+  public Optional<Pending> pending() {
+    return firstRequest.last().isPresent() && expected.call().mayHang()
+        ? Optional.of(
+            new Pending(expected.protocol(), expected.call(), firstRequest, !dropsPackets))
+        : Optional.empty();
+  }
+
+  @Override
+  public void hangUp() {
+    if (!client.finishOutput()) {
+      reset();
+    }
   }
 
   private void drain(Peer peer, Runnable atEnd) {
@@ -147,7 +162,8 @@ final class SilentConnection {
     }
   }
 
-  void close() {
+  @Override
+  public void reset() {
     isOver = true;
     client.reset();
     server.reset();

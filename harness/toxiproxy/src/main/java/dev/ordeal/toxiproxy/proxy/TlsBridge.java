@@ -89,7 +89,10 @@ final class TlsBridge {
               reader.accept(plaintext);
             }
           });
-      if (tls.isClosedByPeer()) {
+      if (tls.isClosedByPeer() && other.equals(client)) {
+        exchanges.afterHeldResponses(() -> other.attempt(other.tls::close));
+      } else if (tls.isClosedByPeer()) {
+        exchanges.dropHeldRequests();
         other.attempt(other.tls::close);
       }
     }

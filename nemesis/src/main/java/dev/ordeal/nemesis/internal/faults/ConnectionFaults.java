@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.nemesis.internal.evidence.LinkTraffic;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
@@ -14,6 +15,7 @@ import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,7 +28,7 @@ public final class ConnectionFaults {
   /** Delivers requests, and loses some of their responses. */
   public static final FaultKind LOSE_RESPONSES =
       FaultKind.of(
-          "lose-responses shape probability then",
+          "lose-responses shape probability then request count",
           "heal-lose-responses",
           () ->
               new Counted(
@@ -52,7 +54,7 @@ public final class ConnectionFaults {
   /** Resets the open connections. Its heal only collects the evidence. */
   public static final FaultKind DISCONNECT =
       FaultKind.of(
-          "disconnect shape",
+          "disconnect shape request count",
           "end-disconnect",
           () ->
               new Counted(
@@ -64,7 +66,7 @@ public final class ConnectionFaults {
   /** Responds to some HTTP requests with an error status. */
   public static final FaultKind HTTP_ERROR =
       FaultKind.of(
-          "http-error shape status processing probability",
+          "http-error shape status processing probability request count",
           "heal-http-error",
           () ->
               new Counted(
@@ -74,7 +76,27 @@ public final class ConnectionFaults {
                   "no error was returned: the links carried too few HTTP requests; raise the"
                       + " probability, or let the fault last longer"));
 
-  static final List<FaultKind> KINDS = List.of(LOSE_RESPONSES, SILENCE, DISCONNECT, HTTP_ERROR);
+  /** Holds requests or responses until its heal. */
+  public static final FaultKind HOLD =
+      FaultKind.of(
+          "hold shape held request count",
+          "heal-hold",
+          () ->
+              new Counted(
+                  "hold requests",
+                  parameters ->
+                      new Disturbance.Holding(parameters.text("held").equals("responses")),
+                  "messages held",
+                  "nothing was held: the links were idle; let the fault last longer"));
+
+  /** The key of the name of the requests that a fault affects. */
+  public static final String REQUEST = "request";
+
+  /** The key of the number of requests that a fault affects at most on each link. */
+  public static final String COUNT = "count";
+
+  static final List<FaultKind> KINDS =
+      List.of(LOSE_RESPONSES, SILENCE, DISCONNECT, HTTP_ERROR, HOLD);
 
   private ConnectionFaults() {}
 
@@ -82,14 +104,40 @@ public final class ConnectionFaults {
     return Double.parseDouble(parameters.text("probability"));
   }
 
-  private static Disturbance losing(Parameters parameters) {
+  private static Disturbance.OfConnections losing(Parameters parameters) {
     return new Disturbance.LosingResponses(
         probability(parameters), parameters.text("then").equals("silence"));
   }
 
-  private static Disturbance silencing(Parameters parameters) {
+  private static Disturbance.OfConnections silencing(Parameters parameters) {
     return new Disturbance.Silencing(
         parameters.has("scope") && parameters.text("scope").equals("requests"));
+  }
+
+  private static Disturbance selecting(Disturbance.OfConnections fault, Parameters parameters) {
+    var request = Optional.of(REQUEST).filter(parameters::has).map(parameters::text);
+    var count =
+        Optional.of(COUNT).filter(parameters::has).map(parameters::text).map(Integer::valueOf);
+    return request.isEmpty() && count.isEmpty()
+        ? fault
+        : new Disturbance.Selecting(fault, request, count);
+  }
+
+  /** Lists the names that a user may have meant. */
+  private static String unmatched(String request, Grudge grudge, Cluster cluster) {
+    var names =
+        cluster.capability(LinkRequests.class).stream()
+            .flatMap(all -> all.seen().stream())
+            .filter(one -> grudge.links().contains(one.link()))
+            .map(LinkRequests.Request::name)
+            .distinct()
+            .toList();
+    return "no request named "
+        + request
+        + " was affected"
+        + (names.isEmpty() || names.contains(request)
+            ? ": let the fault last longer"
+            : "; the links have carried: " + String.join(", ", names));
   }
 
   private static boolean needsHttp(Disturbance fault) {
@@ -97,7 +145,7 @@ public final class ConnectionFaults {
         || fault.equals(new Disturbance.Silencing(/* isOfRequests= */ true));
   }
 
-  private static Disturbance failing(Parameters parameters) {
+  private static Disturbance.OfConnections failing(Parameters parameters) {
     return new Disturbance.FailingHttp(
         Integer.parseInt(parameters.text("status")),
         parameters.text("processing").equals("after"),
@@ -132,7 +180,10 @@ public final class ConnectionFaults {
    * @param ifNone the observation if they counted nothing
    */
   private record Counted(
-      String what, Function<Parameters, Disturbance> disturbance, String counted, String ifNone)
+      String what,
+      Function<Parameters, Disturbance.OfConnections> disturbance,
+      String counted,
+      String ifNone)
       implements Mechanism {
 
     @Override
@@ -149,15 +200,20 @@ public final class ConnectionFaults {
       Grudge grudge =
           LinkTraffic.shortlyBefore(cluster, undo.links().sinceStart())
               .firstInUse(parameters.links(cluster));
-      Disturbance fault = disturbance.apply(parameters);
-      var imposed = network.impose(grudge.links(), fault);
-      undo.add(imposed::lift);
+      var fault = disturbance.apply(parameters);
+      var imposed = network.impose(grudge.links(), selecting(fault, parameters));
+      undo.addCounted(parameters.request().id(), imposed);
+      Supplier<String> missed =
+          () ->
+              parameters.has(REQUEST)
+                  ? unmatched(parameters.text(REQUEST), grudge, cluster)
+                  : ifNone;
       undo.probeAtHeal(
           () ->
               ConnectionFaults.counted(
                   imposed,
                   counted,
-                  () -> needsHttp(fault) ? imposed.obstacle().orElse(ifNone) : ifNone));
+                  () -> needsHttp(fault) ? imposed.obstacle().orElseGet(missed) : missed.get()));
       return new Effect(
           parameters.impactOn(grudge), new ProbeResult(false, ProbeReason.AT_HEAL.text()));
     }

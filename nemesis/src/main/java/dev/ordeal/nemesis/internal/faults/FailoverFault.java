@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.checkers.internal.events.Impact;
+import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.ProbeReason;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -86,7 +87,10 @@ public final class FailoverFault implements Mechanism {
     }
     var done = Impact.onLinks(grudges, parameters.without(Parameters.TARGETS));
     return new Effect(
-        done, isGone(parameters) ? ProbeResult.any(moves) : demote(all, cluster, undo));
+        done,
+        isGone(parameters)
+            ? ProbeResult.any(moves)
+            : demote(parameters.request().id(), all, cluster, undo));
   }
 
   private static ProbeResult move(Node node, Set<Link> links, Cluster cluster) {
@@ -100,10 +104,10 @@ public final class FailoverFault implements Mechanism {
     return new ProbeResult(move.hasMoved(), move.observation());
   }
 
-  private static ProbeResult demote(Set<Link> links, Cluster cluster, Undo undo) {
+  private static ProbeResult demote(InjectionId id, Set<Link> links, Cluster cluster, Undo undo) {
     var network = Capabilities.require(cluster, Network.class, "fail over");
     var imposed = network.impose(links, new Network.Disturbance.Demoting());
-    undo.add(imposed::lift);
+    undo.addCounted(id, imposed);
     undo.probeAtHeal(
         () ->
             ConnectionFaults.counted(

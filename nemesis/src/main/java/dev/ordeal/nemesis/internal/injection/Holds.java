@@ -1,7 +1,11 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,6 +17,7 @@ public final class Holds {
   private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
 
   private final DisturbedLinks links = new DisturbedLinks();
+  private final Map<InjectionId, Network.Imposed> counted = new ConcurrentHashMap<>();
   private final HeldCalls calls = new HeldCalls();
 
   private record Hold(Outage holder, String node) {}
@@ -45,5 +50,15 @@ public final class Holds {
   /** Returns the nodes that wait at a point. */
   public HeldCalls calls() {
     return calls;
+  }
+
+  Map<InjectionId, Network.Imposed> counted() {
+    return counted;
+  }
+
+  /** Returns how much an active fault has affected on each link; empty if no proxy counts it. */
+  public Map<Grudge.Link, Long> affected(InjectionId id) {
+    var fault = counted.get(id);
+    return fault == null ? Map.of() : fault.affected();
   }
 }

@@ -27,6 +27,8 @@ public record Key(String name, ValueType type, boolean isRequired, Optional<Stri
       case "type" -> required(word, ValueType.MESSAGE_TYPE);
       case "mean" -> required(word, ValueType.MEAN_DELAY);
       case "count" -> new Key(word, ValueType.POSITIVE_COUNT, false, Optional.empty());
+      case "request" -> new Key(word, ValueType.REQUEST, false, Optional.empty());
+      case "held" -> new Key(word, ValueType.HELD, false, Optional.of("requests"));
       case "then" -> new Key(word, ValueType.AFTER_LOSS, false, Optional.of("reset"));
       case "scope" -> new Key(word, ValueType.SILENCED, false, Optional.empty());
       case "status" -> required(word, ValueType.HTTP_STATUS);

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
@@ -83,6 +85,16 @@ public final class Undo {
   /** Adds an undo step. Call this before performing the action that the step undoes. */
   public void add(Step step) {
     steps.push(step);
+  }
+
+  /** Adds the heal of a fault whose count {@link Holds#affected} reports until then. */
+  public void addCounted(InjectionId id, Network.Imposed fault) {
+    holds.counted().put(id, fault);
+    add(
+        () -> {
+          fault.lift();
+          holds.counted().remove(id, fault);
+        });
   }
 
   /** Runs every step, even if one fails, and then throws the first failure. */

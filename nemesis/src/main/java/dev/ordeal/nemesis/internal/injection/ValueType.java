@@ -41,6 +41,13 @@ public enum ValueType {
   AFTER_LOSS("reset or silence", "reset", text -> matching(text, "reset|silence")),
   /** What a silence takes of an HTTP/2 connection. */
   SILENCED("connections or requests", "requests", text -> matching(text, "connections|requests")),
+  /** What a hold delays. */
+  HELD("requests or responses", "requests", text -> matching(text, "requests|responses")),
+  /** The name that the proxy gives a request. */
+  REQUEST(
+      "the name of a request, without values or wildcards",
+      "\"INSERT orders\"",
+      text -> checked(text, text.matches("\\w[\\w /:.-]*(?<! )"))),
   /** The status of an HTTP error. */
   HTTP_STATUS("an HTTP status from 400 to 599", "503", text -> matching(text, "[45]\\d\\d")),
   /** Whether a request fails before or after the server has processed it. */

@@ -162,6 +162,10 @@ public final class LinkMesh implements Network, AutoCloseable {
     return known(direct).map(Traffic.class::cast);
   }
 
+  Optional<ProxyRequests.Server> server() {
+    return Optional.of(new ProxyRequests.Server(control, api, proxies)).filter(any -> isJoint);
+  }
+
   Optional<ProxyTraffic> known(Supplier<Set<Link>> direct) {
     return isJoint
         ? Optional.of(new ProxyTraffic(control, api, proxies::linkOf, direct))

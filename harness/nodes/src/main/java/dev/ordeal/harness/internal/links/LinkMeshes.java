@@ -75,6 +75,14 @@ public final class LinkMeshes implements Network, AutoCloseable {
     return known.size() < meshes.size() ? Optional.empty() : Optional.of(times);
   }
 
+  /** Returns the requests on all links, or empty unless every proxy server names them. */
+  public Optional<ProxyRequests> requests() {
+    var servers = meshes.stream().flatMap(mesh -> mesh.server().stream()).toList();
+    return servers.isEmpty() || servers.size() < meshes.size()
+        ? Optional.empty()
+        : Optional.of(new ProxyRequests(servers));
+  }
+
   /** Returns the bytes that each link's recent connections have sent, by their source ports. */
   public Map<Link, Map<Integer, Long>> sentByPort() {
     var sent = new LinkedHashMap<Link, Map<Integer, Long>>();

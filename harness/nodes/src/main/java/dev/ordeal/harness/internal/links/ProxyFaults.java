@@ -39,19 +39,35 @@ final class ProxyFaults {
     if (byProxy.isEmpty()) {
       return () -> {};
     }
-    var body = encode(fault);
-    var names = new JsonArray();
-    byProxy.keySet().forEach(names::add);
-    body.add("proxies", names);
-    var one = new Active("/ordeal/faults/ordeal_" + ++added, fault, byProxy);
+    var plain = fault instanceof Disturbance.Selecting some ? some.fault() : fault;
+    var one = new Active("/ordeal/faults/ordeal_" + ++added, plain, byProxy);
     active.add(one);
-    control.one("injecting a connection fault", () -> api.post(one.path, body));
+    var body = encode(fault);
+    if (body.has("count")) {
+      // The proxies of one call share its count.
+      byProxy.values().stream().distinct().forEach(link -> add(one, body, Set.of(link)));
+    } else {
+      add(one, body, links);
+    }
     return one;
   }
 
+  private void add(Active fault, JsonObject body, Set<Link> links) {
+    var names = new JsonArray();
+    byProxy(links).keySet().forEach(names::add);
+    body.add("proxies", names);
+    control.one("injecting a connection fault", () -> api.post(fault.path, body));
+  }
+
   private static JsonObject encode(Disturbance.OfConnections fault) {
-    var body = new JsonObject();
-    if (fault instanceof Disturbance.LosingResponses losing) {
+    var body =
+        fault instanceof Disturbance.Selecting some ? encode(some.fault()) : new JsonObject();
+    if (fault instanceof Disturbance.Selecting some) {
+      some.request().ifPresent(name -> body.addProperty("request", name));
+      some.count().ifPresent(most -> body.addProperty("count", most));
+    } else if (fault instanceof Disturbance.Holding holding) {
+      body.addProperty("type", holding.isOfResponses() ? "hold_responses" : "hold_requests");
+    } else if (fault instanceof Disturbance.LosingResponses losing) {
       body.addProperty("type", losing.silences() ? "lose_and_silence" : "lose_and_reset");
       body.addProperty("probability", losing.probability());
     } else if (fault instanceof Disturbance.FailingHttp failing) {

@@ -22,6 +22,8 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.nodes.Launcher;
@@ -80,6 +82,8 @@ public final class ServiceCluster implements Cluster {
         .withAny(Network.class, this::network)
         .withSingle(Probes.class, this::probes)
         .withAny(Traffic.class, this::traffic)
+        .withAny(LinkRequests.class, () -> parts.wiring().mesh().requests())
+        .withAny(LeftoverConnections.class, () -> parts.wiring().mesh().requests())
         .withAny(LinkMonitor.Source.class, this::proxied)
         .withAny(Leadership.class, () -> first(host -> host.leadership(nodesOf(host.spec()))));
     if (startsNodes()) {

@@ -29,6 +29,7 @@ final class LinuxSockets {
   private static final byte IPPROTO_TCP = 6;
   private static final byte TCP_ESTABLISHED = 1;
   private static final byte TCP_FIN_WAIT1 = 4;
+  private static final byte TCP_CLOSE_WAIT = 8;
   private static final int REQUEST_BYTES = 72;
   private static final int STATE_AT = 17;
   private static final int SEND_QUEUE_AT = 76;
@@ -89,7 +90,7 @@ final class LinuxSockets {
     byte state = response.get(STATE_AT);
     int queued = response.getInt(SEND_QUEUE_AT);
     // The FIN of a closed socket counts as one byte.
-    return state == TCP_ESTABLISHED
+    return state == TCP_ESTABLISHED || state == TCP_CLOSE_WAIT
         ? new SocketReport(true, queued > 0)
         : new SocketReport(false, state == TCP_FIN_WAIT1 && queued > 1);
   }

@@ -78,4 +78,8 @@ public final class DatabaseSession {
                     message, message.isEditable() && responses.edit() ? demotion : null));
     streams = new Streams(protocol, requests, responses);
   }
+
+  public boolean isDemoted() {
+    return demotion != null && unreadable() == null;
+  }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.toxiproxy.proxy.internal.sessions;
 import dev.ordeal.toxiproxy.proxy.internal.ByteQueue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Splits one direction of a connection into messages. It only observes them until it is told to
  * {@link #edit}. From then on it holds back an incomplete message, and may replace messages.
  */
-final class MessageStream {
+public final class MessageStream {
   /** The length of a message whose header is incomplete. */
-  static final long INCOMPLETE = 0;
+  public static final long INCOMPLETE = 0;
 
   /** The length of a message that does not belong to the protocol. */
-  static final long FOREIGN = -1;
+  public static final long FOREIGN = -1;
 
   /** How much of a message is examined. */
   static final int EXAMINED = 16 << 10;
@@ -65,6 +66,17 @@ final class MessageStream {
     this.reader = reader;
   }
 
+  /** Returns a stream that passes the first {@link #EXAMINED} bytes of each message to a reader. */
+  public static MessageStream observing(
+      ToLongFunction<ByteBuffer> length, Consumer<ByteBuffer> reader) {
+    return new MessageStream(
+        length,
+        message -> {
+          reader.accept(message.start());
+          return null;
+        });
+  }
+
   /** Begins to edit, unless a part of a message was forwarded. Returns whether it edits. */
   boolean edit() {
     isEditing |= incomplete.isEmpty();
@@ -72,12 +84,12 @@ final class MessageStream {
   }
 
   /** Returns whether the data has turned out not to belong to the protocol. */
-  boolean isForeign() {
+  public boolean isForeign() {
     return isForeign;
   }
 
   /** Returns what to forward for these bytes, or null to forward the bytes themselves. */
-  @Nullable ByteBuffer filter(ByteBuffer bytes) {
+  public @Nullable ByteBuffer filter(ByteBuffer bytes) {
     if (isForeign) {
       return null;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Clients pipeline commands, and responses have no common end. The proxy therefore precedes its
  * own command with a syntax error that it recognises, and hides that error and the next packet.
  */
-final class Mysql implements Protocol {
+public final class Mysql implements Protocol {
   private static final int HEADER = 4;
   private static final int PROTOCOL_VERSION = 10;
   private static final int LONGEST_PACKET = 0xff_ffff;
@@ -90,7 +90,7 @@ final class Mysql implements Protocol {
   private boolean hidesNext;
 
   /** Returns whether a server's first bytes are the greeting of this protocol. */
-  static boolean isGreeting(ByteBuffer bytes) {
+  public static boolean isGreeting(ByteBuffer bytes) {
     return bytes.remaining() > HEADER
         && bytes.getShort(2) == 0
         && bytes.get(HEADER) == PROTOCOL_VERSION;

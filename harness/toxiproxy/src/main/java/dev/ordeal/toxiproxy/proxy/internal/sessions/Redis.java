@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A message is one element of RESP, except that a command's name belongs to its array header.
  */
-final class Redis implements Protocol {
+public final class Redis implements Protocol {
   private static final String UNKNOWN = "ORDEAL-READONLY";
   private static final String READ_ONLY =
       "-READONLY You can't write against a read only replica.\r\n";
@@ -58,6 +58,11 @@ final class Redis implements Protocol {
 
   private boolean checksRole;
 
+  /** Returns whether a command, in lower case, has the flag {@code write}. */
+  public static boolean isWrite(String command) {
+    return WRITES.contains(command);
+  }
+
   @Override
   public long requestLength(ByteBuffer buffer) {
     if (buffer.get(0) != '*') {
@@ -78,7 +83,7 @@ final class Redis implements Protocol {
   }
 
   /** Returns the length of a line, together with the string whose length the line announces. */
-  private static long element(ByteBuffer buffer) {
+  public static long element(ByteBuffer buffer) {
     int end = 0;
     while (end < buffer.remaining() && buffer.get(end) != '\n') {
       end++;

@@ -1,4 +1,4 @@
-package dev.ordeal.toxiproxy.proxy;
+package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  * Finds the boundaries of the HTTP/1.1 messages in one direction of a connection (RFC 9112). It
  * only observes the bytes, and keeps at most one line of them.
  */
-final class HttpFraming {
+public final class HttpFraming {
   /** Why {@link #advance} stopped. */
-  enum Step {
+  public enum Step {
     /** The buffer is used up. */
     MORE,
     /** The head has ended. The caller must call {@link #beginBody}. */
@@ -31,6 +31,9 @@ final class HttpFraming {
     TRAILERS
   }
 
+  private static final Pattern REQUEST = Pattern.compile("(?!CONNECT )[A-Z-]+ \\S+ HTTP/1\\.1");
+  private static final Pattern RESPONSE = Pattern.compile("HTTP/1\\.[01] [1-5][0-9]{2}(?s: .*)?");
+  public static final int STATUS_AT = "HTTP/1.1 ".length();
   private static final int LONGEST_LINE = 64 << 10;
   private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,18}");
   private static final Pattern HEXADECIMAL = Pattern.compile("[0-9a-fA-F]{1,15}");
@@ -45,17 +48,35 @@ final class HttpFraming {
   private boolean expectsContinue;
   private boolean upgradesToHttp2;
 
-  HttpFraming(Pattern startLines) {
+  private HttpFraming(Pattern startLines) {
     this.startLines = startLines;
   }
 
+  public static HttpFraming ofRequests() {
+    return new HttpFraming(REQUEST);
+  }
+
+  public static HttpFraming ofResponses() {
+    return new HttpFraming(RESPONSE);
+  }
+
+  /** Returns the status of the current response. */
+  public int status() {
+    return Integer.parseInt(startLine, STATUS_AT, STATUS_AT + 3, 10);
+  }
+
+  /** Returns whether the status of the current response allows a body. */
+  public boolean allowsBody() {
+    return status() >= 200 && status() != 204 && status() != 304;
+  }
+
   /** Returns whether the next byte begins a message. */
-  boolean isBetweenMessages() {
+  public boolean isBetweenMessages() {
     return state == State.START_LINE && line.isEmpty();
   }
 
   /** Returns the valid start line with which the buffer begins, or "". Consumes nothing. */
-  String peek(ByteBuffer bytes) {
+  public String peek(ByteBuffer bytes) {
     var first = new StringBuilder();
     for (int at = bytes.position(); at < bytes.limit(); at++) {
       char next = (char) (bytes.get(at) & 0xff);
@@ -68,26 +89,26 @@ final class HttpFraming {
     return "";
   }
 
-  String startLine() {
+  public String startLine() {
     return startLine;
   }
 
   /** Returns whether the head has a Content-Length that delimits the body. */
-  boolean hasLength() {
+  public boolean hasLength() {
     return left >= 0 && !isChunked;
   }
 
   /** Returns whether the head announces that the connection ends after this exchange. */
-  boolean closes() {
+  public boolean closes() {
     return closes;
   }
 
-  boolean expectsContinue() {
+  public boolean expectsContinue() {
     return expectsContinue;
   }
 
   /** Returns whether the head offers or accepts an upgrade to HTTP/2. */
-  boolean upgradesToHttp2() {
+  public boolean upgradesToHttp2() {
     return upgradesToHttp2;
   }
 
@@ -97,7 +118,7 @@ final class HttpFraming {
    * @param isPossible false for a response that never has a body, whatever its head says
    * @param lengthByDefault the length of a body that the head does not delimit
    */
-  void beginBody(boolean isPossible, long lengthByDefault) {
+  public void beginBody(boolean isPossible, long lengthByDefault) {
     state = isPossible && isChunked ? State.CHUNK_SIZE : State.BODY;
     if (!isPossible) {
       left = 0;
@@ -107,7 +128,7 @@ final class HttpFraming {
   }
 
   /** Consumes bytes up to the end of the head, of the message or of the buffer. */
-  Step advance(ByteBuffer bytes) {
+  public Step advance(ByteBuffer bytes) {
     Step step = Step.MORE;
     while (step == Step.MORE) {
       if (state == State.BODY && left == 0) {

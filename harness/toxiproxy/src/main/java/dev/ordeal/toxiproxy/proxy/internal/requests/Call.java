@@ -1,0 +1,63 @@
+package dev.ordeal.toxiproxy.proxy.internal.requests;
+
+/**
+ * A request, without its values.
+ *
+ * @param subject its table, key or path; may be empty
+ */
+public record Call(String verb, String subject, Role role, Wait waiting) {
+  /** The name of the requests of an unknown protocol. */
+  static final String ANY = "any request";
+
+  /** Ends a name in place of free text. */
+  static final String REST = "X";
+
+  /** What a request does. Of two requests with one name, the later constant describes both. */
+  public enum Role {
+    HANDSHAKE,
+    UPKEEP,
+    READ,
+    WRITE,
+    COMMIT,
+    OPAQUE
+  }
+
+  /** How a client waits for the response. */
+  public enum Wait {
+    /** There is no response. */
+    NONE,
+    /** The server may delay the response without limit. */
+    BLOCKING,
+    /** The connection is useless until the response arrives. */
+    EXCLUSIVE,
+    /** The client may give up on the response, and keep the connection. */
+    SHARED,
+    /** There may be no response. */
+    UNKNOWN
+  }
+
+  public Call(String verb, Role role, Wait waiting) {
+    this(verb, "", role, waiting);
+  }
+
+  public String name() {
+    return subject.isEmpty() ? verb : verb + " " + subject;
+  }
+
+  /** Returns whether a name from a {@link CallTable}, also of another run, stands for this. */
+  public boolean hasName(String wanted) {
+    String name = name();
+    int prefix = wanted.length() - REST.length();
+    return wanted.equals(name)
+        || (wanted.equals(ANY) && role != Role.HANDSHAKE)
+        || (prefix > 0
+            && wanted.endsWith(REST)
+            && Subjects.isSeparator(wanted.charAt(prefix - 1))
+            && name.regionMatches(0, wanted, 0, prefix));
+  }
+
+  /** Returns whether a client may expect a prompt response. */
+  public boolean mayHang() {
+    return waiting != Wait.NONE && waiting != Wait.BLOCKING;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.ordeal.toxiproxy.proxy.internal.requests;
+
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Counts the requests of one proxy by name. If too many names differ first in the same segment,
+ * that segment is free text, and they collapse into one name, such as {@code GET /users/X}.
+ */
+public final class CallTable {
+  private static final int MOST_NAMES = 512;
+
+  /** The first segment is usually chosen by a programmer, as the name of a table is. */
+  private static final int MOST_FIRST_SEGMENTS = 48;
+
+  private static final int MOST_SEGMENTS = 12;
+
+  /** The requests of one name. */
+  public record Row(Role role, boolean hasResponse, long count) {
+    Row plus(Row other) {
+      return new Row(
+          role.compareTo(other.role) < 0 ? other.role : role,
+          hasResponse || other.hasResponse,
+          count + other.count);
+    }
+  }
+
+  private final Map<String, Row> rows = new LinkedHashMap<>();
+  private boolean hasBlockingCalls;
+
+  /** Counts a request. */
+  public void add(Call call) {
+    hasBlockingCalls |= call.waiting() == Wait.BLOCKING && call.role() != Role.HANDSHAKE;
+    boolean hasResponse = call.waiting() != Wait.NONE && call.waiting() != Wait.UNKNOWN;
+    String name = nameOf(call);
+    var row = new Row(name.equals(Call.ANY) ? Role.OPAQUE : call.role(), hasResponse, 1);
+    if (rows.merge(name, row, Row::plus).count == 1) {
+      collapse(name, call.verb().length() + 1);
+    }
+  }
+
+  /** Records a response, which an unknown protocol need not have. */
+  public void responded(Call call) {
+    if (call.waiting() == Wait.UNKNOWN) {
+      rows.computeIfPresent(call.name(), (name, row) -> new Row(row.role, true, row.count));
+    }
+  }
+
+  /** Returns the name under which a request is counted. */
+  public String nameOf(Call call) {
+    String name = call.name();
+    if (rows.containsKey(name)) {
+      return name;
+    }
+    for (int at = call.verb().length() + 1; at <= name.length(); at = endOfSegment(name, at) + 1) {
+      String collapsed = name.substring(0, at) + Call.REST;
+      if (rows.containsKey(collapsed)) {
+        return collapsed;
+      }
+    }
+    return rows.size() < MOST_NAMES ? name : Call.ANY;
+  }
+
+  private static int endOfSegment(String name, int from) {
+    int at = from;
+    while (at < name.length() && !Subjects.isSeparator(name.charAt(at))) {
+      at++;
+    }
+    return at;
+  }
+
+  private void collapse(String name, int subject) {
+    for (int at = subject; at < name.length(); at = endOfSegment(name, at) + 1) {
+      String prefix = name.substring(0, at);
+      long segments =
+          rows.keySet().stream()
+              .filter(one -> one.startsWith(prefix))
+              .map(one -> one.substring(0, endOfSegment(one, prefix.length())))
+              .distinct()
+              .count();
+      if (segments > (at == subject ? MOST_FIRST_SEGMENTS : MOST_SEGMENTS)) {
+        var before = rows();
+        rows.clear();
+        before.forEach(
+            (one, row) ->
+                rows.merge(one.startsWith(prefix) ? prefix + Call.REST : one, row, Row::plus));
+        return;
+      }
+    }
+  }
+
+  /** Returns whether a pooled connection may be used for a request that blocks on purpose. */
+  public boolean hasBlockingCalls() {
+    return hasBlockingCalls;
+  }
+
+  /** Returns a copy of the rows, in the order in which their names first occurred. */
+  public Map<String, Row> rows() {
+    return new LinkedHashMap<>(rows);
+  }
+}

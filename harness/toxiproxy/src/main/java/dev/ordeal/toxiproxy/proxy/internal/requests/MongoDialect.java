@@ -1,0 +1,74 @@
+package dev.ordeal.toxiproxy.proxy.internal.requests;
+
+import static dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.INCOMPLETE;
+
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
+import java.nio.ByteBuffer;
+
+/** MongoDB. The first field of a request is its command, and usually names its collection. */
+final class MongoDialect extends FramedDialect {
+  private static final int OP_QUERY = 2004;
+  private static final int OP_MSG = 2013;
+  private static final int MORE_TO_COME = 2;
+  private static final int SECTIONS = 20;
+
+  MongoDialect() {
+    super("mongodb");
+  }
+
+  static boolean begins(ByteBuffer first) {
+    return first.limit() > SECTIONS
+        && number(first, 8) == 0
+        && (number(first, 12) == OP_QUERY || number(first, 12) == OP_MSG);
+  }
+
+  private static int number(ByteBuffer message, int at) {
+    return Integer.reverseBytes(message.getInt(at));
+  }
+
+  @Override
+  long length(ByteBuffer buffer, boolean isOfClient) {
+    return buffer.limit() < Integer.BYTES ? INCOMPLETE : number(buffer, 0);
+  }
+
+  @Override
+  void request(ByteBuffer message) {
+    Call call = new Call(Call.ANY, Role.OPAQUE, Wait.UNKNOWN);
+    if (number(message, 12) == OP_QUERY) {
+      call = new Call("handshake", Role.HANDSHAKE, Wait.EXCLUSIVE);
+    } else if (number(message, 12) == OP_MSG && message.get(SECTIONS) == 0) {
+      Wait waiting = (number(message, 16) & MORE_TO_COME) == 0 ? Wait.EXCLUSIVE : Wait.NONE;
+      call = command(text(message, SECTIONS + 6, message.limit()), waiting);
+    }
+    send(call, number(message, 4));
+  }
+
+  private static Call command(String fields, Wait waiting) {
+    String verb = Subjects.ofIdentifier(fields.substring(0, fields.indexOf('\0')));
+    return switch (verb) {
+      case "insert", "update", "delete", "findAndModify" ->
+          new Call(
+              verb,
+              collection(fields),
+              fields.contains("\bautocommit\0") ? Role.WRITE : Role.COMMIT,
+              waiting);
+      case "find", "count", "distinct" -> new Call(verb, collection(fields), Role.READ, waiting);
+      case "commitTransaction", "bulkWrite" -> new Call(verb, Role.COMMIT, waiting);
+      case "saslStart", "saslContinue", "buildInfo" -> new Call(verb, Role.HANDSHAKE, waiting);
+      case "hello", "isMaster", "ismaster" -> new Call(verb, Role.UPKEEP, Wait.BLOCKING);
+      case "ping", "endSessions", "killCursors" -> new Call(verb, Role.UPKEEP, waiting);
+      default -> new Call(verb, Role.READ, verb.equals("getMore") ? Wait.BLOCKING : waiting);
+    };
+  }
+
+  private static String collection(String fields) {
+    int from = fields.indexOf('\0') + 1 + Integer.BYTES;
+    return Subjects.ofIdentifier(fields.substring(from, fields.indexOf('\0', from)));
+  }
+
+  @Override
+  void response(ByteBuffer message) {
+    respond(number(message, 8));
+  }
+}

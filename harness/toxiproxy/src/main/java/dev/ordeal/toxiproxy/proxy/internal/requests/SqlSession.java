@@ -1,0 +1,69 @@
+package dev.ordeal.toxiproxy.proxy.internal.requests;
+
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Names the statements of one SQL session, and follows its transactions to do so. */
+final class SqlSession {
+  private static final int MOST_PREPARED = 4096;
+  private static final List<SqlStatement> FORGOTTEN =
+      List.of(SqlStatement.plain("EXECUTE", Role.WRITE));
+
+  private final Map<Object, List<SqlStatement>> prepared = new LinkedHashMap<>(16, 0.75f, true);
+  private boolean isOpen;
+  private boolean commitsManually;
+  private @Nullable SqlStatement lastWrite;
+
+  void prepare(Object id, List<SqlStatement> statements) {
+    prepared.put(id, statements);
+    if (prepared.size() > MOST_PREPARED) {
+      prepared.remove(prepared.keySet().iterator().next());
+    }
+  }
+
+  List<SqlStatement> prepared(Object id) {
+    return prepared.getOrDefault(id, FORGOTTEN);
+  }
+
+  /** Returns the request that executes some statements. The most consequential one names it. */
+  Call execute(List<SqlStatement> statements) {
+    Call named = execute(statements.get(0));
+    for (SqlStatement statement : statements.subList(1, statements.size())) {
+      Call next = execute(statement);
+      named =
+          named.verb().equals("BEGIN") || next.role().compareTo(named.role()) > 0 ? next : named;
+    }
+    return named;
+  }
+
+  private Call execute(SqlStatement statement) {
+    SqlStatement write = lastWrite;
+    Role role = statement.role();
+    boolean isAutocommit = statement.table().equals(SqlStatement.AUTOCOMMIT);
+    boolean commits = statement.verb().equals("COMMIT") || (isAutocommit && commitsManually);
+    commitsManually =
+        statement.table().equals(SqlStatement.MANUAL_COMMIT) || (commitsManually && !isAutocommit);
+    isOpen |= statement.verb().equals("BEGIN");
+    if (commits || statement.verb().equals("ROLLBACK")) {
+      endTransaction();
+    } else if (role == Role.WRITE && (isOpen || commitsManually)) {
+      lastWrite = statement;
+    } else if (role == Role.WRITE) {
+      role = Role.COMMIT;
+    }
+    String table = statement.verb().equals("SET") ? "" : statement.table();
+    return commits && write != null
+        ? new Call("COMMIT after " + write.verb(), write.table(), Role.COMMIT, Wait.EXCLUSIVE)
+        : new Call(
+            statement.verb(), table, role, statement.blocks() ? Wait.BLOCKING : Wait.EXCLUSIVE);
+  }
+
+  void endTransaction() {
+    isOpen = false;
+    lastWrite = null;
+  }
+}
