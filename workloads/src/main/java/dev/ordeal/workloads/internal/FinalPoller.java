@@ -76,4 +76,14 @@ record FinalPoller(Goal goal, Schedule schedule, Map<Integer, Op> inFlight) impl
   public long stuckAt() {
     return goal.stuckAt(schedule.window());
   }
+
+  @Override
+  public boolean isReached(Context context) {
+    return goal.isReached(context, schedule);
+  }
+
+  @Override
+  public Extensible inFull() {
+    return new FinalPoller(goal.inFull(), schedule, inFlight);
+  }
 }

@@ -58,4 +58,9 @@ public interface Goal {
   default long end(FinalWindow window) {
     return window.deadline();
   }
+
+  /** Returns the goal of a phase that must show every violation; by default, this one. */
+  default Goal inFull() {
+    return this;
+  }
 }

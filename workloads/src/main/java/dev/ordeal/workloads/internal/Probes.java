@@ -27,6 +27,8 @@ public record Probes(List<Probe> owed, Set<String> succeeded) {
   public enum Duty {
     SUCCEED,
     SUCCEED_OR_REJECT,
+    /** It gets one request, whose outcome does not matter. */
+    TRY,
     NONE
   }
 
@@ -97,7 +99,9 @@ public record Probes(List<Probe> owed, Set<String> succeeded) {
         long grown = Math.max(one.pause, (invocation.time() - window.start()) / LEAST_ATTEMPTS);
         long next = invocation.time() + Math.min(window.recovery() / LEAST_ATTEMPTS, grown);
         boolean isExcused =
-            one.duty == Duty.SUCCEED_OR_REJECT && completion.cause() == FailureCause.REJECTED;
+            one.duty == Duty.TRY
+                || (one.duty == Duty.SUCCEED_OR_REJECT
+                    && completion.cause() == FailureCause.REJECTED);
         left.add(new Probe(one.f, one.node, isExcused ? Duty.NONE : one.duty, one.pause, next));
       }
     }

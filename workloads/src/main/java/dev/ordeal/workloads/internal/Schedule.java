@@ -11,6 +11,7 @@ import java.time.Duration;
  */
 public record Schedule(FinalWindow window, int clients) {
   static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();
+  private static final long EAGER_PAUSE = Duration.ofMillis(10).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(1).toNanos();
   private static final int PAUSE_SHARE = 4;
 
@@ -32,8 +33,16 @@ public record Schedule(FinalWindow window, int clients) {
   /** Returns when to poll next: less often as time passes, and once just before the deadline. */
   public long nextPoll(long now) {
     long pause = Math.min(LONGEST_PAUSE, (now - window.start()) / PAUSE_SHARE);
-    return now
-        + Math.max(SHORTEST_PAUSE, Math.min(pause, window.deadline() - SHORTEST_PAUSE - now));
+    long left =
+        now < window.deadline()
+            ? window.deadline() - SHORTEST_PAUSE - now
+            : window.stability() / PAUSE_SHARE;
+    return now + Math.max(SHORTEST_PAUSE, Math.min(pause, left));
+  }
+
+  /** Returns when to poll next in a phase that ends as soon as the state is complete. */
+  public long nextEagerPoll(long now) {
+    return now + Math.max(EAGER_PAUSE, (now - window.start()) / 2);
   }
 
   /**

@@ -21,9 +21,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A plan that repeats an outage, and has the recovery checked before the first and after each. */
-record OutageSteps(Outage outage, int count, boolean isIdle) implements FaultPlan, Nemesis {
+record OutageSteps(Outage outage, int count, boolean isIdle, Duration pause)
+    implements FaultPlan, Nemesis {
   /** An op that completes between the beginning of each step and its fault. */
   static final String UNRELATED = "unrelated";
+
+  private static final Duration BASELINE = Duration.ofMillis(500);
+
+  OutageSteps(Outage outage, int count, boolean isIdle) {
+    this(outage, count, isIdle, BASELINE);
+  }
 
   @Override
   public String text() {
@@ -58,9 +65,9 @@ record OutageSteps(Outage outage, int count, boolean isIdle) implements FaultPla
         mark(new AgendaEnd(true, List.of(), List.of(), List.of(), false)));
   }
 
-  private static Generator recovered(int step) {
+  private Generator recovered(int step) {
     return sequence(
-        sleep(Duration.ofMillis(500)), mark(new Recovered(new InjectionId("step " + step))));
+        sleep(step == 0 ? BASELINE : pause), mark(new Recovered(new InjectionId("step " + step))));
   }
 
   private static Generator mark(RunEvent.Request event) {

@@ -2,18 +2,18 @@ package dev.ordeal.checkers.internal;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects the anomalies that one checker finds in a history. For each anomaly name it keeps only
- * the first few witnesses, but counts all the distinct elements, jobs, keys or reads that are
- * affected.
+ * Collects the anomalies that one checker finds in a history. For each anomaly name and observer it
+ * keeps only the first few witnesses, but counts all the distinct elements, jobs, keys or reads
+ * that are affected.
  */
 public final class Findings {
   private static final int DEFAULT_WITNESSES = 3;
@@ -21,7 +21,7 @@ public final class Findings {
   private final int witnesses;
   private final Map<String, Kind> byName = new LinkedHashMap<>();
 
-  private record Kind(Set<Object> affected, List<Anomaly> kept) {}
+  private record Kind(Set<Object> affected, Map<String, Map<Object, Anomaly>> keptByObserver) {}
 
   /** Creates a collector that keeps three witnesses of each name. */
   public Findings() {
@@ -42,7 +42,7 @@ public final class Findings {
    * @param about the affected thing; equal things count once per anomaly name
    */
   public void add(Object about, Anomaly anomaly) {
-    add(about, anomaly.name(), () -> anomaly);
+    add(about, Symptom.of(anomaly), () -> anomaly);
   }
 
   /**
@@ -52,14 +52,24 @@ public final class Findings {
    * @throws IllegalArgumentException if the supplied anomaly has another name
    */
   public void add(Object about, String name, Supplier<Anomaly> anomaly) {
-    Kind kind = byName.computeIfAbsent(name, any -> new Kind(new HashSet<>(), new ArrayList<>()));
-    if (kind.affected.add(about) && kind.kept.size() < witnesses) {
+    add(about, new Symptom(name, ""), anomaly);
+  }
+
+  /** Adds an anomaly whose witness is built only if it is among the first of its symptom. */
+  public void add(Object about, Symptom symptom, Supplier<Anomaly> anomaly) {
+    String name = symptom.anomaly();
+    Kind kind =
+        byName.computeIfAbsent(name, any -> new Kind(new HashSet<>(), new LinkedHashMap<>()));
+    var kept =
+        kind.keptByObserver.computeIfAbsent(symptom.observer(), any -> new LinkedHashMap<>());
+    kind.affected.add(about);
+    if (kept.size() < witnesses && !kept.containsKey(about)) {
       Anomaly built = anomaly.get();
       if (!built.name().equals(name)) {
         throw new IllegalArgumentException(
             "the anomaly must be named " + name + ", but was named " + built.name());
       }
-      kind.kept.add(built);
+      kept.put(about, built);
     }
   }
 
@@ -81,7 +91,7 @@ public final class Findings {
     var counts = new LinkedHashMap<String, Verdict.Count>();
     byName.forEach(
         (name, kind) -> {
-          anomalies.addAll(kind.kept);
+          kind.keptByObserver.values().forEach(kept -> anomalies.addAll(kept.values()));
           counts.put(name, Verdict.Count.exactly(kind.affected.size()));
         });
     return Verdict.of(anomalies).withCounts(counts);

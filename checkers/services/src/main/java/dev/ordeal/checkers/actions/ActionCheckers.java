@@ -5,6 +5,8 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.IncrementalChecker;
+import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +23,28 @@ public final class ActionCheckers {
    * the checker has no parameters.
    */
   public static Checker actions() {
-    return ActionCheckers::check;
+    return new IncrementalChecker() {
+      @Override
+      public Verdict check(History history) {
+        return ActionCheckers.check(history);
+      }
+
+      @Override
+      public boolean hasCertainViolation(History history, int checked) {
+        // Only all results together show whether an observer can be trusted.
+        return isViolated(ActionHistory.soFar(history, checked))
+            && isViolated(ActionHistory.soFar(history, 0));
+      }
+    };
+  }
+
+  private static boolean isViolated(ActionHistory run) {
+    return run.objection().isEmpty()
+        && !run.attempts().isEmpty()
+        && (new InvariantCheck(run).hasCertainViolation()
+            || new LogCheck(run).hasCertainViolation()
+            || !new FlowCheck(run).verdict().anomalies().isEmpty()
+            || new EffectCheck(run).hasCertainViolation());
   }
 
   private static Verdict check(History history) {
@@ -31,8 +54,11 @@ public final class ActionCheckers {
       return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());
     }
     Verdict verdict = verdict(run);
-    // The final phase does not wait for the system once an effect is beyond repair, so the effects
-    // that are only missing may still have been on their way.
+    if (run.end().filter(FinalWindow::isCutShort).isPresent()) {
+      return violations(verdict).withStats(verdict.stats());
+    }
+    // Up to run format 11, a history does not record that a surplus ended the wait for the effects
+    // that were only missing.
     return Optional.of(run)
         .filter(any -> hasWrongEffect(verdict))
         .flatMap(ActionHistory::cutShort)
@@ -70,11 +96,25 @@ public final class ActionCheckers {
         .isPresent()) {
       parts.put("quiet", QuietCheck.verdict(run, run.end().orElseThrow()));
     }
+
     Evidence restarts =
         run.end().map(end -> new RestartCheck(run, end).evidence()).orElse(Evidence.none());
     return Verdict.compose(parts)
         .withEvidence(ReachCheck.evidence(run).and(restarts).and(FlowCheck.unrepeated(run)))
         .withStats(stats(run));
+  }
+
+  /** Returns only the violations, because a phase that was cut short explains any doubt. */
+  private static Verdict violations(Verdict whole) {
+    var parts = new LinkedHashMap<>(whole.parts());
+    parts.values().removeIf(part -> part.anomalies().isEmpty());
+    parts.replaceAll((name, part) -> Verdict.of(part.anomalies()).withCounts(part.counts()));
+    return parts.isEmpty()
+        ? Verdict.unknown(
+            Gap.Cause.FINAL_STATE_UNKNOWN,
+            "the final phase ended at a violation that its last observations no longer showed:"
+                + " check that the observers read atomically")
+        : Verdict.compose(parts);
   }
 
   private static Map<String, Long> stats(ActionHistory run) {

@@ -36,27 +36,34 @@ final class ActionHistory {
   private final Map<String, Observed> observers = new LinkedHashMap<>();
   private final List<String> objections = new ArrayList<>();
   private final Optional<FinalWindow> end;
-  private final FaultContext faults;
+  private @Nullable FaultContext faults;
   private final Flows flows;
   private final Entities entities;
 
   ActionHistory(History history) {
-    this(history, window(history), new FaultContext(history));
+    this(history, window(history), 0);
   }
 
-  private ActionHistory(History history, Optional<FinalWindow> end, FaultContext faults) {
+  /**
+   * Reads a run as if its final phase were cut short now. Of the observations between the first
+   * action and that phase, it has only those that ended from a position on.
+   */
+  static ActionHistory soFar(History history, int from) {
+    var end = window(history).map(FinalWindow::cutShort);
+    return new ActionHistory(history, end, Math.min(from, end.map(FinalWindow::heal).orElse(0)));
+  }
+
+  private ActionHistory(History history, Optional<FinalWindow> end, int from) {
     this.history = history;
     this.end = end;
-    this.faults = faults;
     history
         .invocations()
-        .mapToObj(history::get)
         .forEach(
-            invocation -> {
-              if (Observers.isObservation(invocation.f())) {
-                addObservation(invocation);
-              } else {
-                attempts.add(Attempt.of(history, invocation));
+            at -> {
+              if (!Observers.isObservation(history.f(at))) {
+                attempts.add(Attempt.of(history, history.get(at)));
+              } else if (attempts.isEmpty() || Math.max(at, history.partner(at)) >= from) {
+                addObservation(history.get(at));
               }
             });
     this.flows = flowsIn(history);
@@ -155,11 +162,9 @@ final class ActionHistory {
    * system's timeouts, although it could have been extended.
    */
   Optional<ActionHistory> cutShort() {
-    return end.filter(one -> one.deadline() < one.cap())
+    return end.filter(one -> !one.isSlow() && one.deadline() < one.cap())
         .filter(one -> one.length() < one.settings().longestTimeout().toNanos())
-        .map(
-            one ->
-                new ActionHistory(history, Optional.of(one.until(one.deadline(), true)), faults));
+        .map(one -> new ActionHistory(history, Optional.of(one.until(one.deadline(), true)), 0));
   }
 
   Flows flows() {
@@ -215,7 +220,26 @@ final class ActionHistory {
     return end;
   }
 
+  /** Returns the final phase, including any time for which it polled beyond its deadline. */
+  Optional<FinalWindow> polled() {
+    long last =
+        observers().stream()
+            .filter(one -> !one.results().isEmpty())
+            .mapToLong(one -> one.invocation(one.last()).time())
+            .min()
+            .orElse(0);
+    return end.map(one -> one.isSlow() || last <= one.deadline() ? one : one.until(last, false));
+  }
+
+  /** Returns when the system last passed a check, or 0. */
+  long lastPassedCheck() {
+    return faults().lastPassedCheck(Long.MAX_VALUE);
+  }
+
   FaultContext faults() {
+    if (faults == null) {
+      faults = new FaultContext(history);
+    }
     return faults;
   }
 

@@ -34,6 +34,9 @@ final class Delivery {
   /** The entities with unknown actions that arrived before any of the final phase was seen to. */
   private final Set<Object> anonymous = new HashSet<>();
 
+  /** The position of the first acknowledgement whose effect is missing, or 0. */
+  private final int queueEnd;
+
   Delivery(ActionHistory run, Observed observer, FinalWindow end) {
     this.run = run;
     this.observer = observer;
@@ -43,7 +46,14 @@ final class Delivery {
         acknowledged.stream()
             .filter(one -> !isOfLoad(one) && one.last().time() <= end.halfway())
             .toList();
+    queueEnd =
+        acknowledged.stream()
+            .filter(this::isMissing)
+            .mapToInt(one -> one.last().index())
+            .min()
+            .orElse(0);
     observer.results().stream()
+        .skip(Math.max(0, observer.before(end.heal()).size() - 1))
         .map(result -> observer.counts(result).keySet())
         .takeWhile(
             ids -> ids.stream().map(run::action).allMatch(one -> one == null || isOfLoad(one)))
@@ -64,15 +74,26 @@ final class Delivery {
   }
 
   private long backlog(Op result) {
-    return -observer.counts(result).keySet().stream().filter(this::mayBeOfLoad).count();
+    return -observer.counts(result).keySet().stream().filter(this::mayBeAhead).count();
   }
 
-  private boolean mayBeOfLoad(Object id) {
+  /** Returns whether an entity may be of the load, or queued before the first missing action. */
+  private boolean mayBeAhead(Object id) {
     Action action = run.action(id);
-    return action == null ? anonymous.contains(id) : isOfLoad(action);
+    return action == null
+        ? anonymous.contains(id)
+        : action.invocation().index() < Math.max(end.heal(), queueEnd);
   }
 
-  /** Returns whether actions of the load were still arriving. */
+  /**
+   * Returns whether older actions were seen to arrive until the end, as in a view that is rebuilt.
+   */
+  boolean isRefilling() {
+    return end.isCutShort()
+        || Trend.continues(Trend.improvements(observer, end, this::backlog), end);
+  }
+
+  /** Returns whether older actions may still have been arriving. */
   boolean isCatchingUp() {
     return Trend.isImproving(observer, end, this::backlog)
         || (observer.declared().rule().isRequired()
@@ -102,6 +123,7 @@ final class Delivery {
         LongStream.concat(samples.stream().mapToLong(this::backlog), LongStream.of(atHeal))
             .filter(size -> size < 0)
             .distinct()
+            .limit(2)
             .count();
     boolean isSampled =
         samples.stream().anyMatch(sample -> run.faults().isActive(0, sample.time()));
@@ -113,21 +135,26 @@ final class Delivery {
 
   /** Returns the description of the stall, if the effect has stalled. */
   Optional<String> stall() {
-    var waiting = acknowledged.stream().dropWhile(one -> !isMissing(one)).toList();
+    var waiting =
+        acknowledged.stream()
+            .dropWhile(one -> !isMissing(one) || observer.hasDropped(one.id()))
+            .toList();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
     Action first = waiting.get(0);
     long missing = waiting.stream().filter(this::isMissing).count();
-    boolean isTotal = isTotal();
+    boolean isTotal = isTotal() || (missing == waiting.size() && finals.contains(first));
     boolean hasOnset =
         Math.pow(1 - (double) missing / waiting.size(), acknowledged.size() - waiting.size())
                 < Thresholds.SIGNIFICANCE
+            || run.lastPassedCheck() > 0
             || run.faults().isActive(first.invocation().time(), first.last().time());
     boolean lasts =
-        finals.stream()
-            .skip(Math.max(0, finals.size() - Tracers.decisive(loadSize())))
-            .anyMatch(this::isMissing);
+        missing > 1
+            && finals.stream()
+                .skip(Math.max(finals.size() / 2, finals.size() - Tracers.decisive(loadSize())))
+                .anyMatch(this::isMissing);
     if (!isTotal && !(hasOnset && lasts)) {
       return Optional.empty();
     }

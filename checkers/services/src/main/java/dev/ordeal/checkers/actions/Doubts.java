@@ -17,15 +17,16 @@ final class Doubts {
     byCode.putIfAbsent(gap.code(), gap);
   }
 
-  /** Returns the verdict of the findings, or an undecided one if there are only doubts. */
+  /**
+   * Returns the anomalies with the doubts beside them, or an undecided verdict if there are only
+   * doubts.
+   */
   Verdict verdict(Findings findings) {
-    if (!findings.isEmpty() || byCode.isEmpty()) {
-      return findings.verdict();
-    }
     var all = List.copyOf(byCode.values());
-    Gap first = all.get(0);
-    return Verdict.unknown(first.cause(), first.subject(), first.text())
-        .withEvidence(
-            new Evidence(Map.of(), Map.of(), List.of(), List.of(), all.subList(1, all.size())));
+    Verdict verdict =
+        findings.isEmpty() && !all.isEmpty()
+            ? Verdict.unknown(all.get(0).text())
+            : findings.verdict();
+    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), List.of(), all));
   }
 }

@@ -4,13 +4,15 @@ import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
-import dev.ordeal.checkers.actions.internal.EffectRules.Kind;
 import dev.ordeal.checkers.actions.internal.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.EffectRules.Violation;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.FlowRules;
+import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
@@ -20,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * work could repair must have lasted for the second half of the recovery time, while the system had
  * stopped catching up. Any other disagreement is inconclusive.
  *
- * <p>An action of the final phase has not had the whole recovery time, so only a surplus counts as
- * a violation for it.
+ * <p>An action of the final phase must have had as much time as those of the load. A {@linkplain
+ * Violation#isCertain duplicate} need not last until the end. An effect that was observed and then
+ * vanished waits in no backlog, unless its own observer is being refilled.
  */
 final class EffectCheck {
   private final ActionHistory run;
@@ -46,11 +50,16 @@ final class EffectCheck {
   private final Doubts doubts = new Doubts();
   private final List<Gap> untested = new ArrayList<>();
   private final Map<String, Set<Object>> earlyIds = new HashMap<>();
+  private final Set<Violation> reported = new HashSet<>();
+  private final Map<Violation, String> suspected = new LinkedHashMap<>();
+  private final Map<Declaration, List<Op>> stable = new HashMap<>();
   private final Map<Declaration, List<Op>> closing = new HashMap<>();
   private final Map<Declaration, List<Op>> secondHalf = new HashMap<>();
 
   /** The observers in which actions of the load were still arriving. */
   private final Set<Declaration> catchingUp = new HashSet<>();
+
+  private final Set<Declaration> refilling = new HashSet<>();
 
   /** The description of each effect that has stalled. */
   private final Map<Declaration, String> stalls = new HashMap<>();
@@ -59,8 +68,15 @@ final class EffectCheck {
     this.run = run;
   }
 
+  /** Returns whether a phase that is cut short has a violation, which takes a stability period. */
+  boolean hasCertainViolation() {
+    long now = run.history().time(run.history().size() - 1);
+    return run.end().filter(end -> now >= end.start() + end.stability()).isPresent()
+        && !verdict().anomalies().isEmpty();
+  }
+
   Verdict verdict() {
-    FinalWindow end = run.end().orElse(null);
+    FinalWindow end = run.polled().orElse(null);
     if (end == null) {
       return EndPhase.untold("whether every action has its effects");
     }
@@ -77,11 +93,7 @@ final class EffectCheck {
     var rules = new LinkedHashMap<String, FlowRules>();
     entities.forEach(
         one -> rules.computeIfAbsent(one.flow(), flow -> new FlowRules(run.flows(), flow, usable)));
-    // Entities that met a fault come first, because their witnesses explain the most.
-    entities.stream()
-        .filter(entity -> !run.entities().isPreexisting(entity.id()))
-        .sorted(Comparator.comparing(entity -> !metFault(entity)))
-        .forEach(entity -> check(entity, Objects.requireNonNull(rules.get(entity.flow())), end));
+    checkAll(entities, flow -> Objects.requireNonNull(rules.get(flow)), end);
     rules.forEach(
         (flow, ofFlow) -> {
           if (run.entities().isCounted(flow)) {
@@ -94,6 +106,35 @@ final class EffectCheck {
     return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), trust.notes()));
   }
 
+  /**
+   * Entities of the latest step that met a fault come first, as their witnesses explain the most.
+   */
+  private void checkAll(List<Entity> entities, Function<String, FlowRules> rules, FinalWindow end) {
+    long passed = run.lastPassedCheck();
+    entities.stream()
+        .filter(entity -> !run.entities().isPreexisting(entity.id()))
+        .filter(
+            entity ->
+                !rules
+                    .apply(entity.flow())
+                    .violations(entity, counts(entity, this::last))
+                    .isEmpty())
+        .sorted(
+            Comparator.comparing((Entity entity) -> entity.ended() < passed)
+                .thenComparing(entity -> !metFault(entity)))
+        .forEach(entity -> check(entity, rules.apply(entity.flow()), end));
+    suspected.keySet().removeIf(this::isReported);
+    suspected.values().forEach(this::unsettled);
+  }
+
+  /** A younger instance of a reported violation raises no further doubt. */
+  private boolean isReported(Violation violation) {
+    return reported.contains(violation)
+        || (violation.isMissing()
+            && reported.stream()
+                .anyMatch(one -> one.isMissing() && one.effect().equals(violation.effect())));
+  }
+
   private boolean metFault(Entity entity) {
     return entity.actions().values().stream()
         .anyMatch(one -> run.faults().isActive(one.invocation().time(), one.last().time()));
@@ -101,6 +142,7 @@ final class EffectCheck {
 
   private void prepare(Observed observer, FinalWindow end) {
     Declaration declared = observer.declared();
+    stable.put(declared, observer.stable(end));
     closing.put(declared, observer.lasting(end, end.closing()));
     secondHalf.put(declared, observer.lasting(end, end.halfway()));
     var delivery = new Delivery(run, observer, end);
@@ -112,6 +154,9 @@ final class EffectCheck {
       untested.add(
           Gap.of(Gap.Cause.FAULT_TOO_WEAK, declared.name(), text.formatted(declared.name())));
     }
+    if (delivery.isRefilling()) {
+      refilling.add(declared);
+    }
     if (delivery.isCatchingUp()) {
       catchingUp.add(declared);
     }
@@ -121,35 +166,45 @@ final class EffectCheck {
   private Optional<String> stall(Entity entity, Violation violation) {
     Observed observer = run.observer(violation.effect().observer());
     return Optional.ofNullable(stalls.get(observer.declared()))
-        .filter(any -> violation.kind() == Kind.LOST || violation.kind() == Kind.PARTIAL)
+        .filter(any -> violation.isMissing() && !observer.hasDropped(entity.id()))
         .filter(any -> !observer.counts(observer.last()).containsKey(entity.id()));
   }
 
   private void check(Entity entity, FlowRules rules, FinalWindow end) {
-    var atEnd = rules.violations(entity, counts(entity, this::last));
-    if (atEnd.isEmpty() || (entity.actions().isEmpty() && mayBeOld(entity.flow()))) {
+    if (entity.actions().isEmpty() && mayBeOld(entity.flow())) {
       return;
     }
-    boolean isOfLoad = isOfLoad(entity, end);
-    var proved = new ArrayList<>(rules.violations(entity, counts(entity, closing::get)));
-    proved.removeIf(one -> !one.isIrreparable());
-    if (isOfLoad) {
-      rules.violations(entity, counts(entity, secondHalf::get)).stream()
-          .filter(one -> !mayBeBacklog(one))
-          .forEach(proved::add);
-    }
+    boolean hadAllTime =
+        isOfLoad(entity, end)
+            || (!entity.actions().isEmpty()
+                && entity.ended() + end.allowance() <= end.deadline() + end.stability());
+    var proved = new LinkedHashSet<Violation>();
+    rules.violations(entity, counts(entity, stable::get)).stream()
+        .filter(Violation::isCertain)
+        .forEach(proved::add);
+    rules.violations(entity, counts(entity, closing::get)).stream()
+        .filter(Violation::isIrreparable)
+        .forEach(proved::add);
+    rules.violations(entity, counts(entity, secondHalf::get)).stream()
+        .filter(one -> hadAllTime && !mayBeBacklog(entity, one))
+        .forEach(proved::add);
     for (Violation violation : proved) {
       var witness = new EffectWitness(run, entity, rules, violation, stall(entity, violation));
-      findings.add(entity.id(), witness.name(), witness::anomaly);
+      findings.add(
+          entity.id(),
+          new Symptom(witness.name(), violation.effect().observer().name()),
+          witness::anomaly);
     }
-    boolean hadTime =
-        isOfLoad
-            || entity.actions().isEmpty()
-            || atEnd.stream()
-                .map(one -> entity.actions().get(one.action()))
-                .anyMatch(action -> action == null || action.last().time() < end.halfway());
-    if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(Violation::isIrreparable))) {
-      unsettled(new EffectWitness(run, entity, rules, atEnd.get(0), Optional.empty()).summary());
+    reported.addAll(proved);
+    for (Violation one : rules.violations(entity, counts(entity, this::last))) {
+      Action action = entity.actions().get(one.action());
+      if (hadAllTime
+          || one.isIrreparable()
+          || action == null
+          || action.last().time() < end.halfway()) {
+        suspected.computeIfAbsent(
+            one, any -> new EffectWitness(run, entity, rules, one, Optional.empty()).summary());
+      }
     }
   }
 
@@ -189,6 +244,7 @@ final class EffectCheck {
     var ids = new HashSet<Object>();
     for (Observed observer : run.observers()) {
       observer.results().stream()
+          .skip(Math.max(0, observer.before(end.heal()).size() - 1))
           .filter(result -> result.time() <= limit && !observer.declared().rule().isInvariant())
           .forEach(result -> ids.addAll(observer.counts(result).keySet()));
     }
@@ -248,12 +304,18 @@ final class EffectCheck {
   }
 
   /** A missing effect may wait for any other, because effects can be stages of a pipeline. */
-  private boolean mayBeBacklog(Violation violation) {
+  private boolean mayBeBacklog(Entity entity, Violation violation) {
+    Declaration observer = violation.effect().observer();
+    if (violation.isMissing()
+        && observer.rule() != Rule.STATE
+        && run.observer(observer).hasDropped(entity.id())) {
+      return refilling.contains(observer);
+    }
     return switch (violation.kind()) {
       case LOST, PARTIAL, CONFLICT -> !catchingUp.isEmpty();
       case REPEATED, ABORTED, UNREQUESTED ->
           !Collections.disjoint(catchingUp, violation.effect().compensations());
-      case EXCESS_COMPENSATION -> catchingUp.contains(violation.effect().observer());
+      case EXCESS_COMPENSATION -> catchingUp.contains(observer);
     };
   }
 

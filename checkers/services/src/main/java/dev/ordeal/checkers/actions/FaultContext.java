@@ -1,9 +1,8 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FaultTargets;
-import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -23,10 +22,12 @@ final class FaultContext {
   private static final int SHOWN = 2;
 
   private final History history;
+  private final List<PassedCheck> checks;
   private final List<AppliedFault> faults;
   private final List<AppliedFault> lasting;
 
   FaultContext(History history) {
+    checks = PassedCheck.in(history);
     this.history = history;
     faults = FaultTimeline.inferred(history).faults();
     lasting =
@@ -52,18 +53,11 @@ final class FaultContext {
 
   /** Returns when a tentative final phase last showed, before a time, that no work was waiting. */
   long lastPassedCheck(long before) {
-    long passed = 0;
-    boolean isChecking = false;
-    for (int at = history.nextOfNemesis(0);
-        at < history.size() && history.time(at) <= before;
-        at = history.nextOfNemesis(at + 1)) {
-      if (isChecking && EventCodec.mayHold(history.f(at), Recovered.class)) {
-        passed = history.time(at);
-        isChecking = false;
-      }
-      isChecking |= history.type(at).completes() && FinalHeal.isTentative(history, at);
-    }
-    return passed;
+    return checks.stream()
+        .mapToLong(one -> history.time(one.ended()))
+        .filter(time -> time <= before)
+        .max()
+        .orElse(0);
   }
 
   /** Returns for how long no fault was active between two times. A failed call does not last. */

@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  * offending items are the rows in which they differ.
  *
  * <p>One offending item violates an invariant that must always hold. An eventual invariant is
- * violated only if it had offending items throughout the second half of the recovery time, and
- * their number had stopped falling. If actions ran in that time, each of them may have caused a
- * short mismatch, so one and the same item must have offended throughout. That always applies to
- * views, in which any other writer causes such mismatches.
+ * violated only if one and the same item offended throughout the second half of the recovery time,
+ * and the backlog had stopped moving. Different items may each be a short mismatch, which any
+ * writer can cause.
  */
 final class InvariantCheck {
   private final ActionHistory run;
@@ -40,13 +39,21 @@ final class InvariantCheck {
       if (observer.declared().rule() == Rule.ALWAYS) {
         always(observer);
       } else if (observer.declared().rule().isEventual()) {
-        run.end()
+        run.polled()
             .filter(end -> !observer.after(end.heal()).isEmpty())
             .filter(end -> observer.declared().rule() != Rule.AGREEMENT || areComparable(observer))
             .ifPresent(end -> eventually(observer, end));
       }
     }
     return doubts.verdict(findings);
+  }
+
+  /** Returns whether an invariant that must always hold was violated. */
+  boolean hasCertainViolation() {
+    run.observers().stream()
+        .filter(one -> one.declared().rule() == Rule.ALWAYS)
+        .forEach(this::always);
+    return !findings.isEmpty();
   }
 
   /**
@@ -130,12 +137,10 @@ final class InvariantCheck {
     }
     List<Op> window = observer.lasting(end, end.halfway());
     boolean isOfViews = observer.declared().rule() == Rule.AGREEMENT;
-    if (!window.isEmpty() && (isOfViews || isBusy(window.get(0).time()))) {
-      window.forEach(result -> left.retainAll(new HashSet<>(observer.offences(result))));
-    }
+    window.forEach(result -> left.retainAll(new HashSet<>(observer.offences(result))));
     if (window.isEmpty()
         || left.isEmpty()
-        || window.stream().anyMatch(result -> observer.offences(result).isEmpty())
+        || Trend.isTurningOver(observer, end)
         || (observer.offences(observer.last()).size() >= ObservedIds.MOST_ITEMS
             && !observer.counts(window.get(0)).equals(observer.counts(observer.last())))
         || Trend.isImproving(observer, end, result -> observer.offences(result).size())) {
@@ -161,9 +166,5 @@ final class InvariantCheck {
     findings.add(
         name,
         new Anomaly(isOfViews ? "divergent-views" : "invariant-not-restored", because, witness));
-  }
-
-  private boolean isBusy(long since) {
-    return run.attempts().stream().anyMatch(action -> action.last().time() >= since);
   }
 }

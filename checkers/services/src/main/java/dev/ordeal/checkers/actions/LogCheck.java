@@ -45,14 +45,14 @@ final class LogCheck {
   Verdict verdict() {
     for (Observed log : run.observers()) {
       if (log.declared().rule() == Rule.ORDER && !log.results().isEmpty()) {
-        report(log, "reordered-events");
+        report(log);
         new Coverage(run, log)
             .omission()
             .ifPresentOrElse(
                 text -> doubts.add(Gap.Cause.OBSERVER_FAILED, log.declared().name(), text),
                 () -> exercisedOrder(log));
       } else if (log.declared().rule() == Rule.RECURRENCE && !log.results().isEmpty()) {
-        report(log, "overlapping-runs");
+        report(log);
         new Coverage(run, log)
             .omission()
             .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, log.declared().name(), text));
@@ -67,7 +67,17 @@ final class LogCheck {
             Evidence.of(obligations).and(new Evidence(Map.of(), Map.of(), List.of(), notes)));
   }
 
-  private void report(Observed log, String anomaly) {
+  /** Returns whether events were reordered or runs overlapped. */
+  boolean hasCertainViolation() {
+    run.observers().stream()
+        .filter(
+            log -> log.declared().rule() == Rule.ORDER || log.declared().rule() == Rule.RECURRENCE)
+        .forEach(this::report);
+    return !findings.isEmpty();
+  }
+
+  private void report(Observed log) {
+    String anomaly = log.declared().rule() == Rule.ORDER ? "reordered-events" : "overlapping-runs";
     String name = log.declared().name();
     var known = new LinkedHashSet<Object>();
     run.baseline(log).forEach(result -> known.addAll(log.offences(result)));

@@ -9,9 +9,11 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The operations of one observer. */
@@ -22,6 +24,7 @@ final class Observed {
   private final List<Op> results = new ArrayList<>();
   private final Map<Integer, Map<Object, Integer>> counts = new HashMap<>();
   private final Map<Integer, List<?>> offences = new HashMap<>();
+  private final Set<Object> everSeen = new HashSet<>();
   private final List<Op> failures = new ArrayList<>();
 
   /** For each result, the first of a series of equal ones. They share the caches. */
@@ -102,6 +105,28 @@ final class Observed {
       first++;
     }
     return finals.subList(first, finals.size());
+  }
+
+  /**
+   * Returns the results of the final phase's last stability period, if it was polled for so long.
+   */
+  List<Op> stable(FinalWindow end) {
+    List<Op> finals = after(end.heal());
+    int first = finals.size() - 1;
+    while (first >= 0 && finals.get(first).time() > last().time() - end.stability()) {
+      first--;
+    }
+    return first < 0 ? List.of() : finals.subList(first, finals.size());
+  }
+
+  /** Returns whether an earlier result had an id that the last one lacks. */
+  boolean hasDropped(Object id) {
+    if (everSeen.isEmpty()) {
+      results.stream()
+          .filter(result -> original(result) == result.index())
+          .forEach(result -> everSeen.addAll(entities.get().counts(declared, result).keySet()));
+    }
+    return everSeen.contains(id) && !counts(last()).containsKey(id);
   }
 
   /** Returns how often a result has the id of each entity, or each offending item. */

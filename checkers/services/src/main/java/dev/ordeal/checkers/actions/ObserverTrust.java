@@ -80,8 +80,9 @@ final class ObserverTrust {
             .filter(id -> run.action(id) == null && !run.entities().isPreexisting(id))
             .toList();
     var foreign = unknown.stream().filter(id -> run.entities().anonymous(id).isEmpty()).toList();
-    if ((!unknown.isEmpty() && last.stream().noneMatch(id -> isOfAction(declared, id)))
-        || contradictsResponses(observer)) {
+    if (!hasPassedCheck(observer)
+        && ((!unknown.isEmpty() && last.stream().noneMatch(id -> isOfAction(declared, id)))
+            || contradictsResponses(observer))) {
       mismatch(
           declared,
           "the observer %s returned no id of any action, but %s. Make it return %s"
@@ -99,6 +100,11 @@ final class ObserverTrust {
           ("the observer %s never returned the state %s, but %s. Check its spelling. If it is"
                   + " right, check what sets that state, or raise the recovery time")
               .formatted(name, declared.parameters().get(0), ObservedIds.excerpt(states)));
+    } else if (isRareInSession(observer)) {
+      doubts.add(
+          Gap.Cause.NOTHING_TO_CHECK,
+          name,
+          name + " showed fewer than two actions: check its observer and its consumer");
     } else if (isBlind(observer)) {
       mismatch(
           declared,
@@ -191,6 +197,31 @@ final class ObserverTrust {
         : "the id that the action received";
   }
 
+  /**
+   * Returns whether the observer has shown the effects of all actions, so that it reads the right
+   * rows.
+   */
+  private boolean hasPassedCheck(Observed observer) {
+    long passed = run.lastPassedCheck();
+    return observer.declared().rule().isRequired()
+        && run.acknowledged(observer).stream().anyMatch(one -> one.last().time() <= passed);
+  }
+
+  /**
+   * One session of a list of experiments may be too short for a rare effect. Another can show it.
+   */
+  private boolean isRareInSession(Observed observer) {
+    return observer.declared().rule() == Rule.AT_MOST_ONCE
+        && run.lastPassedCheck() > 0
+        && observer.results().stream()
+            .allMatch(
+                one ->
+                    observer.counts(one).keySet().stream()
+                            .filter(id -> !run.entities().isPreexisting(id))
+                            .count()
+                        < 2);
+  }
+
   private void mismatch(Declaration observer, String text) {
     untrusted.add(observer);
     doubts.add(Gap.Cause.OBSERVER_MISMATCH, observer.name(), text);
@@ -205,7 +236,8 @@ final class ObserverTrust {
   }
 
   private boolean isStateOfOthers(Observed observer) {
-    return !observer.counts(observer.last()).isEmpty()
+    return !hasPassedCheck(observer)
+        && !observer.counts(observer.last()).isEmpty()
         && lacksAll(observer, run.acknowledged(observer));
   }
 

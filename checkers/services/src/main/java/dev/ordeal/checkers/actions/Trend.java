@@ -1,9 +1,11 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.actions.internal.OldestItems;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.checkers.internal.timeline.ProgressRate;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -27,9 +29,29 @@ final class Trend {
 
   /** Returns whether another improvement was to be expected, judging by the pauses between them. */
   static boolean isImproving(Observed observer, FinalWindow end, ToLongFunction<Op> backlog) {
-    List<Long> times = improvements(observer, end, backlog);
-    if (times.isEmpty() || end.isSlow()) {
-      return end.isSlow();
+    return end.isSlow() || continues(improvements(observer, end, backlog), end);
+  }
+
+  /** Returns whether the {@link OldestItems} of an invariant were still being repaired. */
+  static boolean isTurningOver(Observed observer, FinalWindow end) {
+    var times = new ArrayList<Long>();
+    var oldest = OldestItems.NONE;
+    for (Op result : observer.after(end.heal())) {
+      var items = observer.counts(result).keySet();
+      if (Collections.disjoint(oldest.items(), items)) {
+        times.clear();
+      } else if (oldest.shrinkIn(items)) {
+        times.add(result.time());
+      }
+      oldest = oldest.after(items);
+    }
+    return continues(times, end);
+  }
+
+  /** Returns whether improvements at these times had not yet stopped at the deadline. */
+  static boolean continues(List<Long> times, FinalWindow end) {
+    if (times.isEmpty()) {
+      return false;
     }
     var rate = ProgressRate.since(times.get(0));
     for (long time : times) {

@@ -1,10 +1,13 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.checkers.internal.timeline.ProgressRate;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.List;
 
 /**
  * Measures under load how often an effect's consumer runs. Without that, a consumer that runs once
@@ -15,16 +18,6 @@ import dev.ordeal.history.Op;
  */
 record Cadence(long start, int size, ProgressRate growth) {
   static final Cadence UNKNOWN = new Cadence(0, -1, ProgressRate.since(0));
-
-  /** Returns the cadence that the samples after the first acknowledged action show. */
-  static Cadence of(Declaration effect, History history) {
-    int first = history.oks(effect.subject()).findFirst().map(Op::index).orElse(history.size());
-    Cadence cadence = UNKNOWN;
-    for (Op result : history.oks(effect.f()).filter(one -> one.index() > first).toList()) {
-      cadence = cadence.after(effect, result);
-    }
-    return cadence;
-  }
 
   Cadence after(Declaration effect, Op sample) {
     if (isKnown() || sample.type() != Op.Type.OK) {
@@ -41,8 +34,26 @@ record Cadence(long start, int size, ProgressRate growth) {
     return growth.last() - start > 2 * growth.longestPause();
   }
 
-  /** Returns for how long the consumer may be idle: two pauses if known, or else half the cap. */
-  long longestIdle(FinalWindow window) {
-    return isKnown() ? 2 * growth.longestPause() : (window.cap() - window.start()) / 2;
+  /**
+   * Returns for how long the consumer of an effect may be idle. The first check that the system
+   * passed has waited for that consumer, so twice its length suffices. Without a check, it is two
+   * pauses if they are known, or else half the cap.
+   */
+  static long longestIdle(
+      Declaration effect, History history, List<PassedCheck> checks, FinalWindow window) {
+    int first = history.oks(effect.subject()).findFirst().map(Op::index).orElse(history.size());
+    for (PassedCheck check : checks) {
+      if (check.ended() > first) {
+        return Thresholds.STUCK_PAUSES
+            * (history.time(check.ended()) - history.time(check.began()));
+      }
+    }
+    Cadence cadence = UNKNOWN;
+    for (Op result : history.oks(effect.f()).filter(one -> one.index() > first).toList()) {
+      cadence = cadence.after(effect, result);
+    }
+    return cadence.isKnown()
+        ? Thresholds.STUCK_PAUSES * cadence.growth.longestPause()
+        : (window.cap() - window.start()) / 2;
   }
 }

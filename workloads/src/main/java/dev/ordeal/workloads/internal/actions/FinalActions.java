@@ -13,6 +13,7 @@ import dev.ordeal.workloads.internal.Probes;
 import dev.ordeal.workloads.internal.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,36 +25,53 @@ import java.util.stream.LongStream;
 /**
  * The actions of the final phase: the {@link Probes}, and the {@link Tracers}.
  *
- * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time.
+ * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time: at first
+ * one, and the others if a later action has overtaken a missing one. A check also sends a small
+ * burst after its probes, to reach more partitions, workers and pooled connections.
  *
+ * @param burst the kinds of the burst's actions that have not begun
  * @param inFlight for each busy process, the kind for which its action was begun
  */
 record FinalActions(
     Probes probes,
     FinalInputs inputs,
     Map<String, Tracing> tracers,
+    List<String> burst,
     Map<Integer, String> inFlight) {
   /**
    * Each try of a step needs a new entity, so a step that keeps failing must not flood the system.
    */
   private static final long STEP_PAUSE = Duration.ofMillis(250).toNanos();
 
+  /** The burst has the load of this time, but at most one action of a kind for each client. */
+  private static final double BURST_SECONDS = 0.1;
+
   /** An action for a free process, and the state after it has begun. */
   record Begun(Op op, int process, FinalActions rest) {}
 
   /** How many tracers of one kind may still be sent, and when the next one is due. */
-  record Tracing(long left, long due) {}
+  record Tracing(long left, long due, boolean isFirst) {
+    boolean isNeeded(Ledger.Lag lag) {
+      return lag == Ledger.Lag.OVERTAKEN || (isFirst && lag == Ledger.Lag.WAITING);
+    }
+  }
 
   /** A kind that has never succeeded is left out, because retrying it would show no recovery. */
   static FinalActions of(
       List<ActionKind> kinds, History history, Schedule schedule, boolean isTentative) {
     var active = new ActiveNodes(history, schedule.nodes());
     var owed = new ArrayList<Probes.Probe>();
+    var burst = new ArrayList<String>();
     var tracers = new HashMap<String, Tracing>();
     long first = schedule.window().start() + schedule.window().recovery() / 5;
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
-      tracers.put(kind.name(), new Tracing(Tracers.all(acknowledged), first));
+      tracers.put(kind.name(), new Tracing(Tracers.all(acknowledged), first, true));
+      if (isTentative && acknowledged > 0 && kind.role().isRoot()) {
+        burst.addAll(
+            Collections.nCopies(
+                Math.min(schedule.clients(), (int) (BURST_SECONDS * kind.rate())), kind.name()));
+      }
       long pause =
           Math.max(
               Math.round(1e9 * schedule.nodes() / kind.rate()),
@@ -64,18 +82,23 @@ record FinalActions(
         // Each check would otherwise wait until its deadline for a standby that is not declared.
         boolean mayBeStandby = isTentative && !active.isActive(node, kind.name());
         owed.add(
-            new Probes.Probe(kind.name(), node, mayBeStandby ? Probes.Duty.NONE : duty, pause, 0));
+            new Probes.Probe(kind.name(), node, mayBeStandby ? Probes.Duty.TRY : duty, pause, 0));
       }
     }
     return new FinalActions(
         new Probes(owed, Set.of()),
         FinalInputs.after(history, ActionKind.flows(kinds)),
         tracers,
+        burst,
         Map.of());
   }
 
   boolean isDone() {
-    return probes.isDone() && inFlight.isEmpty();
+    return probes.isDone() && burst.isEmpty() && inFlight.isEmpty();
+  }
+
+  boolean isTracing() {
+    return tracers.values().stream().anyMatch(one -> !one.isFirst);
   }
 
   LongStream alarms() {
@@ -87,43 +110,58 @@ record FinalActions(
         .begin(context, schedule)
         .map(
             one ->
-                new FinalActions(one.rest(), inputs, tracers, inFlight)
+                new FinalActions(one.rest(), inputs, tracers, burst, inFlight)
                     .begin(one.f(), one.process()))
+        .or(() -> ofBurst(context))
         .or(() -> tracer(context, schedule, ledger));
+  }
+
+  private Optional<Begun> ofBurst(Context context) {
+    return !probes.isDone() || burst.isEmpty() || context.free().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new FinalActions(probes, inputs, tracers, burst.subList(1, burst.size()), inFlight)
+                .begin(burst.get(0), anyFree(context)));
+  }
+
+  private int anyFree(Context context) {
+    return context.free().pick(context.random(inputs.ids().next()).nextLong());
   }
 
   private Begun begin(String kind, int process) {
     FinalInputs.Taken taken = inputs.take(kind);
     var more = new HashMap<>(inFlight);
     more.put(process, kind);
-    return new Begun(taken.op(), process, new FinalActions(probes, taken.rest(), tracers, more));
+    return new Begun(
+        taken.op(), process, new FinalActions(probes, taken.rest(), tracers, burst, more));
   }
 
   private Optional<Begun> tracer(Context context, Schedule schedule, Ledger ledger) {
     long now = context.time();
     FinalWindow window = schedule.window();
+    long half = window.recovery() / Thresholds.STUCK_DIVISOR;
     // A later tracer would not have the time to show anything.
-    if (now >= window.cap() - window.recovery() / Thresholds.STUCK_DIVISOR
+    if ((now >= window.cap() - half && now >= ledger.waitingSince() + half)
         || context.free().isEmpty()
         || 2 * inFlight.size() >= context.processes().size()) {
       return Optional.empty();
     }
     for (Declaration effect : ledger.observers()) {
       String kind = effect.subject();
-      Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0));
+      Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0, false));
       if (effect.rule().isRequired()
           && tracing.left > 0
           && tracing.due <= now
           && probes.succeeded().contains(kind)
-          && ledger.isSkipping(effect)) {
+          && tracing.isNeeded(ledger.lag(effect, window.stability() / 2))) {
         long pause =
             window.recovery() / 8 / Thresholds.DECISIVE_TRACERS / (1 + inputs.flows().depth(kind));
         int sent = inputs.take(kind).op().f().equals(kind) ? 1 : 0;
         var fewer = new HashMap<>(tracers);
-        fewer.put(kind, new Tracing(tracing.left - sent, now + pause));
+        fewer.put(
+            kind, new Tracing(tracing.left - sent, now + pause, tracing.isFirst && sent == 0));
         return Optional.of(
-            new FinalActions(probes, inputs, fewer, inFlight)
-                .begin(kind, context.free().pick(now)));
+            new FinalActions(probes, inputs, fewer, burst, inFlight).begin(kind, anyFree(context)));
       }
     }
     return Optional.empty();
@@ -155,6 +193,6 @@ record FinalActions(
                     last.error(),
                     last.cause()),
                 schedule);
-    return new FinalActions(next, inputs.after(attempt), tracers, fewer);
+    return new FinalActions(next, inputs.after(attempt), tracers, burst, fewer);
   }
 }

@@ -23,18 +23,21 @@ record FinalInputs(Flows flows, IdSequence ids, Map<String, List<Object>> ready)
   /** An invocation, and the remaining inputs. */
   record Taken(Op op, FinalInputs rest) {}
 
+  /** Continues the ids of a history, and skips those in the latest result of each observer. */
   static FinalInputs after(History history, Flows flows) {
     long last = 0;
     var existing = new HashSet<Object>();
-    for (Op op : history) {
-      if (Observers.isObservation(op.f())) {
-        ObservedIds.items(op.value()).stream()
+    var observed = new HashSet<String>();
+    for (int at = history.size() - 1; at >= 0; at--) {
+      String f = history.f(at);
+      if (history.type(at) == Op.Type.OK && Observers.isObservation(f) && observed.add(f)) {
+        ObservedIds.items(history.value(at)).stream()
             .filter(Long.class::isInstance)
             .forEach(existing::add);
-      } else if (!op.isNemesis()
-          && op.type() == Op.Type.INVOKE
-          && flows.kind(op.f()).isRoot()
-          && op.value() instanceof Long id) {
+      } else if (history.type(at) == Op.Type.INVOKE
+          && Observers.isLoad(history, at)
+          && flows.kind(f).isRoot()
+          && history.value(at) instanceof Long id) {
         last = Math.max(last, id);
       }
     }

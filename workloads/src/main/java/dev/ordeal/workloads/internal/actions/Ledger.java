@@ -43,9 +43,28 @@ final class Ledger {
 
   private final Map<Declaration, Op> latest;
   private final Map<Declaration, Map<Object, Integer>> states = new HashMap<>();
-  private final Map<Declaration, Boolean> skipping = new HashMap<>();
+  private final Map<Declaration, Lag> lags = new HashMap<>();
   private @Nullable Entities entities;
-  private @Nullable Boolean isConsistent;
+  private @Nullable Mismatches mismatches;
+
+  /** How the actions that have waited for a while stand to an effect. */
+  enum Lag {
+    NONE,
+    /** Some lack it, and so do all later actions of the final phase. */
+    WAITING,
+    /** Some lack it, but a later action of the final phase has it. */
+    OVERTAKEN
+  }
+
+  /**
+   * How the latest results disagree with the actions.
+   *
+   * @param hasOthers whether anything but certain duplicates is wrong
+   * @param waitingSince for each way in which an effect is wrong, when the first such entity had
+   *     its last action
+   */
+  private record Mismatches(
+      boolean hasDuplicates, boolean hasOthers, Map<List<Object>, Long> waitingSince) {}
 
   private Ledger(
       Start start, List<Attempt> attempts, Set<Integer> preparations, Map<Declaration, Op> latest) {
@@ -96,7 +115,7 @@ final class Ledger {
     var next =
         new Ledger(
             start, Stream.concat(attempts.stream(), Stream.of(attempt)).toList(), more, latest);
-    next.skipping.putAll(skipping);
+    next.lags.putAll(lags);
     return next;
   }
 
@@ -105,10 +124,10 @@ final class Ledger {
     var more = new HashMap<>(latest);
     more.put(observer, result);
     var next = new Ledger(start, attempts, preparations, more);
-    next.skipping.putAll(skipping);
-    next.skipping.remove(observer);
+    next.lags.putAll(lags);
+    next.lags.remove(observer);
     boolean isSame = next.hasSameResult(observer, this);
-    next.isConsistent = isSame ? isConsistent : null;
+    next.mismatches = isSame ? mismatches : null;
     if (isSame || observer.rule() != Rule.IDENTITY) {
       next.entities = entities;
       next.states.putAll(states);
@@ -138,7 +157,7 @@ final class Ledger {
     return entities;
   }
 
-  private Map<Object, Integer> state(Declaration observer) {
+  Map<Object, Integer> state(Declaration observer) {
     Op result = latest.get(observer);
     return result == null
         ? Map.of()
@@ -146,42 +165,49 @@ final class Ledger {
   }
 
   /** Returns whether all effects agree with the actions, and the eventual invariants hold. */
-  boolean isConsistent() {
-    if (isConsistent == null) {
-      isConsistent = checkConsistency();
-    }
-    return isConsistent;
-  }
-
-  private boolean checkConsistency() {
+  boolean isConsistent(boolean ignoresDuplicates) {
     return latest.size() == observers().size()
-        && observers().stream().noneMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
-        && violations().findAny().isEmpty()
-        && start.flows.kinds().stream()
-            .map(Flows.Kind::name)
-            .filter(entities()::isCounted)
-            .allMatch(this::addsUp);
+        && !mismatches().hasOthers
+        && (ignoresDuplicates || !mismatches().hasDuplicates);
   }
 
-  /** Returns whether the state is wrong in a way that no further work can repair. */
-  boolean isBeyondRepair() {
-    return violations().anyMatch(Violation::isIrreparable);
+  /** Returns since when every effect that is wrong has had an action to show that, or 0. */
+  long waitingSince() {
+    return mismatches().waitingSince.values().stream().reduce(0L, Math::max);
+  }
+
+  private Mismatches mismatches() {
+    if (mismatches != null) {
+      return mismatches;
+    }
+    var rules = new HashMap<String, FlowRules>();
+    var waiting = new HashMap<List<Object>, Long>();
+    boolean hasDuplicates = false;
+    for (Entity entity : observedEntities()) {
+      for (Violation one :
+          rules.computeIfAbsent(entity.flow(), this::rules).violations(entity, counts(entity))) {
+        if (one.isCertain()) {
+          hasDuplicates = true;
+        } else {
+          waiting.merge(List.of(one.effect(), one.isMissing()), entity.ended(), Math::min);
+        }
+      }
+    }
+    boolean hasOthers =
+        !waiting.isEmpty()
+            || observers().stream()
+                .anyMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
+            || !start.flows.kinds().stream()
+                .map(Flows.Kind::name)
+                .filter(entities()::isCounted)
+                .allMatch(this::addsUp);
+    mismatches = new Mismatches(hasDuplicates, hasOthers, waiting);
+    return mismatches;
   }
 
   private List<Entity> observedEntities() {
     var effects = observers().stream().filter(one -> !one.rule().isInvariant());
     return entities().including(effects.flatMap(one -> state(one).keySet().stream()));
-  }
-
-  private Stream<Violation> violations() {
-    var rules = new HashMap<String, FlowRules>();
-    return observedEntities().stream()
-        .flatMap(
-            entity ->
-                rules
-                    .computeIfAbsent(entity.flow(), this::rules)
-                    .violations(entity, counts(entity))
-                    .stream());
   }
 
   private FlowRules rules(String flow) {
@@ -221,17 +247,30 @@ final class Ledger {
   }
 
   /**
-   * Returns whether an action of the load lacks an effect that one of the final phase has. That is
-   * decided once for each result.
+   * Returns the lag of an effect, which is decided once for each result.
+   *
+   * @param grace for how long an action of the final phase may lack it
    */
-  boolean isSkipping(Declaration effect) {
-    return skipping.computeIfAbsent(effect, this::skips);
+  Lag lag(Declaration effect, long grace) {
+    Op result = latest.get(effect);
+    return result == null
+        ? Lag.NONE
+        : lags.computeIfAbsent(effect, any -> lagBefore(effect, result.time() - grace));
   }
 
-  private boolean skips(Declaration effect) {
+  private Lag lagBefore(Declaration effect, long time) {
     var seen = state(effect);
-    return acknowledged(effect).anyMatch(one -> !isOfLoad(one) && seen.containsKey(one.id()))
-        && acknowledged(effect).anyMatch(one -> isOfLoad(one) && !seen.containsKey(one.id()));
+    var waiting =
+        acknowledged(effect)
+            .dropWhile(
+                one -> seen.containsKey(one.id()) || (!isOfLoad(one) && one.last().time() > time))
+            .toList();
+    if (waiting.isEmpty()) {
+      return Lag.NONE;
+    }
+    return waiting.stream().anyMatch(one -> !isOfLoad(one) && seen.containsKey(one.id()))
+        ? Lag.OVERTAKEN
+        : Lag.WAITING;
   }
 
   /** Returns whether the newest acknowledged action still waits for an effect. */

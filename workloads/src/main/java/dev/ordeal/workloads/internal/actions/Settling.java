@@ -2,13 +2,12 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Declaration;
-import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.checkers.internal.timeline.ProgressRate;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.history.History;
@@ -16,6 +15,7 @@ import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Goal;
 import dev.ordeal.workloads.internal.Schedule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -25,50 +25,27 @@ import java.util.stream.LongStream;
 /**
  * The goal of the final phase of {@code Actions}: the effects have been correct and unchanged for
  * the quiet period, actions have succeeded again, and jobs are running. It is progress if the
- * backlog of an observer is smaller than ever before.
+ * backlog of an observer is smaller than ever before, or loses its oldest items.
  *
- * @param quiet the quiet period in nanoseconds
+ * @param quietPeriod the quiet period in nanoseconds
  * @param consistentSince since when the state has been consistent and unchanged
  */
 public record Settling(
-    long quiet, Ledger ledger, List<Poll> polls, FinalActions actions, long consistentSince)
+    Mode mode,
+    long quietPeriod,
+    Ledger ledger,
+    List<ObserverPoll> polls,
+    FinalActions actions,
+    long consistentSince)
     implements Goal {
-  private static final long NEVER = Long.MAX_VALUE;
+  private static final long NEVER = ObserverPoll.NEVER;
 
-  /** An observer, with its invocation and the cadence of its effect. */
-  record Source(Declaration observer, Op invocation, Cadence cadence) {}
-
-  /**
-   * The state of one observer.
-   *
-   * @param due when to run it next; never while it is running
-   * @param confirmed when its latest run began, or 0 if that failed
-   * @param least its smallest {@linkplain Ledger#backlog backlog} so far
-   * @param job its runs in this phase, if it observes a job
-   */
-  record Poll(
-      Source source,
-      long due,
-      long confirmed,
-      long least,
-      ProgressRate progress,
-      Optional<Recurrence> job) {
-    /** Returns whether this observes a job that is not seen to keep its period. */
-    boolean awaitsJob() {
-      Declaration observer = source.observer;
-      if (observer.rule() != Rule.RECURRENCE) {
-        return false;
-      }
-      long overdue = 2 * observer.period();
-      return job.filter(one -> one.isRunning(overdue, overdue)).isEmpty();
-    }
-
-    Optional<Recurrence> jobAfter(Op invocation, Op completion) {
-      return completion.type() == Op.Type.OK && source.observer.rule() == Rule.RECURRENCE
-          ? job.map(one -> one.after(invocation, completion))
-              .or(() -> Optional.of(Recurrence.since(completion)))
-          : job;
-    }
+  enum Mode {
+    /** A tentative phase needs no quiet period, because a later phase will see a late duplicate. */
+    CHECK,
+    FINAL,
+    /** The run has a violation. Duplicates are no reason to wait, but everything else is. */
+    IN_FULL
   }
 
   /** Returns the final generator. */
@@ -77,7 +54,6 @@ public record Settling(
     return new Repeatable(kinds, observers, quietPeriod);
   }
 
-  /** A tentative phase needs no quiet period, because a later phase will see a late duplicate. */
   private record Repeatable(
       List<ActionKind> kinds, List<Declaration> observers, Optional<Duration> quietPeriod)
       implements Factory, Resumable {
@@ -85,26 +61,54 @@ public record Settling(
     public Goal create(History history, Schedule schedule) {
       FinalWindow window = schedule.window();
       boolean isTentative = FinalHeal.isTentative(history, window.heal());
-      Duration required = quietPeriod.orElse(Duration.ZERO);
-      var progress = ProgressRate.since(window.start());
+      var checks = PassedCheck.in(history);
+      var polls = new ArrayList<ObserverPoll>();
+      for (Declaration one : observers) {
+        long idle = one.rule().isRequired() ? Cadence.longestIdle(one, history, checks, window) : 0;
+        var source =
+            new ObserverPoll.Source(one, one.invocation(quietPeriod.orElse(Duration.ZERO)), idle);
+        // A check polls as soon as its actions have ended. An earlier result cannot end it.
+        polls.add(
+            ObserverPoll.first(
+                source, window.start(), isTentative ? schedule.nextPoll(window.start()) : 0));
+      }
       return new Settling(
-          isTentative ? 0 : quietPeriod.map(Duration::toNanos).orElse(window.recovery() / 4),
+          isTentative ? Mode.CHECK : Mode.FINAL,
+          quietPeriod.map(Duration::toNanos).orElse(window.recovery() / 4),
           Ledger.of(ActionKind.flows(kinds), observers, history),
-          observers.stream()
-              .map(one -> new Source(one, one.invocation(required), Cadence.of(one, history)))
-              .map(one -> new Poll(one, 0, 0, Long.MAX_VALUE, progress, Optional.empty()))
-              .toList(),
+          polls,
           FinalActions.of(kinds, history, schedule, isTentative),
           NEVER);
     }
   }
 
   @Override
+  public Goal inFull() {
+    return mode == Mode.IN_FULL
+        ? this
+        : new Settling(Mode.IN_FULL, quietPeriod, ledger, polls, actions, NEVER);
+  }
+
+  /** A duplicate must have lasted for the stability period to be reported. */
+  private long quiet(FinalWindow window) {
+    return switch (mode) {
+      case CHECK -> 0;
+      case FINAL -> quietPeriod;
+      case IN_FULL -> Math.max(quietPeriod, window.stability());
+    };
+  }
+
+  private boolean isConsistent(Ledger known) {
+    return known.isConsistent(mode == Mode.IN_FULL);
+  }
+
+  @Override
   public boolean isReached(Context context, Schedule schedule) {
+    long quiet = quiet(schedule.window());
     return actions.isDone()
         && consistentSince != NEVER
         && polls.stream()
-            .allMatch(poll -> poll.confirmed - consistentSince >= quiet && !poll.awaitsJob());
+            .allMatch(poll -> poll.confirmed() - consistentSince >= quiet && !poll.awaitsJob());
   }
 
   /**
@@ -119,20 +123,14 @@ public record Settling(
   }
 
   private Optional<Step> poll(Context context) {
-    Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
-    if (first.due <= context.time() && !context.free().isEmpty()) {
-      var running =
-          with(
-              first,
-              new Poll(
-                  first.source, NEVER, first.confirmed, first.least, first.progress, first.job));
-      return Optional.of(
-          new Step(
-              first.source.invocation,
-              context.free().pick(context.time()),
-              new Settling(quiet, ledger, running, actions, consistentSince)));
+    var first = Collections.min(polls, Comparator.comparingLong(ObserverPoll::due));
+    if (first.due() > context.time() || context.free().isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    var rest =
+        new Settling(mode, quietPeriod, ledger, with(first.dueAt(NEVER)), actions, consistentSince);
+    return Optional.of(
+        new Step(first.source().invocation(), context.free().pick(context.time()), rest));
   }
 
   private Optional<Step> action(Context context, Schedule schedule) {
@@ -143,80 +141,137 @@ public record Settling(
                 new Step(
                     one.op(),
                     one.process(),
-                    new Settling(quiet, ledger, polls, one.rest(), NEVER)));
+                    new Settling(mode, quietPeriod, ledger, polls, one.rest(), NEVER)));
   }
 
   @Override
   public LongStream alarms() {
-    return LongStream.concat(polls.stream().mapToLong(Poll::due), actions.alarms());
+    return LongStream.concat(polls.stream().mapToLong(ObserverPoll::due), actions.alarms());
   }
 
   @Override
   public long stuckAt(FinalWindow window) {
     long half = window.recovery() / 2;
-    long least = ledger.isConsistent() ? quiet + half : half;
+    long least = isConsistent(ledger) || mode == Mode.IN_FULL ? quiet(window) + half : half;
     long stuck = ledger.acknowledged().mapToLong(one -> one.last().time()).max().orElse(0) + least;
-    boolean isRepairable = !ledger.isBeyondRepair();
-    for (Poll poll : polls) {
-      Declaration observer = poll.source.observer;
-      boolean isAwaited = isRepairable && observer.rule().isRequired() && ledger.isBehind(observer);
-      long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
-      stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
+    if (mode == Mode.IN_FULL && consistentSince != NEVER) {
+      // A late duplicate restarts the quiet period, but endless ones must not.
+      stuck =
+          Math.max(stuck, Math.min(consistentSince, window.start() + window.allowance()) + least);
+    }
+    for (ObserverPoll poll : polls) {
+      Declaration observer = poll.observer();
+      long idle =
+          observer.rule().isRequired() && ledger.isBehind(observer)
+              ? poll.source().longestIdle()
+              : 0;
+      stuck = Math.max(stuck, poll.work().progress().stuckAt(Math.max(least, idle)));
+      stuck = Math.max(stuck, waitingSince(window) + idle);
       if (poll.awaitsJob()) {
-        long lastRun = poll.job.map(Recurrence::lastRun).orElse(window.start());
+        long lastRun = poll.job().map(Recurrence::lastRun).orElse(window.start());
         stuck = Math.max(stuck, lastRun + half + 2 * observer.period());
       }
     }
     boolean isWorkLeft =
-        (!actions.isDone() || !ledger.isConsistent() || polls.stream().anyMatch(Poll::awaitsJob))
-            && isRepairable;
-    return isWorkLeft
-        ? Math.max(stuck, window.start() + window.settings().longestTimeout().toNanos())
-        : stuck;
+        !actions.isDone()
+            || !isConsistent(ledger)
+            || polls.stream().anyMatch(ObserverPoll::awaitsJob);
+    return isWorkLeft ? Math.max(stuck, waitingSince(window) + window.allowance()) : stuck;
+  }
+
+  /** Probes that keep failing would move this time without end. */
+  private long waitingSince(FinalWindow window) {
+    return Math.max(window.start(), actions.probes().isDone() ? ledger.waitingSince() : 0);
+  }
+
+  /**
+   * Polling goes on after the deadline, for at most one recovery time, if the evidence is
+   * incomplete: an action of this phase has not had its time, or an observer has yet to return its
+   * last result.
+   */
+  @Override
+  public long end(FinalWindow window) {
+    long latest = window.deadline() + window.recovery();
+    boolean isConfirming =
+        mode == Mode.CHECK
+            && consistentSince != NEVER
+            && actions.isDone()
+            && polls.stream().allMatch(poll -> poll.confirmed() > 0 && !poll.awaitsJob());
+    if (isConfirming || polls.stream().anyMatch(poll -> poll.ended() < window.closing())) {
+      return latest;
+    }
+    return Math.min(latest, Math.max(window.deadline(), waitingSince(window) + window.recovery()));
   }
 
   @Override
   public Goal after(Op invocation, Op completion, Schedule schedule) {
-    if (!Observers.isObservation(invocation.f())) {
-      var attempt = new Attempt(invocation, completion);
-      return new Settling(
-          quiet,
-          ledger.with(attempt, actions.isPreparation(invocation)),
-          polls,
-          actions.after(attempt, schedule),
-          NEVER);
+    if (Observers.isObservation(invocation.f())) {
+      Settling next = afterPoll(invocation, completion, schedule);
+      return next.consistentSince == NEVER ? next : next.confirming(next.consistentSince);
     }
-    Poll poll =
-        polls.stream()
-            .filter(one -> one.source.invocation.f().equals(invocation.f()))
-            .findFirst()
-            .orElseThrow();
-    long now = completion.time();
-    boolean isOk = completion.type() == Op.Type.OK;
-    Ledger seen = isOk ? ledger.with(poll.source.observer, completion) : ledger;
-    boolean isChanged = isOk && seen.hasChanged(poll.source.observer, ledger);
-    long backlog = isChanged ? seen.backlog(poll.source.observer) : poll.least;
-    long least = Math.min(poll.least, backlog);
-    // The size of a truncated result shows nothing, so any change of it counts.
-    boolean isProgress = least < poll.least || (isChanged && backlog >= ObservedIds.MOST_ITEMS);
-    Rule rule = poll.source.observer.rule();
-    // Only these two rules can be violated between polls without leaving a trace.
-    boolean isIdle =
-        !isChanged && consistentSince == NEVER && rule != Rule.ALWAYS && rule != Rule.RECURRENCE;
-    var polled =
-        new Poll(
-            poll.source,
-            isIdle ? schedule.nextIdlePoll(now) : schedule.nextPoll(now),
-            isOk ? invocation.time() : 0,
-            least,
-            isProgress ? poll.progress.at(now) : poll.progress,
-            poll.jobAfter(invocation, completion));
-    boolean isUnchanged = !isChanged && consistentSince != NEVER;
-    long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;
-    return new Settling(quiet, seen, with(poll, polled), actions, since);
+    var attempt = new Attempt(invocation, completion);
+    var next =
+        new Settling(
+            mode,
+            quietPeriod,
+            ledger.with(attempt, actions.isPreparation(invocation)),
+            polls,
+            actions.after(attempt, schedule),
+            NEVER);
+    return actions.isTracing() ? next : next.confirming(completion.time());
   }
 
-  private List<Poll> with(Poll old, Poll changed) {
-    return polls.stream().map(poll -> poll.equals(old) ? changed : poll).toList();
+  /** A check that may be complete reads all observers again at once. */
+  private Settling confirming(long since) {
+    return mode == Mode.CHECK && actions.isDone()
+        ? new Settling(
+            mode,
+            quietPeriod,
+            ledger,
+            polls.stream().map(poll -> poll.confirming(since)).toList(),
+            actions,
+            consistentSince)
+        : this;
+  }
+
+  private Settling afterPoll(Op invocation, Op completion, Schedule schedule) {
+    var poll =
+        polls.stream()
+            .filter(one -> one.observer().f().equals(invocation.f()))
+            .findFirst()
+            .orElseThrow();
+    Declaration observer = poll.observer();
+    long now = completion.time();
+    boolean isOk = completion.type() == Op.Type.OK;
+    Ledger seen = isOk ? ledger.with(observer, completion) : ledger;
+    boolean isChanged = isOk && seen.hasChanged(observer, ledger);
+    var work =
+        isChanged
+            ? poll.work().after(observer, seen, !actions.probes().isDone(), now)
+            : poll.work();
+    boolean isKept = consistentSince != NEVER && (!isChanged || mode == Mode.CHECK);
+    long since = !isConsistent(seen) ? NEVER : isKept ? consistentSince : now;
+    // Only these two rules can be violated between polls without leaving a trace.
+    boolean isIdle =
+        !isChanged
+            && since == NEVER
+            && observer.rule() != Rule.ALWAYS
+            && observer.rule() != Rule.RECURRENCE;
+    long next = isIdle ? schedule.nextIdlePoll(now) : schedule.nextPoll(now);
+    next =
+        mode == Mode.CHECK && since == NEVER ? Math.min(next, schedule.nextEagerPoll(now)) : next;
+    return new Settling(
+        mode,
+        quietPeriod,
+        seen,
+        with(poll.after(invocation, completion, work, next)),
+        actions,
+        since);
+  }
+
+  private List<ObserverPoll> with(ObserverPoll changed) {
+    return polls.stream()
+        .map(poll -> poll.source().equals(changed.source()) ? changed : poll)
+        .toList();
   }
 }

@@ -181,7 +181,7 @@ public final class RecoveryRule {
   }
 
   private void checkCluster() {
-    if (window.isSlow()) {
+    if (window.isSlow() && !window.isCutShort()) {
       String text =
           "The final phase ended at its cap of %s, while the system was still making progress or"
               + " the machine was overloaded.";

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.internal.timeline;
 
+import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
@@ -29,11 +30,11 @@ public final class ActiveNodes {
   public ActiveNodes(History history, int nodes) {
     FinalHeal.in(history).ifPresent(this::declare);
     var clients = ClientNodes.unnamed(nodes);
-    // These describe the time since the last operation of the nemesis.
+    // These describe the time since the last injection or heal.
     var lastOk = new HashMap<String, Integer>();
     var alternations = new HashMap<String, int[]>();
     for (int at = 0; nodes > 0 && at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS) {
+      if (history.process(at) == Op.NEMESIS && !EventCodec.isMark(history.f(at))) {
         lastOk.clear();
         alternations.clear();
       } else if (history.type(at) == Op.Type.OK && Observers.isLoad(history, at)) {

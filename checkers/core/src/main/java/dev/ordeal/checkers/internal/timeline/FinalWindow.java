@@ -14,7 +14,8 @@ import java.util.Optional;
  * <p>The deadline is at first one recovery time after the start. It moves, up to the cap, while the
  * system makes progress or the machine is busy. A system that is still incomplete at the deadline
  * is <em>stuck</em>, unless only the cap kept the deadline from moving. Then it is <em>slow</em>,
- * which proves nothing.
+ * which proves nothing. Neither does a phase that a certain violation has {@linkplain #cutShort cut
+ * short}.
  *
  * @param heal the position of the final heal's completion
  * @param start when the first operation of the phase began
@@ -52,10 +53,25 @@ public record FinalWindow(FinalHeal settings, int heal, long start, long deadlin
     return new FinalWindow(settings, heal, start, newDeadline, isCutOff);
   }
 
-  /** Returns by how much the deadline has moved, if it has. */
+  /** Returns the window of a phase that did not wait for the system: slow, but not extended. */
+  public FinalWindow cutShort() {
+    return until(start + recovery(), true);
+  }
+
+  /** Returns whether the phase did not wait for the system. */
+  public boolean isCutShort() {
+    return isSlow && length() == recovery();
+  }
+
+  /** Returns the least time that work gets: the longest timeout, unless the user set a deadline. */
+  public long allowance() {
+    return cap() > start + recovery() ? settings.longestTimeout().toNanos() : recovery();
+  }
+
+  /** Returns by how much the deadline has moved, unless the phase kept its first one. */
   public Optional<RunEvent.Extension> extension() {
     return Optional.of(new RunEvent.Extension(Duration.ofNanos(length() - recovery()), isSlow))
-        .filter(any -> length() > recovery());
+        .filter(any -> isSlow || length() > recovery());
   }
 
   /** Returns the recovery time, without any extension. */

@@ -61,6 +61,19 @@ public final class EffectRules {
       return kind.isSurplus() && !effect.isCompensated();
     }
 
+    /**
+     * Returns whether this is a duplicate that no wait can undo. Any other surplus may be a row
+     * that the application has yet to remove, or a state that it has yet to change.
+     */
+    public boolean isCertain() {
+      return kind == Kind.REPEATED && isIrreparable() && effect.observer.rule() != Rule.STATE;
+    }
+
+    /** Returns whether the effect is absent although it is required. */
+    public boolean isMissing() {
+      return kind == Kind.LOST || kind == Kind.PARTIAL;
+    }
+
     /** Returns the name of the action whose effect is wrong. */
     public String action() {
       return effect.action();

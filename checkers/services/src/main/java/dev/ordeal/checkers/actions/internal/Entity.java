@@ -25,4 +25,9 @@ public record Entity(Object id, String flow, Map<String, Action> actions, List<O
         ? Optional.of(Op.Type.INFO)
         : Optional.ofNullable(actions.get(kind)).map(Action::outcome);
   }
+
+  /** Returns when its last action ended, or 0 if none is known. */
+  public long ended() {
+    return actions.values().stream().mapToLong(one -> one.last().time()).max().orElse(0);
+  }
 }

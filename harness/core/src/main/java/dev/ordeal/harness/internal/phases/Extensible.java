@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.phases;
 
+import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 
 /**
@@ -10,4 +11,13 @@ import dev.ordeal.harness.generator.Generator;
 public interface Extensible extends Generator {
   /** Returns until when more progress is to be expected, in nanoseconds since the trial began. */
   long stuckAt();
+
+  /** Returns whether the system has done all that this generator waits for. */
+  boolean isReached(Context context);
+
+  /**
+   * Returns a copy for a phase that will end the run, and must show every violation. It omits no
+   * wait that a later phase would have made up for.
+   */
+  Extensible inFull();
 }

@@ -18,7 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FinalDeadlineTest {
   @ParameterizedTest
-  @CsvSource({"1, 300, 20, false", "4, 300, 80, false", "4, 20, 20, false", "16, 300, 300, true"})
+  @CsvSource({
+    "1, 300, 20, false",
+    "4, 300, 80, false",
+    "4, 20, 20, false",
+    "16, 300, 300, false",
+    "16, 80, 80, true"
+  })
   void a_busy_machine_stretches_only_the_default_recovery_time(
       int slowdown, int cap, int end, boolean isSlow) {
     var settings =
@@ -29,7 +35,11 @@ class FinalDeadlineTest {
             Thresholds.LONGEST_TIMEOUT,
             Optional.empty());
     var deadline =
-        new FinalDeadline(History.of(List.of()), settings, time -> time.multipliedBy(slowdown));
+        new FinalDeadline(
+            History.of(List.of()),
+            settings,
+            time -> time.multipliedBy(slowdown),
+            new FinalDeadline.Violations(() -> false, false));
     var clients = ProcessSet.of(1, false);
 
     long now = 0;

@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +154,8 @@ final class Driver {
   /** Runs the main phase, the final heal and the final phase, and returns the last one's window. */
   private FinalWindow loadAndRecover(Interpreter interpreter) throws InterruptedException {
     FinalHeal heal = finalHeal();
-    var checks = new StepChecks(settings, history, heal, nodes, () -> finalDeadline(heal));
+    var checks =
+        new StepChecks(settings, history, heal, nodes, cluster.capability(VirtualTime.class));
     var main = new StepGate(new MainPhase(settings, cluster, history).generator(), checks);
     // Heal before waiting for operations in flight: no fault may outlast the trial's time.
     Generator healing = Healing.awaited(new HealAll(Optional.of(heal)));
@@ -175,7 +175,7 @@ final class Driver {
     if (main.finalPhase().isPresent()) {
       return main.finalPhase().get();
     }
-    var deadline = finalDeadline(heal);
+    var deadline = checks.deadline();
     // Polls would only use up the recovery time if no node that serves clients can start.
     if (!nodes.haveAllFailed(Roles.serving(cluster))) {
       interpreter.run(
@@ -195,12 +195,6 @@ final class Driver {
     return kept == null || kept.written() >= whole.size()
         ? whole
         : History.of(whole.stream().limit(kept.written()).toList());
-  }
-
-  private FinalDeadline finalDeadline(FinalHeal heal) {
-    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
-    return new FinalDeadline(
-        history.build(), heal, isReal ? CpuShare::stretched : UnaryOperator.identity());
   }
 
   /** Records any extension of the final phase, and the nodes that crashed in it. */

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -27,6 +28,9 @@ import java.util.function.UnaryOperator;
  *   <li>An {@link Extensible} generator expects more progress.
  *   <li>The machine is busy. The recovery time is then multiplied by the slowdown, once.
  * </ul>
+ *
+ * <p>A certain violation ends the phase at once. If the user accepts some anomalies, the phase
+ * waits in full instead, because an accepted violation must not hide another.
  */
 final class FinalDeadline {
 
@@ -42,6 +46,18 @@ final class FinalDeadline {
   private long lastServed;
   private boolean isStretched;
   private boolean isOver;
+  private final Violations violations;
+  private long nextSearch;
+  private boolean isViolated;
+  private boolean isReached;
+
+  /**
+   * How a phase learns of violations.
+   *
+   * @param isCertain whether the history so far has a violation that no wait can undo
+   * @param areAllWanted whether the phase must then go on to find the others
+   */
+  record Violations(BooleanSupplier isCertain, boolean areAllWanted) {}
 
   /**
    * Prepares one final phase.
@@ -49,7 +65,9 @@ final class FinalDeadline {
    * @param history the events before the phase
    * @param stretch lengthens a timeout by the factor by which other work slows the machine down
    */
-  FinalDeadline(History history, FinalHeal settings, UnaryOperator<Duration> stretch) {
+  FinalDeadline(
+      History history, FinalHeal settings, UnaryOperator<Duration> stretch, Violations violations) {
+    this.violations = violations;
     this.history = history;
     this.settings = settings;
     this.stretch = stretch;
@@ -61,6 +79,7 @@ final class FinalDeadline {
     return context -> {
       window = FinalWindow.from(settings, window.heal(), context.time());
       wanted = window.deadline();
+      planSearch(context.time());
       return new Limited(generator).next(context);
     };
   }
@@ -75,16 +94,53 @@ final class FinalDeadline {
     if (time >= window.deadline() && !isOver && window.cap() > window.start() + window.recovery()) {
       wanted = Math.max(wanted, lastServed + window.recovery() / Thresholds.STUCK_DIVISOR);
       if (generator instanceof Extensible measuring) {
-        wanted = Math.max(wanted, measuring.stuckAt());
+        wanted =
+            Math.max(wanted, (violations.areAllWanted ? measuring.inFull() : measuring).stuckAt());
       }
       if (wanted <= time && !isStretched) {
         isStretched = true;
-        wanted += stretch.apply(settings.recovery()).toNanos() - window.recovery();
+        wanted = stretched(wanted);
       }
       isOver = time >= Math.min(wanted, window.cap());
       window = window.until(Math.min(wanted, window.cap()), isOver && wanted > window.cap());
     }
     return time < window.deadline();
+  }
+
+  /**
+   * Returns a deadline on a busy machine. However busy that is, a system is stuck if the cap leaves
+   * it a further longest timeout, and it makes no progress.
+   */
+  private long stretched(long deadline) {
+    long later = deadline + stretch.apply(settings.recovery()).toNanos() - window.recovery();
+    boolean isCapEnough = window.cap() - deadline >= settings.longestTimeout().toNanos();
+    return isCapEnough ? Math.min(later, window.cap()) : later;
+  }
+
+  /** Returns whether the generator reached its goal, and no violation was found. */
+  boolean hasPassed() {
+    return isReached && !isViolated;
+  }
+
+  /** Searches become rarer, but one precedes the first extension. */
+  private void planSearch(long now) {
+    long due = now + Math.max(window.stability(), now - window.start()) / 2;
+    long unextended = window.start() + window.recovery();
+    nextSearch = now < unextended ? Math.min(due, unextended) : due;
+  }
+
+  /** Returns whether the first violation is found now. At a fixed deadline, the checker decides. */
+  private boolean findsViolation(long now) {
+    boolean isDue =
+        isReached
+            ? FinalHeal.isTentative(history, window.heal())
+            : now >= nextSearch && now < window.cap();
+    if (isViolated || !isDue) {
+      return false;
+    }
+    planSearch(now);
+    isViolated = violations.isCertain.getAsBoolean();
+    return isViolated;
   }
 
   /** Returns the context that the generator of this phase sees. */
@@ -107,6 +163,21 @@ final class FinalDeadline {
 
     @Override
     public Next next(Context context) {
+      if (generator instanceof Extensible polling) {
+        isReached = polling.isReached(inPhase(context));
+        if (findsViolation(context.time()) && !violations.areAllWanted) {
+          window = window.cutShort();
+        }
+        if (isViolated) {
+          return window.isCutShort()
+              ? new Exhausted()
+              : new Limited(polling.inFull()).step(context);
+        }
+      }
+      return step(context);
+    }
+
+    private Next step(Context context) {
       if (!admits(context.time(), generator)) {
         return generator instanceof Extensible
             ? generator.next(inPhase(context)).withRest(Limited::new)

@@ -3,12 +3,14 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.IncrementalChecker;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.History;
@@ -16,31 +18,44 @@ import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Creates the checks of a {@link StepGate}, and runs the checker on the history so far. */
 final class StepChecks {
-  /** The checker runs again when the history has grown by this factor, which bounds its cost. */
-  private static final double GROWTH = 1.2;
 
   private final TrialSettings settings;
   private final HistoryBuilder history;
   private final FinalHeal heal;
   private final NodeWatch nodes;
-  private final Supplier<FinalDeadline> deadlines;
-  private double nextSize;
+  private final UnaryOperator<Duration> stretch;
+  private final CheckerPace pace;
+
+  /** The size of the history when it last had no violation. */
+  private int checked;
 
   StepChecks(
       TrialSettings settings,
       HistoryBuilder history,
       FinalHeal heal,
       NodeWatch nodes,
-      Supplier<FinalDeadline> deadlines) {
+      Optional<VirtualTime> virtual) {
     this.settings = settings;
     this.history = history;
     this.heal = heal;
     this.nodes = nodes;
-    this.deadlines = deadlines;
+    this.stretch = virtual.isEmpty() ? CpuShare::stretched : UnaryOperator.identity();
+    this.pace = new CheckerPace(virtual.isEmpty() ? System::nanoTime : virtual.get()::now);
+  }
+
+  /** Returns the deadline of a final phase, tentative or not, that begins now. */
+  FinalDeadline deadline() {
+    return new FinalDeadline(
+        history.build(),
+        heal,
+        stretch,
+        new FinalDeadline.Violations(this::hasCertainViolation, !settings.accepted().isEmpty()));
   }
 
   /** Returns whether a check is a tentative final phase. */
@@ -65,7 +80,7 @@ final class StepChecks {
 
   RecoveryCheck begin(long now) {
     return pausesLoad()
-        ? new TentativeFinalPhase(deadlines.get(), settings.workload().finalGenerator())
+        ? new TentativeFinalPhase(deadline(), settings.workload().finalGenerator())
         : new ServingCheck(history.build(), heal.nodes().size(), now + timeout().toNanos());
   }
 
@@ -73,11 +88,21 @@ final class StepChecks {
     return nodes.hasDeadNode();
   }
 
-  /** A phase that reached its deadline counts as passed if the checker accepts it. */
+  /** The phase itself has consulted a checker that is incremental. */
   boolean mayContinueAfter(TentativeFinalPhase phase) {
     return phase.hasPassed()
-        ? !isDue() || validity(history.build()) != Validity.INVALID
-        : !phase.window().isSlow() && validity(history.build()) == Validity.VALID;
+        && (settings.workload().checker() instanceof IncrementalChecker
+            || !isInvalid(history::build));
+  }
+
+  private boolean hasCertainViolation() {
+    if (!(settings.workload().checker() instanceof IncrementalChecker checker)) {
+      return false;
+    }
+    History soFar = history.build();
+    boolean isViolated = bounded(() -> checker.hasCertainViolation(soFar, checked));
+    checked = isViolated ? checked : soFar.size();
+    return isViolated;
   }
 
   /**
@@ -85,18 +110,12 @@ final class StepChecks {
    * history may depend on the final phase, and is not asked again.
    */
   boolean hasViolationUnderLoad() {
-    boolean isFirst = nextSize == 0;
-    if (!isDue() || validity(aborted()) != Validity.INVALID) {
+    if (!isInvalid(this::aborted)) {
+      checked = history.size();
       return false;
     }
-    nextSize = Double.POSITIVE_INFINITY;
-    return !isFirst;
-  }
-
-  private boolean isDue() {
-    boolean isDue = history.size() >= nextSize;
-    nextSize = isDue ? GROWTH * history.size() : nextSize;
-    return isDue;
+    pace.stop();
+    return checked > 0;
   }
 
   private History aborted() {
@@ -112,19 +131,30 @@ final class StepChecks {
     return EndPhase.brokenOff(copy.build());
   }
 
-  /** Without a deadline, a search is limited by its number of steps. */
-  private Validity validity(History soFar) {
+  /**
+   * Runs the checker if it is due. Without a deadline, a search is limited by its number of steps.
+   */
+  private boolean isInvalid(Supplier<History> soFar) {
+    return pace.testIfDue(
+        history.size(),
+        () -> {
+          History whole = soFar.get();
+          return bounded(
+              () ->
+                  Deadline.NONE.judge(settings.workload().checker(), whole).validity()
+                      == Validity.INVALID);
+        });
+  }
+
+  private boolean bounded(Callable<Boolean> findsViolation) {
     try {
-      return Bounded.interruptibly(
-          "the checker",
-          settings.stepTimeout(),
-          () -> Deadline.NONE.judge(settings.workload().checker(), soFar).validity());
+      return Bounded.interruptibly("the checker", settings.stepTimeout(), findsViolation);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();
-      return Validity.UNKNOWN;
+      return false;
     } catch (Exception | AssertionError reportedByTheFinalCheck) {
-      nextSize = Double.POSITIVE_INFINITY;
-      return Validity.UNKNOWN;
+      pace.stop();
+      return false;
     }
   }
 }

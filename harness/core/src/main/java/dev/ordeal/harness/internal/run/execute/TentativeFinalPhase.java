@@ -12,7 +12,6 @@ import dev.ordeal.history.Op;
 final class TentativeFinalPhase implements RecoveryCheck {
   private final FinalDeadline deadline;
   private Generator generator;
-  private boolean isEarly;
 
   TentativeFinalPhase(FinalDeadline deadline, Generator finalGenerator) {
     this.deadline = deadline;
@@ -26,8 +25,6 @@ final class TentativeFinalPhase implements RecoveryCheck {
       generator = emit.rest();
     } else if (next instanceof Generator.Pending pending) {
       generator = pending.rest();
-    } else {
-      isEarly = context.time() < deadline.window().deadline();
     }
     return next;
   }
@@ -45,7 +42,7 @@ final class TentativeFinalPhase implements RecoveryCheck {
 
   @Override
   public boolean hasPassed() {
-    return isEarly;
+    return deadline.hasPassed();
   }
 
   FinalWindow window() {

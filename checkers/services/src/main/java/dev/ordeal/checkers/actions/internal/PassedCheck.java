@@ -1,0 +1,33 @@
+package dev.ordeal.checkers.actions.internal;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.history.History;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A tentative final phase at whose end every action had its effects.
+ *
+ * @param began the position at which it began
+ * @param ended the position of the mark that follows it
+ */
+public record PassedCheck(int began, int ended) {
+  /** Returns the checks that a system has passed, in order. */
+  public static List<PassedCheck> in(History history) {
+    var passed = new ArrayList<PassedCheck>();
+    int began = -1;
+    for (int at = history.nextOfNemesis(0);
+        at < history.size();
+        at = history.nextOfNemesis(at + 1)) {
+      if (began >= 0 && EventCodec.mayHold(history.f(at), RunEvent.Recovered.class)) {
+        passed.add(new PassedCheck(began, at));
+        began = -1;
+      } else if (history.type(at).completes() && FinalHeal.isTentative(history, at)) {
+        began = at;
+      }
+    }
+    return passed;
+  }
+}
