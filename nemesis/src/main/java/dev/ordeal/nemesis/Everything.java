@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.nemesis.internal.catalogue.EverythingRounds;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
-import dev.ordeal.nemesis.internal.catalogue.StackPasses;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -13,19 +13,12 @@ import java.util.function.Consumer;
  * The plan that covers the faults that a correct system should tolerate. It waits for the system to
  * recover after each, and so adapts to the system's recovery time.
  *
- * <p>On a stack, it derives its faults from the services and their links, and injects the most
- * productive ones first. On other backends, it repeats a fixed series of rounds. The verdict lists
- * the faults that the cluster does not support, or that did not fit into the trial.
+ * <p>On a stack, it is a finite list of experiments, each with its own result; see {@link
+ * dev.ordeal.harness.Trial#allExperiments}. The trial's time caps that list. On other backends, it
+ * repeats a fixed series of rounds. The verdict lists the faults that the cluster does not support.
  *
- * <p>With a workload other than {@code Actions}, a check between faults cannot see a dead consumer
- * behind requests that succeed. The restarts of applications and the sweep then come early, so that
- * the damage of the other faults lasts until the final phase. The steps that lose responses run
- * first of all, because crashes leave indeterminate operations that can hide a duplicate.
- *
- * <p>A check is skipped while another part of a combined plan has an active fault. A node that
- * misses its start timeout at a check ends the load; a busy machine doubles that timeout. The
- * workload's checker also reads the history at the checks, each time that it has grown by a fifth,
- * and a violation ends the trial.
+ * <p>As a part of another plan, it runs its experiments on one stack, with one verdict, until one
+ * fails. A check is then skipped while another part has an active fault.
  *
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
@@ -65,8 +58,8 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
     return cluster
         .capability(Services.class)
-        .flatMap(stack -> StackPasses.of(this, cluster, stack, leftOut))
-        .<Plan>map(passes -> new StackPlan(this, passes))
+        .flatMap(stack -> StackExperiments.of(this, cluster, leftOut))
+        .<Plan>map(list -> new StackPlan(this, list))
         .orElseGet(() -> NamedPlan.super.fittedTo(cluster, leftOut));
   }
 

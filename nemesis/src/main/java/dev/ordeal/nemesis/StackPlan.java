@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.catalogue.StackFaults;
-import dev.ordeal.nemesis.internal.catalogue.StackPasses;
 import dev.ordeal.nemesis.internal.schedule.CompiledPlan;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +20,8 @@ record StackPlan(NamedPlan source, StackFaults derived) implements NamedPlan, St
   }
 
   private static Plan withoutSweep(Plan plan) {
-    return plan instanceof StackPlan stack && stack.derived instanceof StackPasses passes
-        ? new StackPlan(stack.source, passes.withoutSweep())
+    return plan instanceof StackPlan stack && stack.derived instanceof StackExperiments list
+        ? new StackPlan(stack.source, list.withoutSweep())
         : plan;
   }
 
@@ -43,7 +43,7 @@ record StackPlan(NamedPlan source, StackFaults derived) implements NamedPlan, St
 
   @Override
   public boolean endsTrial() {
-    return derived instanceof StackPasses;
+    return derived instanceof StackExperiments;
   }
 
   @Override

@@ -79,7 +79,7 @@ public final class TriggersOf {
       }
       Op done = history.get(history.partner(op.index()));
       RunEvent event = EventCodec.decode(done);
-      if (event instanceof Watch watch && watched.add(watch.id())) {
+      if (event instanceof Watch watch && !watch.id().isOfExperiment() && watched.add(watch.id())) {
         var what = List.of(watch.condition(), watch.plan());
         alike.computeIfAbsent(what, any -> new ArrayList<>()).add(watch.id());
       } else if (event instanceof Hit hit && watched.contains(hit.id())) {

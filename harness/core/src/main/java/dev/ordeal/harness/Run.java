@@ -1,6 +1,7 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.checkers.AvailabilityOf;
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
@@ -8,6 +9,7 @@ import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
 import dev.ordeal.harness.internal.run.judge.RecoveryClaims;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.history.History;
@@ -16,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * The result of one execution of a {@link Trial}: the history and the verdict. Both are also stored
@@ -36,6 +38,10 @@ public final class Run {
   private final Outcome outcome;
   private final TrialRun.Result result;
   private final Assertions assertions;
+  private final List<ExperimentResult> experiments;
+
+  /** The runs on which assertions about recovery are checked: the sessions, or this run alone. */
+  private final List<TrialRun.Result> sessions;
 
   /** What the test has asserted so far. */
   private static final class Assertions {
@@ -44,15 +50,21 @@ public final class Run {
   }
 
   Run(Trial trial, TrialRun.Result result) {
+    this(trial, new ExperimentRunner.Result(result, List.of(), List.of(result)));
+  }
+
+  Run(Trial trial, ExperimentRunner.Result list) {
     this(
-        result.faults() == trial.faults() ? trial : trial.under(result.faults()),
-        result,
+        list.whole().faults() == trial.faults() ? trial : trial.under(list.whole().faults()),
+        list,
         new Assertions());
   }
 
-  private Run(Trial trial, TrialRun.Result result, Assertions assertions) {
+  private Run(Trial trial, ExperimentRunner.Result list, Assertions assertions) {
     this.trial = trial;
-    this.result = result;
+    this.result = list.whole();
+    this.experiments = list.experiments();
+    this.sessions = list.sessions();
     this.assertions = assertions;
     this.history = result.execution().history();
     this.verdict = result.verdict();
@@ -61,7 +73,12 @@ public final class Run {
 
   /** Returns a copy with another verdict text. Asserting either run counts for both. */
   Run withReport(RunOutput.Report newReport) {
-    return newReport == result.report() ? this : new Run(trial, result.with(newReport), assertions);
+    return newReport == result.report()
+        ? this
+        : new Run(
+            trial,
+            new ExperimentRunner.Result(result.with(newReport), experiments, sessions),
+            assertions);
   }
 
   TrialRun.Result result() {
@@ -73,7 +90,19 @@ public final class Run {
     return trial;
   }
 
-  /** Returns the history: every invocation and completion of the clients and the nemesis. */
+  /**
+   * Returns the result of each experiment, beginning with the baseline; empty unless the default
+   * plan ran on a stack.
+   */
+  public List<ExperimentResult> experiments() {
+    return experiments;
+  }
+
+  /**
+   * Returns the history: every invocation and completion of the clients and the nemesis. If
+   * experiments ran on several stacks, it is that of the one with the verdict's first anomaly or
+   * finding, or else with the most experiments.
+   */
   public History history() {
     return history;
   }
@@ -204,7 +233,7 @@ public final class Run {
    *     observed for less than the limit
    */
   public Run recoversWithin(Duration limit) {
-    return claim(claims -> claims.recoversWithin(limit));
+    return claim((claims, any) -> claims.recoversWithin(limit));
   }
 
   /**
@@ -217,7 +246,7 @@ public final class Run {
    * @throws InconclusiveError if there was too little fault-free time to measure throughput
    */
   public Run regainsThroughputWithin(Duration limit) {
-    return claim(claims -> claims.regainsThroughputWithin(limit));
+    return claim((claims, any) -> claims.regainsThroughputWithin(limit));
   }
 
   /**
@@ -230,7 +259,7 @@ public final class Run {
    * @throws InconclusiveError if no client sent a request
    */
   public Run unavailableAtMost(Duration limit) {
-    return claim(claims -> claims.unavailableAtMost(limit));
+    return claim((claims, any) -> claims.unavailableAtMost(limit));
   }
 
   /**
@@ -246,7 +275,7 @@ public final class Run {
     if (!(rate >= 0)) {
       throw new IllegalArgumentException("rate must not be negative or NaN, but was " + rate);
     }
-    return claim(claims -> claims.toleratesAtLeast(rate));
+    return claim((claims, any) -> claims.toleratesAtLeast(rate));
   }
 
   /**
@@ -260,9 +289,11 @@ public final class Run {
    * @throws InconclusiveError if clients invoked none of the functions while a fault was active
    */
   public Run staysAvailable(String... functions) {
-    var availability =
-        AvailabilityOf.history(history, trial.faults().kinds(), trial.workload().expected());
-    return claim(claims -> claims.staysAvailable(availability, List.of(functions)));
+    return claim(
+        (claims, own) ->
+            claims.staysAvailable(
+                AvailabilityOf.history(own, trial.faults().kinds(), trial.workload().expected()),
+                List.of(functions)));
   }
 
   /**
@@ -284,14 +315,19 @@ public final class Run {
    * @throws InconclusiveError if the run is inconclusive, or the backend cannot detect crashes
    */
   public Run assertNoCrashes() {
-    return claim(unused -> requireNoCrashes());
+    return claim((claims, any) -> requireNoCrashes());
   }
 
   /** Returns a sentence for the crashes of each node that no fault explains. */
   List<String> unexplainedCrashes() {
-    var timeline = FaultTimeline.of(history, trial.faults().kinds());
     return Crash.sentences(
-        Crash.in(timeline).stream().filter(crash -> crash.cause().isEmpty()).toList());
+        sessions.stream()
+            .flatMap(
+                one ->
+                    Crash.in(FaultTimeline.of(one.execution().history(), trial.faults().kinds()))
+                        .stream())
+            .filter(crash -> crash.cause().isEmpty())
+            .toList());
   }
 
   private void requireNoCrashes() {
@@ -307,13 +343,30 @@ public final class Run {
     }
   }
 
-  /** Checks a recovery assertion. A violation takes precedence over it; evidence gaps do not. */
-  private Run claim(Consumer<RecoveryClaims> claim) {
+  /**
+   * Checks a recovery assertion. A violation takes precedence over it; evidence gaps do not. No
+   * session may refute it, and the leading one must show it.
+   */
+  private Run claim(BiConsumer<RecoveryClaims, History> claim) {
     assertions.any = true;
     if (outcome == Outcome.INVALID && !assertions.expectedAnomaly) {
       throw new ViolationError(text());
     }
-    claim.accept(new RecoveryClaims(history, recovery(), details()));
+    String details = details();
+
+    for (TrialRun.Result session : sessions) {
+      History own = session.execution().history();
+      try {
+        claim.accept(
+            new RecoveryClaims(
+                own, Recovery.in(session.verdict()).orElseGet(this::recovery), details),
+            own);
+      } catch (InconclusiveError doubt) {
+        if (own == history) {
+          throw doubt;
+        }
+      }
+    }
     return assertions.expectedAnomaly ? this : assertValid();
   }
 

@@ -111,7 +111,7 @@ final class SeedSweep {
   /** Runs the trial with a seed, and returns the outcome if it is unexpected. */
   private Optional<String> mismatch(long seed) {
     try {
-      Trial one = trial.seed(seed).observedOnlyBy(beginningsFor(trial.observer()));
+      Trial one = trial.seed(seed).unsharded().observedOnlyBy(beginningsFor(trial.observer()));
       Run run = lastAttempt(isOne ? one : one.quiet());
       if (!isExpected.test(run)) {
         return Optional.of(mismatch(seed, words(run), run.details()));

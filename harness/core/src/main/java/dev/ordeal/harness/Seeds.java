@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.run.Outcome;
@@ -112,35 +113,16 @@ public final class Seeds {
    * Returns one shard, which may be empty: {@code 3/8} is the third seed, the eleventh, and so on.
    */
   Seeds shard(String text) {
-    int[] shard = parseShard(text);
+    var shard = Shard.parse(text);
     return new Seeds(
-        IntStream.range(0, seeds.size())
-            .filter(at -> at % shard[1] == shard[0] - 1)
-            .mapToObj(seeds::get)
-            .toList(),
+        IntStream.range(0, seeds.size()).filter(shard::has).mapToObj(seeds::get).toList(),
         sweepSize,
         attempts);
   }
 
   /** Returns the position of this machine's shard, counted from 0. */
   static int shardIndex() {
-    return Setting.SHARD.find().map(text -> parseShard(text)[0] - 1).orElse(0);
-  }
-
-  /** Returns the index and the count of a shard. */
-  private static int[] parseShard(String text) {
-    String[] parts = text.matches("\\d{1,9}/\\d{1,9}") ? text.split("/") : new String[] {"0", "0"};
-    int shard = Integer.parseInt(parts[0]);
-    int shards = Integer.parseInt(parts[1]);
-    if (shard < 1 || shard > shards) {
-      throw new IllegalArgumentException(
-          "-D"
-              + SHARD
-              + "="
-              + text
-              + " is not a valid shard: use INDEX/COUNT, such as 1/8 to 8/8 for eight machines");
-    }
-    return new int[] {shard, shards};
+    return Setting.SHARD.find().map(text -> Shard.parse(text).index() - 1).orElse(0);
   }
 
   /**

@@ -9,8 +9,11 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
+import dev.ordeal.harness.internal.run.configure.Overrides;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
@@ -24,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
@@ -83,6 +85,8 @@ public final class Trial {
   /** The system property that sets the default seed. */
   public static final String SEED_PROPERTY = "ordeal.seed";
 
+  private static final Duration DEFAULT_TIME = Duration.ofSeconds(20);
+
   private String name;
   private @Nullable Workload workload;
   private @Nullable Backend backend;
@@ -93,7 +97,7 @@ public final class Trial {
   private Optional<FaultPlan> replay;
   private int concurrency = 10;
   private Load load = Load.UNCHANGED;
-  private Duration time = Duration.ofSeconds(20);
+  private Optional<Duration> time = Optional.empty();
   private Optional<Duration> recovery = Optional.empty();
   private Duration stepTimeout = Duration.ofMinutes(10);
   private Optional<Duration> checkerLimit = Optional.empty();
@@ -101,11 +105,13 @@ public final class Trial {
   private RunStore store = RunStore.standard();
   private Function<Map<String, String>, String> again = settings -> withProperties("", settings);
   private boolean quiet;
+  private boolean isDerived;
   private Observer observer = Observer.NONE;
   private List<SetupHook> hooks = List.of();
   private Optional<List<String>> fragileNodes = Optional.empty();
   private Optional<List<String>> standbys = Optional.empty();
   private List<String> waivers = List.of();
+  private ExperimentOptions experiments = ExperimentOptions.DEFAULT;
 
   private Trial(String name) {
     this.name = name;
@@ -132,11 +138,13 @@ public final class Trial {
     store = other.store;
     again = other.again;
     quiet = other.quiet;
+    isDerived = other.isDerived;
     observer = other.observer;
     hooks = other.hooks;
     fragileNodes = other.fragileNodes;
     standbys = other.standbys;
     waivers = other.waivers;
+    experiments = other.experiments;
   }
 
   /**
@@ -210,9 +218,9 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial that also runs the given hook, after any earlier hooks. A hook
-   * runs once per run, when all nodes are ready and before clients and faults start. It is not
-   * retried. If it throws or exceeds {@link #stepTimeout(Duration)}, the run ends with a {@link
-   * dev.ordeal.harness.cluster.SetupFailure}.
+   * runs once for each start of the cluster, when all nodes are ready and before clients and faults
+   * start. It is not retried. If it throws or exceeds {@link #stepTimeout(Duration)}, the run ends
+   * with a {@link dev.ordeal.harness.cluster.SetupFailure}.
    *
    * <p>Hooks do not run again when a node restarts. Trials that share a cluster each run their own
    * hooks. A stack lists its nodes in the order of their start, so use {@code
@@ -256,6 +264,70 @@ public final class Trial {
   }
 
   /**
+   * Returns a copy of this trial that runs the whole list of experiments of the default plan on its
+   * stack, however long that takes. Only a {@link #time(Duration)} that is set explicitly caps the
+   * list. Each experiment has {@linkplain Run#experiments its own result}. After a failure, the
+   * list continues on a fresh stack, on which the {@linkplain #setup setup hooks} run again.
+   */
+  public Trial allExperiments() {
+    return with(
+        trial -> {
+          trial.experiments = experiments.whole();
+          trial.faults = faults == NoFaults.PLAN ? PlanReader.plan("everything") : faults;
+        });
+  }
+
+  /**
+   * Returns a copy of this trial that can be valid although some experiments cause a known anomaly.
+   * They still run, and any other anomaly fails them. The verdict lists the acceptance, and says
+   * when it is no longer needed.
+   *
+   * @param experiment the name of the experiments, in which {@code *} stands for any text
+   * @param anomaly a name such as {@code hung-call}, or one with its observer, such as {@code
+   *     lost-effect in shipments}
+   * @throws IllegalArgumentException if an argument is blank, or the anomaly is a pattern or a
+   *     finding
+   */
+  public Trial accept(String experiment, String anomaly, String reason) {
+    return with(trial -> trial.experiments = experiments.accepting(experiment, anomaly, reason));
+  }
+
+  /**
+   * Returns a copy of this trial that does not run some experiments. The verdict lists the
+   * exclusion.
+   *
+   * @param experiment the name of the experiments, in which {@code *} stands for any text
+   * @throws IllegalArgumentException if an argument is blank
+   */
+  public Trial exclude(String experiment, String reason) {
+    return with(trial -> trial.experiments = experiments.excluding(experiment, reason));
+  }
+
+  /**
+   * Returns a copy of this trial that ends at the first experiment that fails. {@code
+   * -Dordeal.fail.fast} overrides this setting.
+   */
+  public Trial failFast() {
+    return with(trial -> trial.experiments = experiments.failingFast(true));
+  }
+
+  /**
+   * Returns a copy of this trial that runs its experiments on this many copies of the stack at
+   * once, so that long faults overlap. The default is 1. Clients, observers and hooks must keep no
+   * state that the copies would share. A stack with a running service or a fixed port is a setup
+   * failure. {@code -Dordeal.copies} overrides this setting.
+   *
+   * @throws IllegalArgumentException if {@code count} is not between 1 and 32
+   */
+  public Trial copies(int count) {
+    return with(trial -> trial.experiments = experiments.withCopies(count));
+  }
+
+  Trial unsharded() {
+    return with(trial -> trial.experiments = experiments.unsharded());
+  }
+
+  /**
    * Returns a copy of this trial with the given number of concurrent clients. The default is 10.
    *
    * @throws IllegalArgumentException if {@code clients} is less than 1
@@ -292,11 +364,14 @@ public final class Trial {
    * Returns a copy of this trial in which clients run under faults for the given time. The default
    * is 20 seconds. A simulation measures it in virtual time. With faults on real nodes, the time
    * restarts at the first successful operation. While a planned fault has not taken effect, the run
-   * continues for up to twice the time, or four times on a busy machine or if a plan for services
-   * has required steps left.
+   * continues for up to twice the time, or four times on a busy machine or if {@code
+   * Plan.dependenciesOf} has required faults left. {@code -Dordeal.time} overrides this setting.
+   *
+   * <p>For the default plan on a stack, the time caps the list of experiments. Starts and restarts
+   * do not count, and each link and service gets one experiment in any case.
    */
   public Trial time(Duration newTime) {
-    return with(trial -> trial.time = newTime);
+    return with(trial -> trial.time = Optional.of(newTime));
   }
 
   /**
@@ -304,7 +379,8 @@ public final class Trial {
    * phase, which runs after all faults are healed. The default is 20 seconds, extended to at most 5
    * minutes while the system makes progress or the machine is busy. A time that is set here is not
    * extended. Only the write with which a ready-made workload checks that writes work again may
-   * follow later.
+   * follow later. It also applies to the check of each experiment. {@code -Dordeal.recovery}
+   * overrides this setting.
    */
   public Trial recovery(Duration newRecovery) {
     return with(trial -> trial.recovery = Optional.of(newRecovery));
@@ -393,9 +469,22 @@ public final class Trial {
    */
   public Run run() {
     TrialSettings settings = settings();
+    var observed = new AtomicReference<Run>();
+    if (ExperimentRunner.applies(settings)) {
+      var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
+      var list =
+          new ExperimentRunner(settings, experiments.configured(), cap, this::againOnly)
+              .run(stored -> observer.ended(observed.updateAndGet(none -> new Run(this, stored))));
+      return Objects.requireNonNull(observed.get()).withReport(list.whole().report());
+    } else if (replay.isEmpty() && !experiments.equals(ExperimentOptions.DEFAULT)) {
+      throw new IllegalStateException(
+          ("trial %s has no list of experiments, which allExperiments, accept, exclude, failFast"
+                  + " and copies need: run it .on(Stack.of(...)) with allExperiments(), and with no"
+                  + " plan other than Plan.everything()")
+              .formatted(name));
+    }
     var run =
         new TrialRun(settings, problems -> new StoredOutput(settings, Instant.now(), problems));
-    var observed = new AtomicReference<Run>();
     var result =
         run.run(stored -> observer.ended(observed.updateAndGet(none -> new Run(this, stored))));
     return Objects.requireNonNull(observed.get()).withReport(result.report());
@@ -403,6 +492,7 @@ public final class Trial {
 
   /** Returns the settings of a run, and throws if the trial has no workload or no cluster. */
   TrialSettings settings() {
+    var deadline = Overrides.duration(Setting.RECOVERY).or(() -> recovery);
     return new TrialSettings(
         name,
         seed,
@@ -413,16 +503,16 @@ public final class Trial {
         Optional.ofNullable(folder),
         concurrency,
         load,
-        time,
-        recovery.orElse(Thresholds.DEFAULT_RECOVERY),
-        recovery.isPresent(),
+        time(),
+        deadline.orElse(Thresholds.DEFAULT_RECOVERY),
+        deadline.isPresent(),
         stepTimeout,
         checkerLimit.filter(limit -> limit.compareTo(stepTimeout) < 0).orElse(stepTimeout),
         hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
         fragileNodes,
         standbys,
         ConfiguredWaivers.addedTo(waivers),
-        Set.of(),
+        experiments.accepted(),
         store,
         quiet,
         this::again,
@@ -488,7 +578,20 @@ public final class Trial {
   }
 
   Duration time() {
-    return time;
+    return explicitTime().orElse(DEFAULT_TIME);
+  }
+
+  private Optional<Duration> explicitTime() {
+    return Overrides.duration(Setting.TIME).filter(any -> !isDerived).or(() -> time);
+  }
+
+  /** Returns a copy for a search, which chooses the plan and the time of each run itself. */
+  Trial derived() {
+    return with(
+        trial -> {
+          trial.isDerived = true;
+          trial.experiments = ExperimentOptions.DEFAULT;
+        });
   }
 
   /** Returns a copy whose checker gives up after this time, even if the step timeout is longer. */
@@ -510,13 +613,24 @@ public final class Trial {
   }
 
   String again() {
+    return again.apply(properties());
+  }
+
+  private String againOnly(String experiment) {
+    var settings = properties();
+    settings.put(Setting.EXPERIMENT.property(), experiment);
+    return again.apply(settings);
+  }
+
+  private Map<String, String> properties() {
     var settings = new LinkedHashMap<String, String>();
     settings.put(SEED_PROPERTY, Long.toString(seed));
     configured.ifPresent(plan -> settings.put(PlanReader.PROPERTY, plan));
-    Setting.CONTAINERS_DIRECT
-        .find()
-        .ifPresent(mode -> settings.put(Setting.CONTAINERS_DIRECT.property(), mode));
-    return again.apply(settings);
+    for (var one :
+        List.of(Setting.CONTAINERS_DIRECT, Setting.TIME, Setting.RECOVERY, Setting.EXPERIMENT)) {
+      one.find().ifPresent(value -> settings.put(one.property(), value));
+    }
+    return settings;
   }
 
   private static String withProperties(String command, Map<String, String> settings) {

@@ -88,7 +88,7 @@ public final class TrialAccess {
 
   /** Returns a quiet copy without observers that uses this plan, despite {@code -Dordeal.plan}. */
   public static Trial detached(Trial trial, FaultPlan plan) {
-    return trial.under(plan).observedOnlyBy(Trial.Observer.NONE).quiet();
+    return trial.under(plan).derived().observedOnlyBy(Trial.Observer.NONE).quiet();
   }
 
   /** Returns a copy whose command for rerunning it sets these properties instead of its own. */

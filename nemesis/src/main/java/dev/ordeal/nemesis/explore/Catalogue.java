@@ -83,6 +83,7 @@ final class Catalogue {
         all.fittedTo(cluster, any -> {}).faults().stream()
             .filter(fault -> isStack || Faults.classOf(fault.inject()).isEmpty())
             .filter(fault -> !"it".equals(fault.aim().get(Parameters.TARGETS)))
+            .filter(fault -> !fault.aim().containsKey("count"))
             .map(Catalogue::withoutVersion)
             .distinct()
             .map(fault -> new Entry(fault, classOf(fault.inject()), named(fault, cluster)))

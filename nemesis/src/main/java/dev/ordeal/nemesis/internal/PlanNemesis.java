@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AllHealed;
 import dev.ordeal.checkers.internal.events.RunEvent.LateProbe;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
@@ -9,6 +10,7 @@ import dev.ordeal.harness.Signals;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -50,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * The nemesis that executes a fault plan. It delegates each operation, by its function name such as
  * {@code kill}, to the nemesis for that kind of operation.
  */
-public final class PlanNemesis implements Nemesis, FirstStartCrashes.Source {
+public final class PlanNemesis
+    implements Nemesis, FirstStartCrashes.Source, ExperimentQueue.Source {
 
   private final Map<String, Nemesis> byF = new LinkedHashMap<>();
   private final Holds holds = new Holds();
@@ -105,6 +108,13 @@ public final class PlanNemesis implements Nemesis, FirstStartCrashes.Source {
     nemesis.fs().stream().filter(wanted::contains).forEach(f -> byF.put(f, nemesis));
   }
 
+  private Condition condition(RunEvent.Watch watch) {
+    return compiled.lists().stream()
+        .flatMap(list -> list.events().condition(watch.id()).stream())
+        .findFirst()
+        .orElseGet(() -> condition(watch.condition()));
+  }
+
   private Condition condition(String words) {
     return sweep.filter(one -> one.text().equals(words)).isPresent()
         ? sweeper.orElseThrow()
@@ -134,7 +144,15 @@ public final class PlanNemesis implements Nemesis, FirstStartCrashes.Source {
   }
 
   @Override
+  public boolean isListOfExperiments() {
+    return compiled.isDefault();
+  }
+
+  @Override
   public void connect(Signals signals) {
+    compiled
+        .lists()
+        .forEach(list -> list.events().attach(holds, list.sweep().flatMap(any -> sweeper)));
     holds.runStarts();
     distinct().forEach(nemesis -> nemesis.connect(signals));
   }

@@ -29,6 +29,7 @@ final class ProgressMarks implements Nemesis {
             Skip.class,
             Agenda.class,
             RunEvent.Step.class,
+            RunEvent.Missed.class,
             Recovered.class,
             Unrecovered.class)
         .map(EventCodec::function)

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
@@ -19,11 +20,14 @@ final class ReachCheck {
   /** Returns a finding if a plan cut every dependency in turn, and no action noticed. */
   static Evidence evidence(ActionHistory run) {
     List<AppliedFault> outages = run.faults().outages();
-    if (outages.isEmpty()
-        || !cutsEveryDependency(run.history())
+    if (!cutsEveryDependency(run.history())
         || run.observers().stream().anyMatch(one -> !one.declared().rule().isInvariant())
         || !outages.stream().allMatch(outage -> isUnnoticed(outage, run))) {
       return Evidence.none();
+    } else if (outages.isEmpty()) {
+      var open = Obligation.open(Obligation.Kind.CHECK, "invariants");
+      return Evidence.of(
+          List.of(open.notApplicable("no outage showed that the actions reach a dependency")));
     }
     return Evidence.missing(
         Gap.Cause.NOTHING_TO_CHECK,

@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.internal.catalogue;
 
-import static dev.ordeal.nemesis.internal.catalogue.StackStep.seconds;
 import static java.time.Duration.ofMillis;
 
 import dev.ordeal.checkers.internal.events.RunEvent.Agenda;
@@ -17,6 +16,7 @@ import dev.ordeal.nemesis.internal.faults.LinkFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -46,7 +46,7 @@ public final class DependencyStages implements StackFaults {
     /** A proxy that refuses connections sees no traffic, so an outage needs some just before it. */
     private static Step repeating(Fault fault) {
       double from = fault.inject().equals(LinkFaults.PARTITION.name()) ? REPEAT / 2 : 0;
-      return new Step(StackStep.certain(fault), from, REPEAT - from);
+      return new Step(certain(fault), from, REPEAT - from);
     }
 
     /** An unconfirmed fault is not retried within its stage, which would delay the other links. */
@@ -95,7 +95,7 @@ public final class DependencyStages implements StackFaults {
   private static final int SILENCES = 4;
   private static final double ALL_SILENCES = 10;
   private static final double LEAST_SILENCE = 0.3;
-  static final double STANDSTILL = 4.3;
+  private static final double STANDSTILL = 4.3;
 
   private final Member app;
   private final List<String> victims;
@@ -276,7 +276,7 @@ public final class DependencyStages implements StackFaults {
    * The second victim stops as the first resumes. By then it has taken over the leases of the
    * first, whereas after a gap either of them might hold those.
    */
-  Stage standstills(Predicate<Fault> allows) {
+  private Stage standstills(Predicate<Fault> allows) {
     var steps = new ArrayList<Step>();
     for (int i = 0; i < victims.size(); i++) {
       steps.addAll(standstill(victims.get(i), 1.5 + STANDSTILL * i, allows));
@@ -343,5 +343,16 @@ public final class DependencyStages implements StackFaults {
   /** An HTTP client replaces a connection at once, whereas other pools need time to refill. */
   private static int shareOfSilence(Member dependency) {
     return dependency.isHttp() ? 1 : 2;
+  }
+
+  /** Returns a fault that affects every request, if it has a probability. */
+  public static Fault certain(Fault fault) {
+    var aim = new LinkedHashMap<>(fault.aim());
+    aim.replace("probability", "1.0");
+    return new Fault(fault.inject(), fault.heal(), aim);
+  }
+
+  private static Duration seconds(double seconds) {
+    return Duration.ofMillis(Math.round(seconds * 1000));
   }
 }

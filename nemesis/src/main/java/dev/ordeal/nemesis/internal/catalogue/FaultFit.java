@@ -30,6 +30,7 @@ public final class FaultFit {
   private final List<Fault> exclusions;
   private final Cluster cluster;
   private final Map<Fault, Boolean> allowed = new HashMap<>();
+  private final Map<Fault, Boolean> supported = new HashMap<>();
   private final List<Fault> unusedExclusions;
 
   /** For each kind of fault that the cluster does not support, the first reason. */
@@ -83,7 +84,11 @@ public final class FaultFit {
    * Like {@link #allows}, for a fault that most stacks lack, and whose absence needs no mention.
    */
   boolean offers(Fault fault) {
-    return !isExcluded(fault) && lackFor(Plan.of(fault), cluster).isEmpty();
+    return !isExcluded(fault) && supports(fault);
+  }
+
+  boolean supports(Fault fault) {
+    return supported.computeIfAbsent(fault, any -> lackFor(Plan.of(fault), cluster).isEmpty());
   }
 
   boolean isExcluded(Fault fault) {

@@ -37,7 +37,7 @@ public final class FirstStarts {
 
   /** Returns the crashes that the default plan includes on a stack. */
   public static Optional<FirstStartCrashes> of(Everything plan, Backend backend, Duration time) {
-    Function<Cluster, List<Node>> nodes = cluster -> StackPasses.crashable(plan, cluster);
+    Function<Cluster, List<Node>> nodes = cluster -> StackExperiments.crashable(plan, cluster);
     return plan.without().contains(FAULT) || !backend.name().equals("services")
         ? Optional.empty()
         : Optional.of(new FirstStartCrashes(nodes, time.dividedBy(SHARE), List.of(), false));

@@ -1,7 +1,14 @@
 package dev.ordeal.nemesis.internal.catalogue;
 
+import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.LONG;
+import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.MEDIUM;
+import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.SHORT;
+
+import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.CustomFault;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
@@ -9,20 +16,20 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.nemesis.Failover;
-import dev.ordeal.nemesis.Plan;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.Targets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Everything that production does to a stack, as steps for each of its services and links. The
- * steps come in passes. Each pass has the cheap and productive steps first, and later passes vary
- * the targets, shares and durations, and add combinations.
+ * Everything that production does to a stack, as experiments for each of its services and links.
  *
  * <p>An <em>application</em> serves the clients or has dependencies. A service that others depend
  * on is a <em>dependency</em>. A service may be both.
@@ -30,22 +37,24 @@ import java.util.stream.Stream;
 final class StackCatalogue {
   private final Cluster cluster;
   private final FaultFit fit;
-  private final List<LinkSteps> links = new ArrayList<>();
-  private final List<ServiceSteps> services = new ArrayList<>();
-  private final List<ServiceSteps> applications = new ArrayList<>();
-  private final List<ServiceSteps> dependencies = new ArrayList<>();
+  private final List<LinkExperiments> links = new ArrayList<>();
+  private final List<LinkExperiments> idleLinks = new ArrayList<>();
+  private final List<ServiceExperiments> services = new ArrayList<>();
+  private final List<ServiceExperiments> applications = new ArrayList<>();
+  private final List<ServiceExperiments> dependencies = new ArrayList<>();
 
   /** The services whose replicas are expected to communicate, because they have no dependency. */
-  private final List<ServiceSteps> replicated = new ArrayList<>();
+  private final List<ServiceExperiments> replicated = new ArrayList<>();
 
   /**
    * Lists the services and links.
    *
    * @param spared the nodes that no fault may affect, even through their links
    */
-  StackCatalogue(Cluster cluster, Services stack, List<String> spared, FaultFit fit) {
+  StackCatalogue(Cluster cluster, List<String> spared, FaultFit fit, Discoveries seen) {
     this.cluster = cluster;
     this.fit = fit;
+    var stack = cluster.capability(Services.class).orElseThrow();
     var serving = Roles.serving(cluster).stream().map(Node::name).toList();
     Predicate<Member> isTested = one -> !one.isJob() && !spared.containsAll(one.nodes());
     for (Member member : stack.all().stream().filter(isTested).toList()) {
@@ -54,140 +63,160 @@ final class StackCatalogue {
               .flatMap(name -> stack.named(name).stream())
               .filter(isTested)
               .toList();
-      called.forEach(dependency -> links.add(new LinkSteps(member, dependency)));
-      if (member.isExempt()) {
-        continue;
+      for (Member dependency : called) {
+        var link = new LinkExperiments(member, dependency, seen);
+        (seen.idleLinks().contains(link.name()) ? idleLinks : links).add(link);
       }
       var nodes = member.nodes().stream().filter(node -> !spared.contains(node)).toList();
-      var steps = new ServiceSteps(member, nodes, called);
       boolean isApplication = !called.isEmpty() || !Collections.disjoint(serving, nodes);
-      if (!isApplication && isStub(steps)) {
+      var service = new ServiceExperiments(member, nodes, isApplication, seen, fit);
+      if (member.isExempt() || (!isApplication && isStub(service))) {
         continue;
       }
-      services.add(steps);
+      services.add(service);
       if (isApplication) {
-        applications.add(steps);
+        applications.add(service);
       }
       if (!isApplication
           || stack.all().stream().anyMatch(one -> one.dependencies().contains(member.name()))) {
-        dependencies.add(steps);
+        dependencies.add(service);
       }
       if (member.dependencies().isEmpty()) {
-        replicated.add(steps);
+        replicated.add(service);
       }
     }
   }
 
   /** That the test's own HTTP server cannot be killed is not worth a note in each verdict. */
-  private boolean isStub(ServiceSteps steps) {
-    return steps.service().isHttp()
-        && steps.service().kind().equals("running")
-        && FaultFit.lackFor(steps.crash(0).plan(), cluster).isPresent();
+  private boolean isStub(ServiceExperiments one) {
+    return one.service().isHttp()
+        && one.service().kind().equals("running")
+        && !fit.offers(Fault.kill(one.all()));
   }
 
-  /** Returns the steps of a pass, which is counted from 0. */
-  List<StackStep> pass(int pass) {
-    var steps = new ArrayList<StackStep>();
-    steps.addAll(each(dependencies, one -> one.crash(pass)));
-    steps.addAll(failovers(Failover.READ_ONLY));
-    steps.addAll(each(links, LinkSteps::httpErrors));
-    steps.addAll(each(links, one -> one.lostResponses(pass)));
-    steps.addAll(each(applications, one -> crashes(one, pass).get(0)));
-    steps.addAll(each(links, one -> one.flapping(pass)));
-    steps.addAll(all(replicated, one -> one.partition("partition", 1.5, pass)));
-    steps.addAll(optional(pass));
-    steps.addAll(each(links, LinkSteps::silence));
-    steps.addAll(each(links, LinkSteps::latency));
-    steps.addAll(each(links, LinkSteps::silentReconnection));
-    steps.addAll(each(dependencies, one -> one.restart(pass)));
-    steps.addAll(each(links, LinkSteps::disconnections));
-    // A single node without dependencies has no lease or session to lose.
-    var connected =
-        applications.stream().filter(one -> one.nodes().size() + one.dependencies().size() > 1);
-    steps.addAll(each(connected.toList(), one -> one.pauses(pass, fit::allows)));
-    steps.addAll(each(links, one -> one.longOutage(Cut.REFUSE, pass)));
-    steps.addAll(each(applications, one -> one.deployment(versions(one), pass)));
-    steps.addAll(all(applications, one -> crashes(one, pass).stream().skip(1).toList()));
-    steps.addAll(failovers(Failover.GONE));
-    steps.addAll(all(services, ServiceSteps::totalCrash));
-    steps.addAll(
-        all(replicated, one -> one.partition("long partition", LinkSteps.outage(pass), pass)));
-    steps.addAll(each(links, one -> one.longOutage(Cut.BLACKHOLE, pass)));
-    if (pass > 0) {
-      steps.addAll(combinations(pass));
+  /** Returns the experiments that the cluster supports, the cheap and productive ones first. */
+  List<Procedure> experiments() {
+    var all = new ArrayList<Procedure>();
+    all.addAll(all(links, LinkExperiments::lostResponses));
+    all.addAll(all(links, LinkExperiments::httpErrors));
+    all.addAll(all(links, LinkExperiments::resets));
+    all.addAll(all(services, ServiceExperiments::kills));
+    all.addAll(failovers(Failover.READ_ONLY));
+    all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
+    // One experiment is enough to report that a link is not in use.
+    all.addAll(all(idleLinks, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
+    all.addAll(all(replicated, one -> one.partitions(SHORT)));
+    all.addAll(all(links, one -> fit.isExcluded(one.slow()) ? Stream.of() : one.races()));
+    all.addAll(all(services, ServiceExperiments::stops));
+    all.addAll(optional());
+    all.addAll(all(links, LinkExperiments::silences));
+    all.addAll(all(links, one -> Stream.of(one.latency())));
+    all.addAll(all(applications, ServiceExperiments::pauses));
+    all.addAll(all(applications, one -> one.deployment(versions(one))));
+    all.addAll(failovers(Failover.GONE));
+    all.addAll(all(services, ServiceExperiments::killOfAll));
+    all.addAll(all(applications, one -> one.disturbedRestart(linksOf(one))));
+    applications.forEach(one -> all.addAll(new PointExperiments(one).all().toList()));
+    for (Duration length : List.of(MEDIUM, LONG)) {
+      all.addAll(
+          all(
+              links,
+              one -> Stream.of(one.outage(Cut.REFUSE, length), one.outage(Cut.BLACKHOLE, length))));
+      all.addAll(all(replicated, one -> one.partitions(length)));
     }
-    return steps.stream().distinct().toList();
+    return all.isEmpty() ? ofClients() : all;
+  }
+
+  private List<Shape> linksOf(ServiceExperiments application) {
+    return links.stream()
+        .filter(one -> one.from().equals(application.service()))
+        .map(LinkExperiments::link)
+        .toList();
+  }
+
+  /** Only the links of its clients can be disturbed if a lone service runs elsewhere. */
+  private List<Procedure> ofClients() {
+    return all(
+        List.of(Cut.values()),
+        cut ->
+            Stream.of(
+                Procedure.of(Network.CLIENTS, LinkExperiments.outageName(cut, SHORT), "")
+                    .underLoad(Duration.ZERO, Procedure.FEW)
+                    .inject(Fault.partition(Shape.CLIENTS, cut))
+                    .lasting(SHORT)));
+  }
+
+  /** A definition names no target, so its fault visits each service, and must affect one. */
+  List<Procedure> custom(CustomFault definition) {
+    Procedure visits = Procedure.of("custom", definition.name(), "");
+    for (ServiceExperiments service : services) {
+      Fault fault = Fault.custom(definition, Targets.named(service.nodes().get(0)));
+      if (service.service().lossWindow().isZero()
+          || !definition.traits().contains(FaultTrait.ENDS_PROCESS)) {
+        visits =
+            visits
+                .underLoad(Duration.ZERO, Procedure.FEW)
+                .inject(fault)
+                .underLoad(SHORT, Procedure.FEW)
+                .heal(fault);
+      }
+    }
+    return visits.keeping(fit::offers).stream().toList();
   }
 
   /** A server without a standby cannot fail over, so only its declaration adds this fault. */
-  private List<StackStep> failovers(Failover mode) {
+  private List<Procedure> failovers(Failover mode) {
     return all(
-        dependencies, one -> one.service().failsOver() ? List.of(one.failover(mode)) : List.of());
+        dependencies,
+        one -> one.service().failsOver() ? Stream.of(one.failover(mode)) : Stream.of());
   }
 
   /** Returns the dependencies that could fail over, but are not declared to. */
   List<String> withoutFailover() {
     return dependencies.stream()
-        .filter(one -> !one.service().failsOver())
-        .filter(one -> offered(one.failover(Failover.READ_ONLY)).isPresent())
+        .filter(
+            one ->
+                !one.service().failsOver()
+                    && fit.offers(Fault.failover(one.all(), Failover.READ_ONLY)))
         .map(one -> one.service().name())
         .toList();
   }
 
-  private List<String> versions(ServiceSteps service) {
+  private List<String> versions(ServiceExperiments service) {
     Node first = service.all().choose(cluster, new SplittableRandom(0)).get(0);
     return cluster.capability(Versions.class).map(all -> all.declared(first)).orElse(List.of());
   }
 
-  private List<StackStep> crashes(ServiceSteps application, int pass) {
-    var during = application.crashesDuringRequests(fit::allows);
-    return during.isEmpty() ? List.of(application.crash(pass)) : during;
-  }
-
-  /** Returns the steps that need something that a service has declared, such as its disks. */
-  private List<StackStep> optional(int pass) {
-    var steps = new ArrayList<StackStep>();
-    for (ServiceSteps service : services) {
-      // Without such disks, a power loss would only repeat the crash.
-      if (FaultFit.lackFor(Plan.of(service.slowSync()), cluster).isEmpty()) {
-        offered(service.powerLoss()).ifPresent(steps::add);
-      }
-      Stream.of(service.clockJumps(pass), service.leave(pass))
-          .forEach(step -> offered(step).ifPresent(steps::add));
-    }
-    if (cluster.capability(Clocks.class).isPresent()
-        && services.stream().allMatch(one -> offered(one.clockJumps(pass)).isEmpty())) {
+  /** Returns the experiments that need something that a service has declared, such as its disks. */
+  private List<Procedure> optional() {
+    var clocks = offered(services.stream().flatMap(ServiceExperiments::clockJumps));
+    if (cluster.capability(Clocks.class).isPresent() && clocks.isEmpty()) {
       // A service has declared clocks that this platform cannot skew, which the verdict must list.
-      services.forEach(one -> one.clockJumps(pass).faults().forEach(fit::allows));
+      clocks = all(services, ServiceExperiments::clockJumps);
     }
-    return steps;
+    // Without such disks, a power loss would only repeat the crash.
+    var withDisks = services.stream().filter(one -> fit.supports(one.slowSync()));
+    return Stream.of(
+            offered(withDisks.map(ServiceExperiments::powerLoss)),
+            clocks,
+            offered(services.stream().flatMap(ServiceExperiments::leaves)))
+        .flatMap(List::stream)
+        .toList();
   }
 
-  private Optional<StackStep> offered(StackStep step) {
-    return Optional.of(step.keeping(fit::offers)).filter(kept -> !kept.cycles().isEmpty());
+  private List<Procedure> offered(Stream<Procedure> some) {
+    return some.flatMap(one -> one.keeping(fit::offers).stream()).toList();
   }
 
-  /** Returns a restart at each end of each link while that link flaps. */
-  private List<StackStep> combinations(int pass) {
-    var steps = new ArrayList<StackStep>();
-    for (LinkSteps link : links) {
-      for (ServiceSteps end : services) {
-        if (end.service().lossWindow().isZero()
-            && List.of(link.from(), link.to()).contains(end.service())) {
-          steps.add(end.crash(pass).supportedBy(List.of(link.resets(0, 6, pass))));
-        }
-      }
-    }
-    return all(steps, List::of);
+  /** Returns the faults of the kinds that only the experiments at requests may need. */
+  List<Fault> holds() {
+    return links.stream()
+        .map(one -> Fault.holdRequests(one.link()).atMost(1))
+        .filter(fit::offers)
+        .toList();
   }
 
-  /** Returns the steps that no restart may follow at the end, as it would free a hung pool. */
-  List<StackStep> silences() {
-    return NamedPlans.and(
-        each(links, LinkSteps::silentReconnection), each(links, LinkSteps::silence));
-  }
-
-  /** Returns the services whose code a sweep may test. */
+  /** Returns the nodes whose I/O points may be tested. */
   List<String> sweptNodes() {
     return applications.stream()
         .filter(one -> one.service().lossWindow().isZero())
@@ -195,23 +224,18 @@ final class StackCatalogue {
         .toList();
   }
 
-  List<String> applications() {
-    return applications.stream().map(one -> one.service().name()).toList();
-  }
-
-  boolean hasLinks() {
-    return !links.isEmpty();
-  }
-
-  private <T> List<StackStep> each(List<T> subjects, Function<T, StackStep> step) {
-    return all(subjects, subject -> List.of(step.apply(subject)));
-  }
-
-  private <T> List<StackStep> all(List<T> subjects, Function<T, List<StackStep>> steps) {
+  private <T> List<Procedure> all(List<T> subjects, Function<T, Stream<Procedure>> experiments) {
     return subjects.stream()
-        .flatMap(subject -> steps.apply(subject).stream())
-        .map(step -> step.keeping(fit::allows))
-        .filter(step -> !step.cycles().isEmpty())
+        .flatMap(experiments)
+        .flatMap(
+            one ->
+                one
+                    .keeping(
+                        fault ->
+                            one.mainFaults().contains(fault)
+                                ? fit.allows(fault)
+                                : fit.offers(fault))
+                    .stream())
         .toList();
   }
 }

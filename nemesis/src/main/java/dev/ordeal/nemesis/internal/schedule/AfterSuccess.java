@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.ClientsSucceed;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.time.Duration;
 record AfterSuccess(
     Generator schedule, Duration shortest, Duration longest, ClientsSucceed seen, long firstSuccess)
     implements Generator {
+  private static final Duration SHORTEST = Duration.ofMillis(500);
+  private static final Duration LONGEST = Duration.ofSeconds(15);
 
   /** Returns a generator that waits for any success. */
   static Generator first(Generator schedule) {
@@ -25,7 +28,13 @@ record AfterSuccess(
 
   /** Returns a generator that waits for a success of each main function. */
   static Generator ofMainFunctions(Generator schedule) {
-    return of(schedule, Duration.ofMillis(500), Duration.ofSeconds(15));
+    return of(schedule, SHORTEST, LONGEST);
+  }
+
+  /** Returns the rest of that wait, for a run that has had its first success. */
+  static Generator awaitMainFunctions(long now) {
+    return new AfterSuccess(
+        Generators.nothing(), SHORTEST, LONGEST, ClientsSucceed.NOTHING_SEEN, now);
   }
 
   private static Generator of(Generator schedule, Duration shortest, Duration longest) {

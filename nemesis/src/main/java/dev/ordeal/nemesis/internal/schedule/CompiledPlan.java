@@ -37,8 +37,8 @@ import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.LeaderCycles;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.catalogue.PlanRound;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.catalogue.StackFaults;
-import dev.ordeal.nemesis.internal.catalogue.StackPasses;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
@@ -75,11 +75,14 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   /** Whether a part leaves out the faults that the cluster does not support. */
   private boolean hasOptionalFaults;
 
+  private final List<StackExperiments> lists = new ArrayList<>();
+  private final boolean isDefault;
   private final Part whole;
 
   /** Compiles a plan. */
   public CompiledPlan(Plan plan) {
     whole = compile(plan);
+    isDefault = plan instanceof Everything || (plan instanceof NamedPlan && !lists.isEmpty());
     if (!sweeps.isEmpty() || plan.triggers().stream().anyMatch(Trigger.OnPoint.class::isInstance)) {
       wanted.add(JvmPoints.class);
     }
@@ -109,6 +112,16 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   /** Returns the sweeps, of which a plan that can run has at most one. */
   public List<Sweep> sweeps() {
     return List.copyOf(sweeps);
+  }
+
+  /** Returns whether the whole plan is the default plan. */
+  public boolean isDefault() {
+    return isDefault;
+  }
+
+  /** Returns the parts that are lists of experiments. */
+  public List<StackExperiments> lists() {
+    return List.copyOf(lists);
   }
 
   /** Returns whether a trigger injects some fault without a delay. */
@@ -198,17 +211,18 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
     hasOptionalFaults = true;
     faults.add(cluster -> NamedPlans.faults(plan, cluster));
     return new Part(
-        Part.Start.MAIN_FUNCTIONS,
+        // A list of experiments waits for the other functions in its baseline.
+        plan.endsTrial() ? Part.Start.FIRST_SUCCESS : Part.Start.MAIN_FUNCTIONS,
         scope -> Stream.of(PlanStep.of(scope.place().name(plan.name()), plan.faults())),
         body);
   }
 
   private Function<Scope, Generator> body(NamedPlan plan) {
     StackFaults derived = plan instanceof StackFaults.Fitted fitted ? fitted.derived() : null;
-    if (derived instanceof StackPasses passes) {
-      // This sweep gets only the spare time, and so need not finish.
-      passes.sweep().ifPresent(sweeps::add);
-      return scope -> StackSchedule.of(plan, passes, scope);
+    if (derived instanceof StackExperiments list) {
+      list.sweep().ifPresent(sweeps::add);
+      lists.add(list);
+      return scope -> ExperimentSchedule.of(plan, list, scope);
     } else if (derived instanceof DependencyStages stages) {
       return scope -> new DependencyPasses(plan, stages, scope).generator();
     } else if (plan instanceof DependenciesOf unfitted) {

@@ -49,7 +49,7 @@ record OwnOps(Generator part, Map<InjectionId, String> open) implements Generato
     if (!event.isNemesis() || !event.type().completes()) {
       return with(part.update(context, event));
     }
-    InjectionId id = completed(event);
+    InjectionId id = completed(open, event);
     if (id == null) {
       return EventCodec.is(event, Hit.class) ? with(part.update(context, event)) : this;
     }
@@ -59,7 +59,7 @@ record OwnOps(Generator part, Map<InjectionId, String> open) implements Generato
   }
 
   /** A completion lacks the id only if the nemesis runs one op at a time. */
-  private @Nullable InjectionId completed(Op event) {
+  static @Nullable InjectionId completed(Map<InjectionId, String> open, Op event) {
     InjectionId id = EventCodec.id(event);
     return open.entrySet().stream()
         .filter(

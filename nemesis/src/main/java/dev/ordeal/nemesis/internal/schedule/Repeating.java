@@ -4,8 +4,8 @@ import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.DependencyStages;
 import dev.ordeal.nemesis.internal.catalogue.DependencyStages.Stage;
-import dev.ordeal.nemesis.internal.catalogue.StackStep;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,7 +59,8 @@ interface Repeating {
   private static Collection<List<Fault>> missing(List<Fault> required, Set<String> confirmed) {
     var met = new HashSet<List<String>>();
     for (Fault one : required) {
-      if (confirmed.contains(one.words()) || confirmed.contains(StackStep.certain(one).words())) {
+      if (confirmed.contains(one.words())
+          || confirmed.contains(DependencyStages.certain(one).words())) {
         met.add(List.of(one.inject(), link(one)));
       }
     }

@@ -11,21 +11,14 @@ public interface Condition {
    * The condition for triggers on client operations. The plan's schedule detects those, so it does
    * nothing.
    */
-  Condition OF_CLIENTS =
-      new Condition() {
-        @Override
-        public void requireSupport(Cluster cluster) {}
-
-        @Override
-        public void watch(Cluster cluster, Watch watch) {}
-      };
+  Condition OF_CLIENTS = (cluster, watch) -> {};
 
   /**
    * Checks, before the trial starts, that the event can be observed in this cluster.
    *
    * @throws dev.ordeal.harness.cluster.SetupFailure if it cannot; the message names what is missing
    */
-  void requireSupport(Cluster cluster);
+  default void requireSupport(Cluster cluster) {}
 
   /** Watches for the event in the background until the watch is closed. */
   void watch(Cluster cluster, Watch watch);

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.agent.Call;
 import dev.ordeal.agent.PointName;
+import dev.ordeal.agent.Protocol;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.agent.Protocol.Failure;
 import dev.ordeal.checkers.internal.events.EventCodec;
@@ -19,6 +20,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints.Point;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -319,16 +321,53 @@ public final class PointSweeper implements Condition, Nemesis {
       hit.end(Ending.CONTINUE);
       return;
     }
+    if (hold(hit, due.get(), watch)) {
+      state.injected.add(due.get().kind);
+    }
+  }
+
+  /** Keeps a thread at its point for a fault, and returns whether the watch was still open. */
+  boolean hold(Hit hit, Due due, Watch watch) {
     holds.calls().add(hit);
-    boolean isIsolated = due.get().timing == Timing.ISOLATED;
+    boolean isIsolated = due.timing == Timing.ISOLATED;
     if (isIsolated) {
       hit.end(Ending.KEEP_WAITING);
     }
-    if (watch.saw(hit.node(), hit.point(), Optional.of(due.get().kind), isIsolated)) {
-      state.injected.add(due.get().kind);
-    } else {
+    boolean isOpen = watch.saw(hit.node(), hit.point(), Optional.of(due.kind), isIsolated);
+    if (!isOpen) {
       holds.calls().releaseAll();
     }
+    return isOpen;
+  }
+
+  synchronized List<Node> nodes() {
+    return nodes;
+  }
+
+  /**
+   * Returns the faults of all points, in the order of a sweep. Of the crashes before a call, only
+   * the first on each file is kept, which shows a write that was acknowledged early.
+   */
+  synchronized List<PointFault> plannedFaults() {
+    var groups = new HashSet<List<String>>();
+    return points.values().stream()
+        .filter(state -> !state.point.file().equals(Protocol.TEMPORARY))
+        .flatMap(
+            state ->
+                state.plannedFaults().stream()
+                    .filter(
+                        one ->
+                            state.name.isAfter()
+                                || one.due().timing == Timing.FIRST
+                                || (!state.point.isAtStart()
+                                    && groups.add(
+                                        List.of(
+                                            SweepOrder.anyNumber(state.point.file()),
+                                            one.due().kind)))))
+        .sorted(
+            Comparator.comparing((PointFault one) -> one.point().isAtStart())
+                .thenComparing(PointFault::rank))
+        .toList();
   }
 
   @Override

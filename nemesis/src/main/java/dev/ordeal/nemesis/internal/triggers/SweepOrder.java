@@ -49,11 +49,7 @@ final class SweepOrder {
     } else if (name.call().equals(Call.FILE_SYNC.words())) {
       return new Step(List.of(), MOST_STEPS);
     }
-    // Numbered files, such as the segments of a log, count as one.
-    String subject =
-        point.file().isEmpty()
-            ? name.via("").text()
-            : point.file().replaceAll("[\\p{XDigit}-]*\\d[\\p{XDigit}-]*", "N");
+    String subject = point.file().isEmpty() ? name.via("").text() : anyNumber(point.file());
     List<Object> group = List.of(subject, point.isAtStart());
     return new Step(group, Math.min(MOST_STEPS, steps.merge(group, 1, Integer::sum)));
   }
@@ -101,5 +97,10 @@ final class SweepOrder {
     int before = current;
     current = ranks.filter(rank -> rank > before).min().orElse(LAST);
     return current > before;
+  }
+
+  /** Numbered files, such as the segments of a log, count as one. */
+  static String anyNumber(String file) {
+    return file.replaceAll("[\\p{XDigit}-]*\\d[\\p{XDigit}-]*", "N");
   }
 }

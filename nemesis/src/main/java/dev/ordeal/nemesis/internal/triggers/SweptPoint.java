@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.internal.triggers.PointSweeper.Faults;
 import dev.ordeal.nemesis.internal.triggers.PointSweeper.Timing;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,5 +67,19 @@ final class SweptPoint {
   boolean skips(Due due) {
     return (name.isShared() || point.isOverwrite())
         && skipped++ < Collections.frequency(injected, due.kind());
+  }
+
+  /** Returns each kind of fault that this point needs, with its repetitions. */
+  List<PointFault> plannedFaults() {
+    List<Due> planned = planned(point.failure());
+    var all = new ArrayList<PointFault>();
+    for (Due due : new LinkedHashSet<>(planned)) {
+      int times = Collections.frequency(planned, due);
+      while (due.timing() == Timing.ISOLATED && point.isOverwrite() && order.repeats(step, times)) {
+        times++;
+      }
+      all.add(new PointFault(point, paths.linesAfter(name), due, times, order.rank(due, step, 0)));
+    }
+    return all;
   }
 }

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * a log line or a leader change, and signals when one occurs.
  */
 public final class TriggerNemesis implements Nemesis {
-  private final Function<String, Condition> conditions;
+  private final Function<RunEvent.Watch, Condition> conditions;
   private final Map<InjectionId, Watch> open = new ConcurrentHashMap<>();
   private volatile Signals signals = Signals.NONE;
 
   /**
    * Creates a nemesis without open watches.
    *
-   * @param conditions maps the text of a trigger to its condition
+   * @param conditions maps a watch to its condition
    */
-  public TriggerNemesis(Function<String, Condition> conditions) {
+  public TriggerNemesis(Function<RunEvent.Watch, Condition> conditions) {
     this.conditions = conditions;
   }
 
@@ -54,7 +54,7 @@ public final class TriggerNemesis implements Nemesis {
     }
     close(id);
     if (EventCodec.decode(op) instanceof RunEvent.Watch request) {
-      var condition = conditions.apply(request.condition());
+      var condition = conditions.apply(request);
       var watch = new Watch(id, this::signal);
       open.put(id, watch);
       condition.watch(cluster, watch);

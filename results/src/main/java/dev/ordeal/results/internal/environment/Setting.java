@@ -26,10 +26,27 @@ public enum Setting {
    */
   SEEDS_FIRST,
   /**
-   * This machine's share of the seeds, or of an exploration: {@code 3/8} runs every eighth seed,
-   * starting with the third. Default: all.
+   * This machine's share of the seeds, of an exploration, or else of {@code allExperiments()}:
+   * {@code 3/8} runs every eighth seed, starting with the third. Default: all.
    */
   SHARD,
+  /**
+   * The only experiments to run, by a name in which {@code *} stands for any text. Default: all.
+   */
+  EXPERIMENT,
+  /**
+   * With {@code true}, a list of experiments ends at its first failure. Default: each trial's own.
+   */
+  FAIL_FAST,
+  /** The number of copies of a stack that run experiments at once. Default: each trial's own. */
+  COPIES,
+  /**
+   * Replaces the {@code time} of every trial, as in {@code 90s} or {@code 5min}. Default: each
+   * trial's own.
+   */
+  TIME,
+  /** Replaces the {@code recovery} time of every trial. Default: each trial's own. */
+  RECOVERY,
   /**
    * The text of a plan that replaces the plan of every trial, or {@code @FILE} to read it from a
    * file. Default: each trial's own.

@@ -79,6 +79,8 @@ final class EventReader {
               in.maybe("idle", PlainFields::text));
       case "recovery-check" ->
           isResult ? new CheckBegun(in.flag("down")) : new RecoveryCheck(id, finalHeal(in));
+      case "step-missed" ->
+          new RunEvent.Missed(id, in.text("fault"), in.text("link"), in.text("saw"));
       case "recovered" -> new Recovered(id);
       case "unrecovered" -> new Unrecovered(id);
       case "points" -> isResult && in.has("found") ? listing(in) : listPoints(in);

@@ -80,6 +80,11 @@ final class EventWriter {
     } else if (event instanceof RecoveryCheck check) {
       check.finalPhase().ifPresent(this::finalHeal);
       id(check.id());
+    } else if (event instanceof RunEvent.Missed missed) {
+      id(missed.id())
+          .put("fault", missed.kind())
+          .put("link", missed.link())
+          .put("saw", missed.observation());
     } else if (event instanceof Recovered recovered) {
       id(recovered.id());
     } else if (event instanceof Unrecovered unrecovered) {

@@ -14,6 +14,9 @@ public record InjectionId(String name) {
   /** Stands for every run of a triggered plan in the position of a part. */
   public static final String ANY = "*";
 
+  /** Precedes the number of an experiment in a position. */
+  public static final String EXPERIMENT = "experiment";
+
   private static final String NUMBER = " #";
 
   /** Returns the id with this {@link #text} and {@link #position}. */
@@ -36,6 +39,11 @@ public record InjectionId(String name) {
   public List<String> position() {
     int end = name.lastIndexOf(NUMBER);
     return end < 0 ? List.of() : List.of(name.substring(end + NUMBER.length()).split("\\."));
+  }
+
+  /** Returns whether this belongs to an experiment, which reports by itself if it had no effect. */
+  public boolean isOfExperiment() {
+    return position().contains(EXPERIMENT);
   }
 
   /** Returns the first word of the text: the kind of a fault, or the name of a plan. */

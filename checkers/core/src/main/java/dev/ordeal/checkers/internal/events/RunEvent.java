@@ -136,7 +136,7 @@ public sealed interface RunEvent {
    * A plan with an {@link Agenda} has ended, and repeats its flags. Only a stepwise one has lists.
    *
    * @param omitted the steps that did not fit
-   * @param missed the steps on nodes whose faults never took effect
+   * @param missed up to run format 11, the steps on nodes whose faults never took effect
    * @param untested the links and services that had no step at all
    */
   record AgendaEnd(
@@ -150,11 +150,19 @@ public sealed interface RunEvent {
   /**
    * A step of a plan begins. Its faults, a {@link RecoveryCheck} and {@link Recovered} follow.
    *
-   * @param plan the text of a plan that repeats this step alone
+   * @param plan up to run format 11, the text of a plan that repeats this step alone
    * @param idleUntil the plan text of the fault for whose injection the load waits
    */
   record Step(InjectionId id, String name, Optional<String> plan, Optional<String> idleUntil)
       implements Request {}
+
+  /**
+   * The fault of an experiment did not take effect.
+   *
+   * @param kind the kind of that fault; empty if the system gave it nothing to affect
+   * @param link the experiment's target, if that is a link
+   */
+  record Missed(InjectionId id, String kind, String link, String observation) implements Request {}
 
   /**
    * The harness begins to check the recovery from a step. Its result is a {@link CheckBegun}.

@@ -47,7 +47,8 @@ record Agenda(List<RunEvent.Agenda> parts) {
 
   /** Returns whether a fault need not be confirmed. */
   boolean isAuxiliary(AppliedFault fault) {
-    return parts.stream().anyMatch(part -> isAmong(fault, part.auxiliary()));
+    return fault.id().isOfExperiment()
+        || parts.stream().anyMatch(part -> isAmong(fault, part.auxiliary()));
   }
 
   /**

@@ -184,7 +184,9 @@ public final class LinkRule {
           .map(shape -> links.services().isEmpty() ? fault.kind() + " " + shape : fault.kind())
           .ifPresent(name -> groups.computeIfAbsent(name, any -> new ArrayList<>()).add(fault));
     }
-    if (groups.isEmpty() && subject.isUsed()) {
+    if (groups.isEmpty()
+        && subject.isUsed()
+        && !faults.stream().allMatch(one -> one.id().isOfExperiment())) {
       groups.put("any fault", faults);
     }
     // A fault of several links is confirmed by the traffic of one, which an idle link is not.

@@ -18,6 +18,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks that a plan that proceeds in steps reached its end, and lists what did not fit. */
 public final class StepRule {
@@ -55,7 +56,27 @@ public final class StepRule {
     if (open > 0 && gaps.isEmpty()) {
       gaps.add(hasEndedEarly(history) ? ENDED_AT_CHECK : OUT_OF_TIME);
     }
+    Events.all(history, RunEvent.Missed.class)
+        .forEach(one -> finding(one.event()).ifPresent(gaps::add));
     return Evidence.missing(gaps).and(Evidence.noting(NoteKind.UNTESTED, notes));
+  }
+
+  /**
+   * Returns the finding about an experiment that had no effect, unless it had nothing to affect.
+   */
+  public static Optional<Gap> finding(RunEvent.Missed missed) {
+    String text =
+        FaultNotes.sentence(
+            "The fault %s was never confirmed%s. Last observation: %s"
+                .formatted(
+                    missed.kind(),
+                    missed.link().isEmpty() ? "" : " on " + missed.link(),
+                    missed.observation()));
+    Gap gap =
+        missed.link().isEmpty()
+            ? Gap.of(Cause.FAULT_UNCONFIRMED, missed.kind(), text)
+            : Gap.of(Cause.LINK_UNTESTED, missed.link(), text);
+    return Optional.of(gap).filter(any -> !missed.kind().isEmpty());
   }
 
   /** Returns whether the system failed a check of its recovery, which ended the load. */

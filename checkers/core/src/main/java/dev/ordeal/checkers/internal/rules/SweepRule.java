@@ -3,7 +3,9 @@ package dev.ordeal.checkers.internal.rules;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.IoMeasure;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.PointTable;
 import java.util.ArrayList;
@@ -20,7 +22,9 @@ public final class SweepRule {
   public static Evidence check(RunFacts facts) {
     if (facts.recorded().declared().stream().noneMatch(one -> one.kind() == Obligation.Kind.SWEEP)
         && Agenda.in(facts.history()).isStepwise()) {
-      return PointTable.of(facts.timeline()).map(SweepRule::partial).orElse(Evidence.none());
+      return PointTable.of(facts.timeline())
+          .map(table -> partial(table, facts))
+          .orElse(Evidence.none());
     }
     return PointTable.of(facts.timeline()).stream()
         .flatMap(
@@ -31,15 +35,19 @@ public final class SweepRule {
         .reduce(Evidence.none(), Evidence::and);
   }
 
-  /** A sweep that only gets the spare time of another plan claims no more than it has done. */
-  private static Evidence partial(PointTable table) {
+  /** Experiments have their own results. Up to run format 11, a sweep got the spare time. */
+  private static Evidence partial(PointTable table, RunFacts facts) {
     var unseen =
         table.io().stream()
             .filter(one -> one.result() == IoMeasure.Result.UNSEEN)
             .map(one -> "The I/O of " + one.subject() + " has no points.");
     var rest =
         Stream.of("The sweep of I/O calls ended with " + table.summary() + "; more time may help.")
-            .filter(any -> !table.unexercised().isEmpty());
+            .filter(any -> !table.unexercised().isEmpty())
+            .filter(
+                any ->
+                    Events.all(facts.history(), RunEvent.Step.class)
+                        .anyMatch(one -> !one.event().id().isOfExperiment()));
     return Evidence.noting(Evidence.NoteKind.UNTESTED, Stream.concat(rest, unseen).toList());
   }
 

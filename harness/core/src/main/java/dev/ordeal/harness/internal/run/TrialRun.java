@@ -20,6 +20,7 @@ import dev.ordeal.harness.internal.run.execute.Bounded;
 import dev.ordeal.harness.internal.run.execute.CpuShare;
 import dev.ordeal.harness.internal.run.execute.Execution;
 import dev.ordeal.harness.internal.run.execute.Executor;
+import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.harness.internal.run.judge.Checking;
 import dev.ordeal.harness.internal.run.judge.Reruns;
 import dev.ordeal.harness.internal.run.start.FirstStart;
@@ -31,6 +32,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.DataArchives;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one run through its stages: opens the cluster and fits the plan to it, executes the
@@ -58,6 +62,7 @@ public final class TrialRun {
   private TrialSettings settings;
   private Nemesis nemesis;
   private final RunOutput output;
+  private final Opener opener;
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
 
@@ -77,8 +82,21 @@ public final class TrialRun {
     }
   }
 
+  /** Provides the cluster of a run. */
+  public interface Opener {
+    /** Returns the trial's open cluster, or else starts one at the site. */
+    FirstStart open(Supplier<Site> site);
+  }
+
   /** Creates a run whose output is made from the list of the run's problems. */
   public TrialRun(TrialSettings settings, Function<List<String>, RunOutput> output) {
+    this(settings, output, null);
+  }
+
+  /** Creates a run whose cluster comes from an opener, unless that is null. */
+  public TrialRun(
+      TrialSettings settings, Function<List<String>, RunOutput> output, @Nullable Opener opener) {
+    this.opener = opener == null ? this::start : opener;
     this.settings = settings;
     this.nemesis = settings.faults().nemesis();
     this.output = output.apply(problems);
@@ -124,14 +142,14 @@ public final class TrialRun {
   private FirstStart open() {
     try {
       if (settings.cluster().isPresent()) {
-        Cluster open = settings.cluster().get();
+        Cluster open = opener.open(output::site).cluster();
         fitFaultsTo(open);
         describe(Describe.open(open, open.backend()));
         return FirstStart.plain(open);
       }
       Backend backend = settings.backend().orElseThrow();
       describe(Describe.planned(backend));
-      FirstStart start = start(backend, output.site().wanting(settings.faults().wanted()));
+      FirstStart start = opener.open(() -> output.site().wanting(settings.faults().wanted()));
       describe(start, backend);
       return start;
     } catch (SetupFailure failure) {
@@ -146,15 +164,33 @@ public final class TrialRun {
     }
   }
 
-  private FirstStart start(Backend backend, Site site) {
-    var crashes =
-        nemesis instanceof FirstStartCrashes.Source source
-            ? source.firstStartCrashes(backend, settings.time())
-            : Optional.<FirstStartCrashes>empty();
-    return crashes.isPresent()
-        ? FirstStart.withCrashes(
-            backend, site, crashes.get(), settings, CpuShare::slowdown, problems::add)
-        : FirstStart.plain(backend.open(site));
+  private FirstStart start(Supplier<Site> site) {
+    if (settings.cluster().isPresent()) {
+      return FirstStart.plain(settings.cluster().get());
+    }
+    Backend backend = settings.backend().orElseThrow();
+    var crashes = FirstStartCrashes.of(nemesis, backend, settings.time());
+    String phase =
+        crashes.isPresent()
+            ? "starting the cluster, and crashing its first start"
+            : "starting the cluster";
+    long began = System.nanoTime();
+    try (var line =
+        ProgressLine.of(
+            () ->
+                "%s: %s, %d s"
+                    .formatted(
+                        settings.name(),
+                        phase,
+                        Duration.ofNanos(System.nanoTime() - began).toSeconds()))) {
+      if (output.showsProgress()) {
+        line.start();
+      }
+      return crashes.isPresent()
+          ? FirstStart.withCrashes(
+              backend, site.get(), crashes.get(), settings, CpuShare::slowdown, problems::add)
+          : FirstStart.plain(backend.open(site.get()));
+    }
   }
 
   private void describe(FirstStart start, Backend backend) {

@@ -29,4 +29,11 @@ public record FirstStartCrashes(
     /** Returns the request for a trial of this length, if the plan makes one. */
     Optional<FirstStartCrashes> firstStartCrashes(Backend backend, Duration time);
   }
+
+  /** Returns the request of a plan's nemesis, if it makes one. */
+  public static Optional<FirstStartCrashes> of(Object nemesis, Backend backend, Duration time) {
+    return nemesis instanceof Source source
+        ? source.firstStartCrashes(backend, time)
+        : Optional.empty();
+  }
 }

@@ -1,22 +1,106 @@
 package dev.ordeal.harness.internal.run.configure;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
+import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a trial runs the experiments of the default plan.
  *
  * @param isWhole whether the trial requests the whole list
+ * @param isSharded whether {@code -Dordeal.shard} splits the list
  * @param copies the number of stacks that run at once
  */
 public record ExperimentOptions(
     boolean isWhole,
+    boolean isSharded,
     boolean failsFast,
     int copies,
     List<Acceptance> acceptances,
     List<Exclusion> exclusions) {
   /** The options of a trial that sets none. */
   public static final ExperimentOptions DEFAULT =
-      new ExperimentOptions(false, false, 1, List.of(), List.of());
+      new ExperimentOptions(false, false, false, 1, List.of(), List.of());
+
+  private static final int MOST_COPIES = 32;
+
+  /** Throws an {@code IllegalArgumentException} if the number of copies is out of range. */
+  public ExperimentOptions {
+    if (copies < 1 || copies > MOST_COPIES) {
+      throw new IllegalArgumentException(
+          "copies must be from 1 to " + MOST_COPIES + ", but was " + copies);
+    }
+  }
+
+  /** Returns a copy that requests the whole list. */
+  public ExperimentOptions whole() {
+    return new ExperimentOptions(true, true, failsFast, copies, acceptances, exclusions);
+  }
+
+  /** Returns a copy for a trial whose seeds are split among the shards instead. */
+  public ExperimentOptions unsharded() {
+    return new ExperimentOptions(isWhole, false, failsFast, copies, acceptances, exclusions);
+  }
+
+  /** Returns a copy that does or does not end at the first failure. */
+  public ExperimentOptions failingFast(boolean endsEarly) {
+    return new ExperimentOptions(isWhole, isSharded, endsEarly, copies, acceptances, exclusions);
+  }
+
+  /** Returns a copy with this many stacks. */
+  public ExperimentOptions withCopies(int count) {
+    return new ExperimentOptions(isWhole, isSharded, failsFast, count, acceptances, exclusions);
+  }
+
+  /** Returns a copy with one more acceptance. */
+  public ExperimentOptions accepting(String experiment, String anomaly, String reason) {
+    Symptom symptom = Symptom.parse(anomaly);
+    String code = symptom.anomaly().split(":", -1)[0];
+    if (Stream.of(Gap.Cause.values()).anyMatch(cause -> cause.code().equals(code))) {
+      throw new IllegalArgumentException(
+          anomaly + " is the code of a finding, not an anomaly: use waive(...)");
+    } else if (code.isEmpty() || anomaly.contains("*")) {
+      throw new IllegalArgumentException(
+          "anomaly must be one name, such as hung-call, but was \"" + anomaly + "\"");
+    }
+    var added = new Acceptance(new NamePattern(experiment), symptom, required(reason));
+    return new ExperimentOptions(
+        isWhole, isSharded, failsFast, copies, and(acceptances, added), exclusions);
+  }
+
+  /** Returns a copy with one more exclusion. */
+  public ExperimentOptions excluding(String experiment, String reason) {
+    var added = new Exclusion(new NamePattern(experiment), required(reason));
+    return new ExperimentOptions(
+        isWhole, isSharded, failsFast, copies, acceptances, and(exclusions, added));
+  }
+
+  private static String required(String reason) {
+    if (reason.isBlank()) {
+      throw new IllegalArgumentException("reason must not be blank, because the verdict lists it");
+    }
+    return reason;
+  }
+
+  private static <T> List<T> and(List<T> some, T more) {
+    return Stream.concat(some.stream(), Stream.of(more)).toList();
+  }
+
+  /** Returns a copy in which the settings override the trial. */
+  public ExperimentOptions configured() {
+    return failingFast(Overrides.flag(Setting.FAIL_FAST).orElse(failsFast))
+        .withCopies(Overrides.count(Setting.COPIES).orElse(copies));
+  }
+
+  /** Returns the symptoms that any experiment may have. */
+  public Set<Symptom> accepted() {
+    return acceptances.stream().map(Acceptance::symptom).collect(Collectors.toSet());
+  }
 }

@@ -70,6 +70,34 @@ public record TrialSettings(
     return command.get();
   }
 
+  /** Returns the settings of a session of experiments, which announces nothing by itself. */
+  public TrialSettings ofSession(RunFolder own) {
+    return new TrialSettings(
+        name,
+        seed,
+        workload,
+        faults,
+        backend,
+        cluster,
+        Optional.of(own),
+        concurrency,
+        load,
+        time,
+        recovery,
+        hasDeadline,
+        stepTimeout,
+        checkerTime,
+        hooks,
+        fragileNodes,
+        standbys,
+        waivers,
+        accepted,
+        store,
+        true,
+        command,
+        any -> {});
+  }
+
   /** Returns a copy with another plan. */
   public TrialSettings under(FaultPlan plan) {
     return new TrialSettings(

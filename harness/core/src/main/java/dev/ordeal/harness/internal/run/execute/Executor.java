@@ -6,6 +6,7 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.start.FirstStart;
@@ -58,7 +59,12 @@ public final class Executor {
       if (cluster.capability(VirtualTime.class).isEmpty()) {
         output.markStart();
       }
-      driver.drive(links::record);
+      var queue = cluster.capability(ExperimentQueue.class);
+      driver.drive(
+          event -> {
+            links.record(event);
+            queue.ifPresent(one -> one.record(event));
+          });
       facts = measured(facts, links);
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A plan has not finished the faults that it announced: as long as on a busy machine, because
- *       slow restarts delay it just as much.
+ *       slow restarts delay it just as much. A list of experiments keeps its own time, and always
+ *       finishes.
  *   <li>The plan still runs, and a review finds that evidence is missing: see {@link Extension}.
  * </ul>
  */
@@ -47,6 +48,7 @@ final class LoadDeadline {
   private long start;
   private long granted;
   private int openAgendas;
+  private int openLists;
   private boolean hasSucceeded;
   private boolean hasPlanEnded;
 
@@ -72,6 +74,9 @@ final class LoadDeadline {
   }
 
   private long end() {
+    if (openLists > 0) {
+      return Long.MAX_VALUE / 2;
+    }
     return start + (hasSucceeded && openAgendas > 0 ? Extension.BUSY_MACHINE.cap * time : granted);
   }
 
@@ -104,8 +109,13 @@ final class LoadDeadline {
       granted = time;
     } else if (event.type().completes()) {
       RunEvent mark = EventCodec.decode(event);
-      openAgendas += mark instanceof RunEvent.Agenda begun && begun.mayOverrun() ? 1 : 0;
-      openAgendas -= mark instanceof AgendaEnd ended && ended.mayOverrun() ? 1 : 0;
+      if (mark instanceof RunEvent.Agenda begun && begun.mayOverrun()) {
+        openAgendas++;
+        openLists += begun.isStepwise() ? 1 : 0;
+      } else if (mark instanceof AgendaEnd ended && ended.mayOverrun()) {
+        openAgendas--;
+        openLists -= ended.isStepwise() ? 1 : 0;
+      }
     }
   }
 

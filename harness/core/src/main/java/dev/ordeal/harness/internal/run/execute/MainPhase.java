@@ -9,6 +9,7 @@ import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -35,7 +36,8 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
             ? new UntilFaultsEnd(faults, load, false)
             : Generators.any(load, faults);
     boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
-    return isReal && !settings.faults().kinds().isEmpty()
+    return (isReal && !settings.faults().kinds().isEmpty())
+            || cluster.capability(ExperimentQueue.class).isPresent()
         ? deadline.limit(work)
         : work.timeLimit(settings.time());
   }

@@ -10,51 +10,48 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Prints the progress of a run: operation counts, nemesis operations and remaining seconds. On a
- * terminal, one line is updated in place. Otherwise, a new line is printed every five seconds.
+ * Prints the progress of a run. On a terminal, one line is updated in place. Otherwise, a new line
+ * is printed every five seconds.
  */
-final class ProgressLine implements AutoCloseable {
+public final class ProgressLine implements AutoCloseable {
   private static final Duration TERMINAL_PERIOD = Duration.ofMillis(200);
   private static final Duration PLAIN_PERIOD = Duration.ofSeconds(5);
   private static final long CLOSING_MS = 1_000;
 
-  private final String trial;
-  private final Duration time;
-  private final Supplier<Progress> progress;
+  private final Supplier<String> text;
   private final PrintStream out;
   private final boolean terminal;
   private final Duration period;
   private final Thread printer = Daemons.thread("ordeal-progress", this::print);
 
-  ProgressLine(
-      String trial,
-      Duration time,
-      Supplier<Progress> progress,
-      PrintStream out,
-      boolean terminal,
-      Duration period) {
-    this.trial = trial;
-    this.time = time;
-    this.progress = progress;
+  ProgressLine(Supplier<String> text, PrintStream out, boolean terminal, Duration period) {
+    this.text = text;
     this.out = out;
     this.terminal = terminal;
     this.period = period;
   }
 
   /** Creates a progress line on standard output. */
-  static ProgressLine of(TrialSettings settings, Supplier<Progress> progress) {
+  public static ProgressLine of(Supplier<String> text) {
     boolean terminal = onTerminal();
-    var period = terminal ? TERMINAL_PERIOD : PLAIN_PERIOD;
-    return new ProgressLine(
-        settings.name(), settings.time(), progress, System.out, terminal, period);
+    return new ProgressLine(text, System.out, terminal, terminal ? TERMINAL_PERIOD : PLAIN_PERIOD);
   }
 
-  void start() {
+  static ProgressLine of(TrialSettings settings, Supplier<Progress> progress) {
+    return of(() -> text(settings.name(), settings.time(), progress.get()));
+  }
+
+  /** Prints a text that stays, while a progress line may be on the terminal. */
+  public static void printAbove(String text) {
+    System.out.println((onTerminal() ? "\r\u001b[K" : "") + text);
+  }
+
+  /** Begins to print. */
+  public void start() {
     printer.start();
   }
 
-  String text() {
-    Progress now = progress.get();
+  static String text(String trial, Duration time, Progress now) {
     long left = time.toSeconds() - TimeUnit.NANOSECONDS.toSeconds(now.time());
     return "%s: %d ops (%d ok, %d fail, %d info), %d nemesis ops, %s"
         .formatted(
@@ -72,10 +69,10 @@ final class ProgressLine implements AutoCloseable {
       while (true) {
         TimeUnit.NANOSECONDS.sleep(period.toNanos());
         if (terminal) {
-          out.print("\r" + text() + "\u001b[K");
+          out.print("\r" + "%.79s".formatted(text.get()) + "\u001b[K");
           out.flush();
         } else {
-          out.println(text());
+          out.println(text.get());
         }
       }
     } catch (InterruptedException closed) {

@@ -25,7 +25,7 @@ final class Baseline implements FirstStartHook {
   private Runnable detach = () -> {};
 
   /** A durable change, and the time from the launch of its node until it was made. */
-  record Step(String key, Duration reached) {}
+  record Step(String key, String node, List<String> stack, Duration reached) {}
 
   Baseline(FirstStartCrashes request) {
     this.request = request;
@@ -41,7 +41,12 @@ final class Baseline implements FirstStartHook {
   }
 
   private synchronized void add(Change change) {
-    steps.add(new Step(change.key(), Duration.ofNanos(System.nanoTime() - stageBegan)));
+    steps.add(
+        new Step(
+            change.key(),
+            change.hit().node().name(),
+            change.stack(),
+            Duration.ofNanos(System.nanoTime() - stageBegan)));
     change.hit().end(Ending.CONTINUE);
   }
 

@@ -2,13 +2,39 @@ package dev.ordeal.harness.internal.run.start;
 
 import dev.ordeal.harness.internal.run.start.Baseline.Step;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Chooses the durable changes of a first start after which a node is crashed. */
 final class CrashChoice {
+  /** Each of these crashes costs a start of the whole stack. */
+  private static final int MOST_STARTS = 8;
+
   private CrashChoice() {}
+
+  /**
+   * Returns the positions that get a start of their own: the middle one, then the first of each
+   * other call stack, and then others. The last change is left out.
+   */
+  static List<Integer> distinct(List<Step> steps) {
+    var all = IntStream.range(1, steps.size()).boxed().toList();
+    var byStack = new LinkedHashMap<List<String>, Integer>();
+    all.forEach(at -> byStack.putIfAbsent(steps.get(at - 1).stack(), at));
+    return Stream.of(List.of(steps.size() / 2), spaced(List.copyOf(byStack.values())), spaced(all))
+        .flatMap(List::stream)
+        .distinct()
+        .limit(MOST_STARTS)
+        .toList();
+  }
+
+  private static List<Integer> spaced(List<Integer> some) {
+    return IntStream.range(0, MOST_STARTS)
+        .mapToObj(i -> some.get(i * some.size() / MOST_STARTS))
+        .toList();
+  }
 
   /**
    * Returns as many positions, counted from 1, as the budget allows, and at least one. They are

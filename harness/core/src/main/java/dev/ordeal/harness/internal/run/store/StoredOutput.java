@@ -65,6 +65,16 @@ public final class StoredOutput implements RunOutput {
     }
   }
 
+  /** Returns the folder of the run. */
+  public RunFolder folder() {
+    return folder;
+  }
+
+  /** Returns the report of a verdict that is stored in that folder. */
+  public Report report(String text, Supplier<String> details) {
+    return new Stored(folder.directory(), text, details);
+  }
+
   /**
    * Returns whether no run is stored in the folder yet. Runs that share a cluster need one each.
    */
@@ -186,7 +196,7 @@ public final class StoredOutput implements RunOutput {
     } catch (RuntimeException lost) {
       text = concludeAgain(conclusion, history, lost);
     }
-    return new Stored(folder.directory(), text, () -> details(conclusion, history));
+    return report(text, () -> details(conclusion, history));
   }
 
   private String details(Conclusion conclusion, History history) {

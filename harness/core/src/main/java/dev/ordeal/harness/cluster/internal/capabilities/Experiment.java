@@ -1,0 +1,27 @@
+package dev.ordeal.harness.cluster.internal.capabilities;
+
+import java.time.Duration;
+
+/** A named fault of the default plan, after which the system is checked. */
+public interface Experiment {
+  /** Returns the name, which begins with the target and is the same in every run. */
+  String name();
+
+  /** Returns the link or service that it tests. */
+  String target();
+
+  /** Returns the kind of its main fault. */
+  String kind();
+
+  /** Returns its name without the target and the event, such as {@code kill before}. */
+  String form();
+
+  /** Returns whether it is placed at a request, a point or a change that a run has discovered. */
+  boolean isDiscovered();
+
+  /** Returns how long it takes if its events come at once, without restarts and its check. */
+  Duration length();
+
+  /** Returns whether it restarts an application, which would revive a dead thread there. */
+  boolean restartsApplication();
+}

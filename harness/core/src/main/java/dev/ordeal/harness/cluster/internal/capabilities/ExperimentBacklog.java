@@ -1,0 +1,131 @@
+package dev.ordeal.harness.cluster.internal.capabilities;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The experiments that are still due, and their order. Each kind of fault comes once on each target
+ * before any repeats. Then each form comes once, then its other events, and last the long faults.
+ * Not thread-safe.
+ */
+public final class ExperimentBacklog {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final Optional<Duration> cap;
+  private final Map<String, Experiment> known = new LinkedHashMap<>();
+  private final Map<String, Round> rounds = new HashMap<>();
+  private final Set<List<String>> groups = new HashSet<>();
+  private final Set<String> done = new HashSet<>();
+  private final Set<String> tested = new HashSet<>();
+  private Duration spent = Duration.ZERO;
+
+  /** The parts of the list, in order. */
+  public enum Round {
+    KINDS,
+    FORMS,
+    EVENTS,
+    LONG
+  }
+
+  /** Creates an empty backlog, whose experiments may be limited to some trial time. */
+  public ExperimentBacklog(Optional<Duration> cap) {
+    this.cap = cap;
+  }
+
+  /** Adds an experiment or replaces that of its name, and returns whether it is new. */
+  public boolean add(Experiment one) {
+    if (known.put(one.name(), one) != null) {
+      return false;
+    }
+    boolean isNewKind = groups.add(List.of(one.target(), one.kind()));
+    boolean isNewForm = groups.add(List.of(one.target(), one.kind(), one.form()));
+    Round early = isNewKind ? Round.KINDS : isNewForm ? Round.FORMS : Round.EVENTS;
+    rounds.put(one.name(), one.length().compareTo(LONG) >= 0 ? Round.LONG : early);
+    return true;
+  }
+
+  /** Returns the part of the list to which an experiment belongs. */
+  public Round round(Experiment one) {
+    return rounds.getOrDefault(one.name(), Round.EVENTS);
+  }
+
+  /** Returns the whole list, in order. */
+  public List<Experiment> all() {
+    return known.values().stream().sorted(Comparator.comparing(this::round)).toList();
+  }
+
+  /** Returns the experiments that were neither taken nor dropped. */
+  public List<Experiment> left() {
+    return all().stream().filter(one -> !done.contains(one.name())).toList();
+  }
+
+  /**
+   * Returns those that may run now. Under a cap, only the earliest round is due.
+   *
+   * @param isDeferred selects the experiments for which no round waits
+   */
+  public List<Experiment> due(Predicate<Experiment> isDeferred) {
+    var fitting = left().stream().filter(this::hasTimeFor).toList();
+    Round last =
+        fitting.stream()
+            .filter(one -> cap.isPresent() && !isDeferred.test(one))
+            .map(this::round)
+            .findFirst()
+            .orElse(Round.LONG);
+    return fitting.stream().filter(one -> round(one).compareTo(last) <= 0).toList();
+  }
+
+  /**
+   * Returns the next of some experiments for a stack that runs them all, and whose checks may miss
+   * a dead thread. No restart may follow the faults that could end one.
+   *
+   * @param mayBeDamaged whether the stack has met such a fault
+   */
+  public Optional<Experiment> restartsFirst(List<Experiment> due, boolean mayBeDamaged) {
+    var restarts = due.stream().filter(one -> one.restartsApplication() && !mayBeDamaged);
+    return Stream.concat(restarts, due.stream().filter(one -> !one.restartsApplication()))
+        .findFirst();
+  }
+
+  /** Returns whether an experiment may begin. The first of its target always may. */
+  public boolean hasTimeFor(Experiment one) {
+    return !tested.contains(one.target())
+        || fits(round(one) == Round.KINDS ? Duration.ZERO : one.length());
+  }
+
+  /** Returns whether more than this trial time is left. */
+  public boolean fits(Duration length) {
+    return cap.filter(limit -> spent.plus(length).compareTo(limit) >= 0).isEmpty();
+  }
+
+  /** Uses up trial time. */
+  public void spend(Duration time) {
+    spent = spent.plus(time);
+  }
+
+  /** Marks an experiment as begun, and returns it. */
+  public Experiment take(Experiment one) {
+    tested.add(one.target());
+    drop(one);
+    return one;
+  }
+
+  /** Leaves an experiment out. */
+  public void drop(Experiment one) {
+    done.add(one.name());
+  }
+
+  /** Makes an experiment due again. */
+  public void putBack(Experiment one) {
+    done.remove(one.name());
+  }
+}

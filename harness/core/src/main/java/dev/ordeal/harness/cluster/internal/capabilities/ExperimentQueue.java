@@ -1,0 +1,51 @@
+package dev.ordeal.harness.cluster.internal.capabilities;
+
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Supplies the experiments that the default plan runs on one cluster. */
+public interface ExperimentQueue {
+  /** A plan that consists only of experiments on a stack, so that each can have its own result. */
+  interface Source {
+    /** Returns whether this is such a plan. */
+    boolean isListOfExperiments();
+  }
+
+  /** Returns whether the list is still unknown, so that the baseline must discover it. */
+  boolean needsList();
+
+  /** Returns false if the system is known to fail a check even without faults. */
+  default boolean checksBaseline() {
+    return true;
+  }
+
+  /**
+   * Returns whether the baseline may end with these experiments.
+   *
+   * @param isSettled whether its last round has discovered nothing new
+   */
+  default boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
+    return isSettled;
+  }
+
+  /** Adds experiments to the list, or replaces those of the same names. */
+  void offer(List<? extends Experiment> experiments);
+
+  /**
+   * Returns the next experiment for this cluster, if there is one.
+   *
+   * @param spent the trial time of the previous one
+   * @param mayHide whether a check can miss what a restart of an application would repair
+   */
+  Optional<Experiment> take(Duration spent, boolean mayHide);
+
+  /** Returns the experiments that nothing has run, unless the run lists them elsewhere. */
+  default List<Experiment> omitted() {
+    return List.of();
+  }
+
+  /** Takes note of an event of the run. */
+  default void record(Op event) {}
+}

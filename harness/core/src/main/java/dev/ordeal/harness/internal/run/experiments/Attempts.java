@@ -1,0 +1,94 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.judge.Waivers;
+import dev.ordeal.checkers.internal.rules.StepRule;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Divides the events of one session into its attempts. Not thread-safe. */
+final class Attempts {
+  private final Waivers waivers;
+  private final Supplier<List<String>> notes;
+  private final List<Attempt> all = new ArrayList<>();
+  private Ending ending = Ending.CHECKED;
+  private String detail = "";
+  private Duration now = Duration.ZERO;
+
+  /**
+   * Begins with the load before the first step.
+   *
+   * @param notes returns the remarks since its previous call
+   */
+  Attempts(String first, Waivers waivers, Supplier<List<String>> notes) {
+    this.waivers = waivers;
+    this.notes = notes;
+    begin(first, 0);
+  }
+
+  List<Attempt> all() {
+    return List.copyOf(all);
+  }
+
+  Attempt last() {
+    return all.get(all.size() - 1);
+  }
+
+  /** Takes note of an event, and returns whether an attempt has ended with it. */
+  boolean record(Op op) {
+    now = Duration.ofNanos(op.time());
+    RunEvent event = op.type().completes() ? null : EventCodec.decode(op);
+    if (event instanceof RunEvent.Missed missed) {
+      ending =
+          StepRule.finding(missed).filter(gap -> !waivers.cover(gap)).isPresent()
+              ? Ending.UNCONFIRMED
+              : Ending.SKIPPED;
+      detail =
+          (missed.kind().isEmpty() ? "" : "its fault did not take effect: ") + missed.observation();
+    } else if (event instanceof RunEvent.Step step) {
+      end(ending);
+      begin(step.name(), op.index());
+    } else if (event instanceof RunEvent.AgendaEnd) {
+      end(ending);
+    }
+    return event instanceof RunEvent.Step || event instanceof RunEvent.AgendaEnd;
+  }
+
+  /** Records that the current attempt had nothing to affect. */
+  void skip(String why) {
+    ending = Ending.SKIPPED;
+    detail = why;
+  }
+
+  /** Extends the last attempt to the end of the session. */
+  void close() {
+    end(last().ending());
+  }
+
+  private void begin(String name, int position) {
+    all.add(new Attempt(name, position, now, Duration.ZERO, Ending.UNFINISHED, "", List.of()));
+    ending = Ending.CHECKED;
+    detail = "";
+  }
+
+  private void end(Ending how) {
+    Attempt open = all.remove(all.size() - 1);
+    var remarks = Stream.concat(open.notes().stream(), notes.get().stream()).toList();
+    all.add(
+        new Attempt(
+            open.experiment(),
+            open.position(),
+            open.start(),
+            now.minus(open.start()),
+            how,
+            detail,
+            remarks));
+  }
+}

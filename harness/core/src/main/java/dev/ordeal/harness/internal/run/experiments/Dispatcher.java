@@ -1,0 +1,240 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.checkers.internal.experiments.Acceptance;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog.Round;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which session runs which experiment. The experiments of one session have the same
+ * acceptances, so that an accepted anomaly cannot be the late damage of one that has none.
+ * Thread-safe.
+ */
+final class Dispatcher {
+  /** How long the baseline looks for an experiment that the user has named. */
+  private static final Duration SEARCH = Duration.ofSeconds(30);
+
+  private final ExperimentOptions options;
+  private final Selection selection;
+  private final ExperimentBacklog backlog;
+  private final Map<String, Omission> omissions = new HashMap<>();
+  private final Set<String> repeated = new HashSet<>();
+  private Optional<String> stop = Optional.empty();
+  private Optional<String> whyNoFreshStack = Optional.empty();
+  private boolean hasList;
+  private int longOnes;
+
+  /**
+   * The work of a new session.
+   *
+   * @param first absent if the session chooses it, or runs only its baseline
+   * @param isSolitary whether it runs no further experiment
+   */
+  record Assignment(Optional<Experiment> first, boolean isSolitary) {
+    static final Assignment ANY = new Assignment(Optional.empty(), false);
+    static final Assignment BASELINE = new Assignment(Optional.empty(), true);
+
+    Optional<FirstStartCrash> crash() {
+      return first.filter(FirstStartCrash.class::isInstance).map(FirstStartCrash.class::cast);
+    }
+  }
+
+  Dispatcher(ExperimentOptions options, Selection selection, Optional<Duration> cap) {
+    this.options = options;
+    this.selection = selection;
+    this.backlog = new ExperimentBacklog(cap.filter(any -> selection.only().isEmpty()));
+  }
+
+  synchronized boolean hasList() {
+    return hasList;
+  }
+
+  synchronized List<Experiment> list() {
+    return backlog.all();
+  }
+
+  /** One named experiment needs no more than its own event, which may be a rare one. */
+  boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
+    return selection.isMissingFrom(found)
+        ? isSettled && elapsed.compareTo(SEARCH) >= 0
+        : isSettled
+            || selection
+                .only()
+                .filter(name -> name.isExact() && !name.matches(ExperimentLog.BASELINE))
+                .isPresent();
+  }
+
+  /** Shards agree on a hash even if their lists differ. The few long faults are dealt in turn. */
+  synchronized void offer(List<? extends Experiment> experiments) {
+    for (Experiment one : experiments) {
+      if (backlog.add(one)) {
+        int key = backlog.round(one) == Round.LONG ? longOnes++ : one.name().hashCode();
+        selection
+            .omission(
+                one.name(),
+                hasList && !one.isDiscovered() ? OptionalInt.empty() : OptionalInt.of(key))
+            .ifPresent(why -> omit(one, why));
+      }
+    }
+    hasList = true;
+  }
+
+  private void omit(Experiment one, Omission why) {
+    backlog.drop(one);
+    omissions.put(one.name(), why);
+  }
+
+  synchronized void spend(Duration time) {
+    backlog.spend(time);
+  }
+
+  /** Makes the experiments of a session that does not count due again. */
+  synchronized void putBack(List<Experiment> some) {
+    some.forEach(backlog::putBack);
+  }
+
+  /** Begins no further experiment, except to find the cause of a failure. */
+  synchronized void stop(String why) {
+    stop = stop.or(() -> Optional.of(why));
+  }
+
+  /** Begins no further session. */
+  synchronized void haveNoFreshStack(String why) {
+    whyNoFreshStack = whyNoFreshStack.or(() -> Optional.of(why));
+  }
+
+  /**
+   * Returns the work of another session, if there is any.
+   *
+   * @param unresolved the experiments that must run alone
+   * @param prefersLong whether it runs beside another, so that long faults should overlap
+   */
+  synchronized Optional<Assignment> assign(List<String> unresolved, boolean prefersLong) {
+    if (whyNoFreshStack.isPresent()) {
+      return Optional.empty();
+    } else if (!hasList) {
+      return Optional.of(Assignment.ANY).filter(any -> stop.isEmpty());
+    }
+    boolean mayRepeat = repeated.isEmpty() || (stop.isEmpty() && backlog.fits(Duration.ZERO));
+    for (Experiment one : backlog.all()) {
+      if (mayRepeat && unresolved.contains(one.name()) && repeated.add(one.name())) {
+        return Optional.of(new Assignment(Optional.of(one), true));
+      }
+    }
+    return first(due(any -> false), prefersLong)
+        .map(backlog::take)
+        .map(one -> new Assignment(Optional.of(one), one instanceof FirstStartCrash));
+  }
+
+  private List<Experiment> due(Predicate<Experiment> isDeferred) {
+    return stop.isPresent()
+        ? List.of()
+        : backlog.due(isDeferred.or(FirstStartCrash.class::isInstance));
+  }
+
+  private Optional<Experiment> first(List<Experiment> due, boolean prefersLong) {
+    return Stream.concat(
+            due.stream().filter(one -> prefersLong && backlog.round(one) == Round.LONG),
+            due.stream())
+        .findFirst();
+  }
+
+  /**
+   * Returns the next experiment for a running session, if one suits it.
+   *
+   * @param earlier those that it has run
+   * @param mayHide whether its checks can miss a dead thread, which a restart would then revive
+   */
+  synchronized Optional<Experiment> take(
+      List<Experiment> earlier, boolean mayHide, boolean prefersLong) {
+    if (earlier.isEmpty() && selection.isMissingFrom(backlog.all())) {
+      // Only a restart reveals the points of a recovery.
+      return backlog.all().stream()
+          .filter(one -> one.restartsApplication() && !(one instanceof FirstStartCrash))
+          .filter(
+              one ->
+                  options.exclusions().stream()
+                      .noneMatch(any -> any.experiments().matches(one.name())))
+          .findFirst();
+    }
+    boolean mayBeDamaged = mayHide && !earlier.stream().allMatch(Experiment::restartsApplication);
+    var due =
+        due(one -> mayBeDamaged && one.restartsApplication()).stream()
+            .filter(one -> !(one instanceof FirstStartCrash))
+            .filter(
+                one ->
+                    earlier.isEmpty()
+                        || whyNoFreshStack.isPresent()
+                        || acceptances(one).equals(acceptances(earlier.get(0))))
+            .sorted(Comparator.comparing(one -> acceptances(one).size()))
+            .toList();
+    return (mayHide ? backlog.restartsFirst(due, mayBeDamaged) : first(due, prefersLong))
+        .map(backlog::take);
+  }
+
+  private Set<Symptom> acceptances(Experiment one) {
+    return options.acceptances().stream()
+        .filter(any -> any.experiments().matches(one.name()))
+        .map(Acceptance::symptom)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Gives each experiment that is left its reason.
+   *
+   * @param hasPassedAll whether no failure has ended a session
+   */
+  synchronized void close(boolean hasPassedAll) {
+    for (Experiment one : backlog.left()) {
+      if (stop.isPresent()) {
+        omit(one, new Omission(Reason.STOPPED, stop.get()));
+      } else if (whyNoFreshStack.isPresent() && backlog.hasTimeFor(one)) {
+        boolean isOptional =
+            one instanceof FirstStartCrash || (hasPassedAll && one.restartsApplication());
+        omit(
+            one,
+            new Omission(
+                isOptional ? Reason.UNSUPPORTED : Reason.STOPPED,
+                "it needs a fresh stack, but " + whyNoFreshStack.get()));
+      } else {
+        omit(one, new Omission(Reason.TIME, "the trial's time was used up"));
+      }
+    }
+  }
+
+  synchronized List<Entry> entries(UnaryOperator<String> command) {
+    var entries = new ArrayList<Entry>();
+    entries.add(
+        new Entry(
+            ExperimentLog.BASELINE, "", command.apply(ExperimentLog.BASELINE), Optional.empty()));
+    for (Experiment one : backlog.all()) {
+      entries.add(
+          new Entry(
+              one.name(),
+              one.target(),
+              command.apply(one.name()),
+              Optional.ofNullable(omissions.get(one.name()))));
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,323 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.checkers.ExperimentResult;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.harness.HarnessFailure;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.execute.ProgressLine;
+import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
+import dev.ordeal.harness.internal.run.judge.Reruns;
+import dev.ordeal.harness.internal.run.store.Describe;
+import dev.ordeal.harness.internal.run.store.StoredOutput;
+import dev.ordeal.results.ExperimentFolder;
+import dev.ordeal.results.internal.environment.Daemons;
+import dev.ordeal.results.run.Conclusion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the default plan on a stack as a list of experiments. A session ends when the system does
+ * not pass a check, and the next one continues the list on a fresh stack.
+ */
+public final class ExperimentRunner {
+  private final TrialSettings settings;
+  private final ExperimentOptions options;
+  private final Selection selection;
+  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final StoredOutput output;
+  private final ExperimentFolder folder;
+  private final Dispatcher dispatcher;
+  private final Scoreboard board;
+  private final SessionRunner.Shared shared;
+  private final List<SessionRunner> sessions = new CopyOnWriteArrayList<>();
+  private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+  private final List<Thread> copies = new CopyOnWriteArrayList<>();
+
+  /**
+   * A list that has a verdict.
+   *
+   * @param whole has that verdict, and the history of the session that leads it
+   */
+  public record Result(
+      TrialRun.Result whole, List<ExperimentResult> experiments, List<TrialRun.Result> sessions) {}
+
+  /**
+   * Prepares a run.
+   *
+   * @param cap the trial time after which only the first experiments of their targets begin
+   * @param command returns the command that runs only the experiment of a name
+   */
+  public ExperimentRunner(
+      TrialSettings settings,
+      ExperimentOptions options,
+      Optional<Duration> cap,
+      UnaryOperator<String> command) {
+    Reruns.requireAllowed();
+    this.settings = settings;
+    this.options = options;
+    selection = Selection.configured(options);
+    output = new StoredOutput(settings, Instant.now(), problems);
+    folder = new ExperimentFolder(output.folder());
+    dispatcher = new Dispatcher(options, selection, cap);
+    var commands = new ConcurrentHashMap<String, String>();
+    String again = settings.again();
+    board =
+        new Scoreboard(
+            all ->
+                new ExperimentLog(
+                    dispatcher.entries(name -> commands.computeIfAbsent(name, command)),
+                    all,
+                    options.acceptances(),
+                    options.exclusions(),
+                    selection.shard(),
+                    again),
+            folder,
+            this::print);
+    shared =
+        new SessionRunner.Shared(
+            settings,
+            new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack),
+            dispatcher,
+            board,
+            this::startCopies);
+  }
+
+  /** Returns whether a trial runs the default plan, and nothing else, on a stack. */
+  public static boolean applies(TrialSettings settings) {
+    boolean isStack =
+        settings
+            .cluster()
+            .map(open -> open.capability(Services.class).isPresent())
+            .orElseGet(() -> settings.backend().orElseThrow().name().equals("services"));
+    return isStack
+        && settings.faults().nemesis() instanceof ExperimentQueue.Source plan
+        && plan.isListOfExperiments();
+  }
+
+  private void print(String line) {
+    if (!settings.isQuiet()) {
+      ProgressLine.printAbove(line);
+    }
+  }
+
+  /**
+   * Runs the list.
+   *
+   * @param observer receives the result once it is stored; if it throws, that is only a problem
+   */
+  public Result run(Consumer<Result> observer) {
+    output.begin();
+    output.describe(
+        settings,
+        settings
+            .backend()
+            .map(Describe::planned)
+            .orElseGet(() -> Describe.open(settings.cluster().orElseThrow(), "services")));
+    settings.backend().ifPresent(own -> output.dropData());
+    boolean isInterrupted;
+    try (var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
+      if (!settings.isQuiet()) {
+        line.start();
+      }
+      work(false);
+      isInterrupted = awaitCopies();
+    }
+    try {
+      dispatcher.close(
+          sessions.stream().allMatch(SessionRunner::isFinished) && board.hasAllSessions());
+      return conclude(board.publish(true), observer);
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private synchronized void startCopies() {
+    while (copies.size() + 1 < options.copies()) {
+      Thread copy = Daemons.thread("ordeal-copy-" + (copies.size() + 2), () -> work(true));
+      copies.add(copy);
+      copy.start();
+    }
+  }
+
+  /** Waits until the other stacks are closed, and returns whether this thread was interrupted. */
+  private boolean awaitCopies() {
+    boolean isInterrupted = false;
+    for (Thread copy : copies) {
+      while (copy.isAlive()) {
+        try {
+          copy.join();
+        } catch (InterruptedException interrupt) {
+          isInterrupted = true;
+          abort(interrupt);
+          copies.forEach(Thread::interrupt);
+        }
+      }
+    }
+    return Thread.interrupted() || isInterrupted;
+  }
+
+  private void work(boolean isCopy) {
+    try {
+      Optional<Assignment> next;
+      while ((next = dispatcher.assign(board.judge().unresolved(), isCopy)).isPresent()) {
+        run(next.get(), isCopy);
+        if (Thread.currentThread().isInterrupted()) {
+          abort(new InterruptedException());
+        }
+      }
+    } catch (RuntimeException | Error failure) {
+      abort(failure);
+    }
+  }
+
+  private void abort(Throwable failure) {
+    errors.add(failure);
+    dispatcher.stop("the trial was aborted");
+    dispatcher.haveNoFreshStack("the trial was aborted");
+  }
+
+  private void run(Assignment assignment, boolean isCopy) {
+    var session = new SessionRunner(shared, assignment, isCopy).run(folder);
+    dispatcher.spend(session.unreportedTime());
+    if (hasOldState(session, assignment)) {
+      board.discard(session.number());
+      dispatcher.putBack(session.experiments());
+      dispatcher.haveNoFreshStack(
+          "session %d found state of an earlier one: reset stubs and running services in Trial.setup"
+              .formatted(session.number()));
+      return;
+    }
+    sessions.add(session);
+    board.end(session.facts(), session.result().map(TrialRun.Result::verdict));
+    session
+        .error()
+        .or(
+            () ->
+                session
+                    .result()
+                    .flatMap(one -> one.execution().error())
+                    .map(one -> new HarnessFailure("the trial was aborted: " + one, one)))
+        .ifPresent(this::abort);
+    ExperimentJudge judge = board.judge();
+    boolean hasFailedBaseline = session.hasFailedEarly() && assignment.crash().isEmpty();
+    if (hasFailedBaseline) {
+      dispatcher.putBack(session.experiments());
+    }
+    if (judge.failsEveryCheck()
+        || (hasFailedBaseline && !(session.hasAnomalies() && session.checksBaseline()))) {
+      dispatcher.stop("the system does not pass the check without faults");
+    } else if (options.failsFast()
+        && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)) {
+      dispatcher.stop("the trial ended at its first failure");
+    }
+  }
+
+  /**
+   * Returns whether a later session failed only because a stub, a running service or the test
+   * itself has kept state. For a crash of the first start, a session without the crash is the
+   * control.
+   */
+  private boolean hasOldState(SessionRunner session, Assignment assignment) {
+    if (sessions.isEmpty()
+        || Thread.currentThread().isInterrupted()
+        || !isUnusable(session)
+        || isUnusable(sessions.get(0))) {
+      return false;
+    } else if (assignment.crash().isEmpty()) {
+      return !shared.stacks().isIsolated();
+    } else if (session
+        .result()
+        .filter(one -> one.verdict().counts().containsKey("failed-restart"))
+        .isPresent()) {
+      return false;
+    }
+    var control = new SessionRunner(shared, Assignment.BASELINE, false).run(folder);
+    board.discard(control.number());
+    return isUnusable(control);
+  }
+
+  private static boolean isUnusable(SessionRunner session) {
+    return session.hasFailedEarly()
+        || session.result().stream()
+            .filter(one -> one.verdict().anomalies().isEmpty())
+            .flatMap(one -> one.verdict().evidence().causes().stream())
+            .anyMatch(gap -> gap.cause() == Gap.Cause.OBSERVER_MISMATCH);
+  }
+
+  private Result conclude(ExperimentJudge judge, Consumer<Result> observer) {
+    Verdict verdict = judge.verdict();
+    if (dispatcher.hasList() && selection.isMissingFrom(dispatcher.list())) {
+      errors.add(
+          new SetupFailure(
+              "-Dordeal.experiment=%s matches no experiment. The list is:%n  %s"
+                  .formatted(
+                      selection.only().orElseThrow().text(),
+                      dispatcher.list().stream()
+                          .map(Experiment::name)
+                          .collect(Collectors.joining("\n  ")))));
+    }
+    if (!errors.isEmpty() && verdict.anomalies().isEmpty()) {
+      throw failed(errors.get(0));
+    }
+    errors.stream()
+        .limit(1)
+        .forEach(error -> problems.add("the trial was aborted after the violation: " + error));
+    Reruns.note(verdict);
+    Result result = stored(judge, verdict);
+    try {
+      observer.accept(result);
+    } catch (RuntimeException | Error failure) {
+      problems.add("the observer failed: " + failure);
+      result = stored(judge, verdict);
+    }
+    print(result.whole().report().text());
+    return result;
+  }
+
+  private RuntimeException failed(Throwable error) {
+    RuntimeException failure =
+        error instanceof SetupFailure || error instanceof HarnessFailure
+            ? (RuntimeException) error
+            : new HarnessFailure("the trial was aborted: " + error, error);
+    String message = String.valueOf(failure.getMessage());
+    folder.fail(
+        failure instanceof SetupFailure
+            ? Conclusion.setupFailure(message, Instant.now())
+            : Conclusion.harnessFailure(message, Instant.now()));
+    return failure;
+  }
+
+  private Result stored(ExperimentJudge judge, Verdict verdict) {
+    int number = judge.leadingSession();
+    var leading =
+        sessions.stream()
+            .filter(one -> one.number() == number)
+            .findFirst()
+            .flatMap(SessionRunner::result)
+            .orElseThrow();
+    var report = output.report(folder.conclude(judge, problems), folder::details);
+    return new Result(
+        new TrialRun.Result(leading.faults(), leading.execution(), verdict, report),
+        List.copyOf(judge.rows()),
+        sessions.stream().flatMap(one -> one.result().stream()).toList());
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.checkers.internal.experiments.Exclusion;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
+import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.experiments.Shard;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import dev.ordeal.results.internal.environment.Setting;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The part of the list that the user wants to run.
+ *
+ * @param only the experiments that {@code -Dordeal.experiment} names
+ */
+record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusion> exclusions) {
+  static Selection configured(ExperimentOptions options) {
+    var only = Setting.EXPERIMENT.find().map(NamePattern::new);
+    var shard =
+        Setting.SHARD.find().filter(any -> options.isSharded() && only.isEmpty()).map(Shard::parse);
+    return new Selection(only, shard, options.exclusions());
+  }
+
+  /** Returns whether the user names experiments, and none of them is among these. */
+  boolean isMissingFrom(List<? extends Experiment> list) {
+    return only.filter(name -> !name.matches(ExperimentLog.BASELINE))
+        .filter(name -> list.stream().map(Experiment::name).noneMatch(name::matches))
+        .isPresent();
+  }
+
+  /**
+   * Returns why an experiment is left out, if it is.
+   *
+   * @param key the same number in every shard; absent if the others may not have this experiment
+   */
+  Optional<Omission> omission(String name, OptionalInt key) {
+    if (only.filter(wanted -> !wanted.matches(name)).isPresent()) {
+      return Optional.of(new Omission(Reason.NOT_SELECTED, "not selected"));
+    }
+    return exclusions.stream()
+        .filter(one -> one.experiments().matches(name))
+        .findFirst()
+        .map(one -> new Omission(Reason.EXCLUDED, "excluded: " + one.reason()))
+        .or(
+            () ->
+                shard
+                    .filter(own -> key.isPresent() && !own.has(key.getAsInt()))
+                    .map(own -> new Omission(Reason.OTHER_SHARD, "in another shard")));
+  }
+}

@@ -1,0 +1,212 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.judge.Waivers;
+import dev.ordeal.harness.HarnessFailure;
+import dev.ordeal.harness.cluster.ForwardingCluster;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
+import dev.ordeal.harness.internal.run.start.FirstStart;
+import dev.ordeal.harness.internal.run.store.StoredOutput;
+import dev.ordeal.history.Op;
+import dev.ordeal.results.ExperimentFolder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * One start of the stack: an ordinary run whose plan takes its experiments from the shared list.
+ */
+final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
+  private final Shared shared;
+  private final Assignment assignment;
+  private final boolean isCopy;
+  private final int number;
+  private final boolean checksBaseline;
+  private final List<Experiment> taken = new ArrayList<>();
+  private final UncaughtExceptions deadThreads = new UncaughtExceptions();
+  private final Attempts attempts;
+  private Optional<TrialRun.Result> result = Optional.empty();
+  private Optional<RuntimeException> error = Optional.empty();
+
+  /**
+   * What the sessions of a run have in common.
+   *
+   * @param onList runs once the list is known
+   */
+  record Shared(
+      TrialSettings settings,
+      Stacks stacks,
+      Dispatcher dispatcher,
+      Scoreboard board,
+      Runnable onList) {}
+
+  SessionRunner(Shared shared, Assignment assignment, boolean isCopy) {
+    this.shared = shared;
+    this.assignment = assignment;
+    this.isCopy = isCopy;
+    this.number = shared.board.begin();
+    this.checksBaseline = shared.board.judge().rows().get(0).anomalies().isEmpty();
+    this.attempts =
+        new Attempts(
+            assignment.crash().map(Experiment::name).orElse(BASELINE),
+            new Waivers(shared.settings.waivers()),
+            deadThreads::drain);
+  }
+
+  /** Runs the session to its verdict or its error. */
+  SessionRunner run(ExperimentFolder folder) {
+    show(
+        assignment
+            .crash()
+            .map(Experiment::name)
+            .orElse(number == 1 ? "starting the stack" : "starting a fresh stack"));
+    try (deadThreads) {
+      TrialSettings own = shared.settings.ofSession(folder.session(number));
+      result =
+          Optional.of(
+              new TrialRun(own, problems -> new StoredOutput(own, Instant.now(), problems), this)
+                  .run(any -> {}));
+    } catch (SetupFailure | HarnessFailure failure) {
+      error = Optional.of(failure);
+    }
+    attempts.close();
+    return this;
+  }
+
+  private void show(String phase) {
+    shared.board.update(number, attempts.all(), phase);
+  }
+
+  @Override
+  public FirstStart open(Supplier<Site> site) {
+    FirstStart start = shared.stacks.open(site, assignment.crash());
+    start
+        .report()
+        .filter(report -> assignment.crash().isPresent() && report.crashes().isEmpty())
+        .ifPresent(report -> attempts.skip(report.omission()));
+    deadThreads.follow(start.cluster());
+    show(attempts.last().experiment());
+    var withQueue =
+        new ForwardingCluster(start.cluster()) {
+          @Override
+          public <C> Optional<C> capability(Class<C> kind) {
+            return kind == ExperimentQueue.class
+                ? Optional.of(kind.cast(SessionRunner.this))
+                : super.capability(kind);
+          }
+        };
+    return new FirstStart(withQueue, start.report(), start.isUsable());
+  }
+
+  @Override
+  public boolean needsList() {
+    return !shared.dispatcher.hasList();
+  }
+
+  @Override
+  public boolean checksBaseline() {
+    return checksBaseline;
+  }
+
+  private List<Experiment> withFirstStart(List<? extends Experiment> found) {
+    return Stream.<Experiment>concat(found.stream(), shared.stacks.crashes().stream()).toList();
+  }
+
+  @Override
+  public boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
+    return shared.dispatcher.suffices(withFirstStart(found), isSettled, elapsed);
+  }
+
+  @Override
+  public void offer(List<? extends Experiment> experiments) {
+    shared.dispatcher.offer(withFirstStart(experiments));
+  }
+
+  @Override
+  public Optional<Experiment> take(Duration spent, boolean mayHide) {
+    shared.dispatcher.spend(spent);
+    var next =
+        assignment
+            .first()
+            .filter(any -> taken.isEmpty() && assignment.crash().isEmpty())
+            .or(
+                () ->
+                    assignment.isSolitary()
+                        ? Optional.empty()
+                        : shared.dispatcher.take(taken, mayHide, isCopy));
+    next.ifPresent(taken::add);
+    shared.onList.run();
+    return next;
+  }
+
+  @Override
+  public void record(Op event) {
+    if (attempts.record(event)) {
+      show(isFinished() ? "the final check" : attempts.last().experiment());
+    } else if (!event.type().completes() && EventCodec.is(event, RunEvent.RecoveryCheck.class)) {
+      shared.board.show(number, "checking after " + attempts.last().experiment());
+    }
+  }
+
+  int number() {
+    return number;
+  }
+
+  Optional<TrialRun.Result> result() {
+    return result;
+  }
+
+  Optional<RuntimeException> error() {
+    return error;
+  }
+
+  /** Returns whether the session passed the check of its last experiment. */
+  boolean isFinished() {
+    return attempts.last().ending() != Ending.UNFINISHED;
+  }
+
+  /** Returns whether it ended before its first step. */
+  boolean hasFailedEarly() {
+    return attempts.all().size() == 1 && (!isFinished() || hasAnomalies());
+  }
+
+  boolean hasAnomalies() {
+    return result.filter(one -> !one.verdict().anomalies().isEmpty()).isPresent();
+  }
+
+  /** Returns the experiments that it was given. */
+  List<Experiment> experiments() {
+    return Stream.concat(assignment.first().stream(), taken.stream()).distinct().toList();
+  }
+
+  /** Returns the trial time that it has used since it last took an experiment. */
+  Duration unreportedTime() {
+    return isFinished() && assignment.crash().isEmpty()
+        ? Duration.ZERO
+        : attempts.last().duration();
+  }
+
+  ExperimentLog.Session facts() {
+    return new ExperimentLog.Session(
+        number,
+        attempts.all(),
+        error
+            .map(one -> String.valueOf(one.getMessage()).lines().findFirst().orElse(""))
+            .orElse(""));
+  }
+}

@@ -1,0 +1,113 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
+import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.execute.CpuShare;
+import dev.ordeal.harness.internal.run.start.FirstStart;
+import dev.ordeal.harness.internal.run.start.StartSurvey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Opens the stacks of a run's sessions. The first shows whether there can be others. */
+final class Stacks {
+  private final TrialSettings settings;
+  private final int copies;
+  private final Consumer<String> noFreshStack;
+  private volatile Optional<StartSurvey> survey = Optional.empty();
+  private volatile List<FirstStartCrash> crashes = List.of();
+  private volatile boolean hasOpened;
+  private volatile boolean isIsolated;
+
+  /**
+   * Prepares the stacks of one run.
+   *
+   * @param noFreshStack receives the reason if the stack cannot be restored
+   */
+  Stacks(TrialSettings settings, int copies, Consumer<String> noFreshStack) {
+    this.settings = settings;
+    this.copies = copies;
+    this.noFreshStack = noFreshStack;
+  }
+
+  /** Returns the experiments of the first start. */
+  List<FirstStartCrash> crashes() {
+    return crashes;
+  }
+
+  /** Returns whether no service outlives a session. */
+  boolean isIsolated() {
+    return isIsolated;
+  }
+
+  FirstStart open(Supplier<Site> site, Optional<FirstStartCrash> crash) {
+    if (settings.cluster().isPresent()) {
+      String why = "the trial runs on a cluster that is already open";
+      noFreshStack.accept(why);
+      requireOneCopy(why);
+      return FirstStart.plain(settings.cluster().get());
+    }
+    Backend backend = settings.backend().orElseThrow();
+    if (crash.isPresent()) {
+      return survey
+          .orElseThrow()
+          .crashAfter(List.of(crash.get().change()), backend, site.get(), settings);
+    } else if (hasOpened) {
+      return FirstStart.plain(backend.open(site.get()));
+    }
+    hasOpened = true;
+    survey =
+        FirstStartCrashes.of(settings.faults().nemesis(), backend, settings.time())
+            .map(request -> StartSurvey.of(backend, site.get(), request, CpuShare::slowdown));
+    FirstStart start =
+        survey.map(StartSurvey::start).orElseGet(() -> FirstStart.plain(backend.open(site.get())));
+    try {
+      inspect(start.cluster());
+    } catch (RuntimeException unsuitable) {
+      start.cluster().close();
+      throw unsuitable;
+    }
+    return start;
+  }
+
+  private void inspect(Cluster cluster) {
+    var obstacle = cluster.capability(Isolation.class).flatMap(Isolation::obstacle);
+    isIsolated = obstacle.isEmpty();
+    obstacle.ifPresent(this::requireOneCopy);
+    if (!(settings.workload().connector() instanceof RunConnector connector
+        && connector.toleratesOldData())) {
+      obstacle.ifPresent(
+          why -> noFreshStack.accept(why + ", and the workload cannot begin with old data"));
+    }
+    var services = cluster.capability(Services.class);
+    crashes =
+        survey.stream()
+            .flatMap(one -> one.distinctChanges().entrySet().stream())
+            .filter(one -> !settings.expectsFailedRestart(one.getValue(), cluster))
+            .map(
+                one ->
+                    new FirstStartCrash(
+                        services
+                            .flatMap(all -> all.of(one.getValue()))
+                            .map(Services.Member::name)
+                            .orElse(one.getValue()),
+                        one.getKey()))
+            .toList();
+  }
+
+  private void requireOneCopy(String obstacle) {
+    if (copies > 1) {
+      throw new SetupFailure(
+          "cannot run %d copies of this stack: %s. Use one copy, and split the list among jobs with -Dordeal.shard"
+              .formatted(copies, obstacle));
+    }
+  }
+}

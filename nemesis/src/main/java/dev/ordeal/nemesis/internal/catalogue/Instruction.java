@@ -1,0 +1,50 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.triggers.PointFault;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * One action of an experiment. The faults that are active after the last one are healed in order.
+ */
+public sealed interface Instruction {
+  /** The longest wait for an event that the experiment can do without. */
+  Duration BRIEFLY = Duration.ofSeconds(3);
+
+  /** How a fault is injected. */
+  enum Mode {
+    /** It only makes another fault more likely to expose a bug, and need not take effect. */
+    AUXILIARY,
+    /** It targets the node of the latest event, if there was one. */
+    AT_EVENT,
+    /** The next instruction does not wait for the injection. */
+    CONCURRENT
+  }
+
+  /** Injects a fault. */
+  record Inject(Fault fault, Set<Mode> modes) implements Instruction {}
+
+  /** Heals the oldest active injection of a fault. */
+  record Heal(Fault fault, boolean isAwaited) implements Instruction {}
+
+  /** Begins to watch for the newest injection of a fault to affect this many requests. */
+  record Count(Fault fault, int requests) implements Instruction {}
+
+  /** Begins to watch for a thread to reach a point, after letting some calls through. */
+  record Arm(PointFault point, int skipped) implements Instruction {}
+
+  /**
+   * Waits for the watched event. The timeout is prolonged until the clients have completed some
+   * operations, so that a busy machine does not shorten it.
+   *
+   * @param isRequired whether the experiment ends without the event
+   */
+  record Await(Duration timeout, int operations, boolean isRequired) implements Instruction {}
+
+  /** Lets the load run for some time, and until the clients have completed some operations. */
+  record Wait(Duration time, int operations) implements Instruction {}
+
+  /** Lets the load run for an exponentially distributed time. */
+  record WaitAtRandom(Duration mean) implements Instruction {}
+}

@@ -1,0 +1,169 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * An experiment with its instructions. The methods that add an instruction return a copy.
+ *
+ * @param event the request or point at which it is placed; empty if its name has none
+ * @param isOfApplication whether its target is an application
+ * @param pausesLoad whether the load waits until its main fault has been injected
+ */
+public record Procedure(
+    String target,
+    String form,
+    String event,
+    boolean isOfApplication,
+    boolean pausesLoad,
+    List<Instruction> instructions)
+    implements Experiment {
+  /** Enough operations for an event that most operations cause, and for recent writes to exist. */
+  static final int FEW = 5;
+
+  static Procedure of(String target, String form, String event) {
+    return new Procedure(target, form, event, false, false, List.of());
+  }
+
+  Procedure ofApplication(boolean isApplication) {
+    return new Procedure(target, form, event, isApplication, pausesLoad, instructions);
+  }
+
+  Procedure then(Instruction... more) {
+    return with(Stream.concat(instructions.stream(), Stream.of(more)).toList());
+  }
+
+  private Procedure with(List<Instruction> all) {
+    return new Procedure(target, form, event, isOfApplication, pausesLoad, all);
+  }
+
+  Procedure inject(Fault fault, Mode... modes) {
+    return then(new Inject(fault, Set.of(modes)));
+  }
+
+  Procedure support(Fault fault) {
+    return inject(fault, Mode.AUXILIARY);
+  }
+
+  Procedure heal(Fault fault) {
+    return then(new Heal(fault, true));
+  }
+
+  /** Waits for the request at which a fault is placed, and ends without it. */
+  Procedure until(Fault fault, SeenRequest request) {
+    return then(new Count(fault, 1), new Await(request.timeout(), 4 * FEW, true));
+  }
+
+  /** Waits until a fault has affected this many requests, if the load makes them soon. */
+  Procedure upTo(Fault fault, int requests) {
+    return then(new Count(fault, requests), new Await(Instruction.BRIEFLY, FEW + requests, false));
+  }
+
+  Procedure lasting(Duration time) {
+    return then(new Wait(time, 0));
+  }
+
+  Procedure underLoad(Duration time, int operations) {
+    return then(new Wait(time, operations));
+  }
+
+  Procedure idle(Duration time) {
+    return new Procedure(target, form, event, isOfApplication, true, instructions).lasting(time);
+  }
+
+  Procedure times(int count, UnaryOperator<Procedure> part) {
+    return count == 0 ? this : part.apply(this).times(count - 1, part);
+  }
+
+  /** Returns a copy without the faults that a predicate rejects, unless it needs one of them. */
+  Optional<Procedure> keeping(Predicate<Fault> isAllowed) {
+    var kept = new ArrayList<Instruction>();
+    boolean isWatched = true;
+    for (Instruction one : instructions) {
+      boolean isKept = one instanceof Await ? isWatched : fault(one).stream().allMatch(isAllowed);
+      isWatched = one instanceof Count || one instanceof Arm ? isKept : isWatched;
+      if (isKept) {
+        kept.add(one);
+      } else if (one instanceof Await await && await.isRequired()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(with(kept)).filter(copy -> !copy.mainFaults().isEmpty());
+  }
+
+  private static Optional<Fault> fault(Instruction one) {
+    return Optional.ofNullable(
+        one instanceof Inject inject
+            ? inject.fault()
+            : one instanceof Heal heal
+                ? heal.fault()
+                : one instanceof Count count ? count.fault() : null);
+  }
+
+  List<Fault> faults() {
+    return instructions.stream().flatMap(one -> fault(one).stream()).distinct().toList();
+  }
+
+  /** Returns the faults of which one must take effect. */
+  public List<Fault> mainFaults() {
+    return instructions.stream()
+        .filter(one -> one instanceof Inject inject && !inject.modes().contains(Mode.AUXILIARY))
+        .flatMap(one -> fault(one).stream())
+        .toList();
+  }
+
+  /** Returns whether this ends processes, whose restart takes an unknown time. */
+  public boolean restarts() {
+    return faults().stream()
+        .anyMatch(one -> FaultTraits.has(one.inject(), FaultTrait.ENDS_PROCESS));
+  }
+
+  @Override
+  public String name() {
+    return (target + ": " + form + " " + event).strip();
+  }
+
+  @Override
+  public String kind() {
+    return mainFaults().get(0).inject();
+  }
+
+  @Override
+  public boolean isDiscovered() {
+    return !event.isEmpty();
+  }
+
+  @Override
+  public Duration length() {
+    return instructions.stream()
+        .map(
+            one ->
+                one instanceof Wait wait
+                    ? wait.time()
+                    : one instanceof WaitAtRandom wait ? wait.mean() : Duration.ZERO)
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  @Override
+  public boolean restartsApplication() {
+    return isOfApplication && restarts();
+  }
+}

@@ -1,0 +1,37 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Shape;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * A kind of request from one service to another.
+ *
+ * @param period the mean time between two of them
+ */
+public record SeenRequest(
+    String from, String to, String name, Role role, boolean hasResponse, Duration period) {
+  private static final Duration LEAST_TIMEOUT = Duration.ofSeconds(15);
+  private static final int PERIODS = 8;
+
+  /** Returns whether it may make a lasting change. */
+  boolean isDurable() {
+    return role == Role.COMMIT || role == Role.OPAQUE;
+  }
+
+  /** Returns how long an experiment waits for it. */
+  Duration timeout() {
+    return Collections.max(List.of(LEAST_TIMEOUT, period.multipliedBy(PERIODS)));
+  }
+
+  Shape link() {
+    return Shape.link(from, to);
+  }
+
+  Fault hold() {
+    return Fault.holdRequests(link()).atRequest(name);
+  }
+}

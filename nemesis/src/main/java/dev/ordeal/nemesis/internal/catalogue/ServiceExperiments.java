@@ -1,0 +1,281 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.nemesis.Failover;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.injection.Key;
+import dev.ordeal.nemesis.internal.literals.TimeText;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The experiments of the nodes of one service. A request that a proxy holds keeps its sender and
+ * its receiver in the middle of their work, whether that is a client's request, a message or a job.
+ *
+ * @param nodes those of its nodes that faults may target
+ */
+record ServiceExperiments(
+    Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
+  private static final Duration MOMENT = ofSeconds(1);
+  private static final Duration PAUSE = ofSeconds(5);
+
+  Targets all() {
+    return nodes.equals(service.nodes())
+        ? Targets.named(service.name())
+        : Targets.named(nodes.toArray(String[]::new));
+  }
+
+  private Targets one(String node) {
+    return nodes.size() == 1 ? all() : Targets.named(node);
+  }
+
+  Procedure of(String form, String event) {
+    return Procedure.of(service.name(), form, event).ofApplication(isApplication);
+  }
+
+  private Procedure loaded(String form) {
+    return of(form, "").underLoad(Duration.ZERO, Procedure.FEW);
+  }
+
+  private String on(String verb, String node) {
+    return nodes.size() == 1 ? verb : verb + " " + node;
+  }
+
+  private boolean keepsWrites() {
+    return service.lossWindow().isZero();
+  }
+
+  /** Returns the nodes that may meet a fault. */
+  private List<String> victims(Function<Targets, Fault> fault) {
+    return nodes.stream().filter(node -> fit.allows(fault.apply(one(node)))).toList();
+  }
+
+  /** Returns the lasting changes that those nodes make, or else one of their reads. */
+  private List<SeenRequest> changes(Function<Targets, Fault> fault) {
+    var victims = victims(fault);
+    String from = victims.equals(service.nodes()) ? service.name() : String.join("+", victims);
+    var sent = seen.from(service);
+    var chosen =
+        sent.stream().anyMatch(SeenRequest::isDurable)
+            ? sent.stream().filter(SeenRequest::isDurable)
+            : sent.stream().min(Comparator.comparing(SeenRequest::name)).stream();
+    return chosen
+        .filter(any -> !victims.isEmpty())
+        .map(
+            one ->
+                new SeenRequest(
+                    from, one.to(), one.name(), one.role(), one.hasResponse(), one.period()))
+        .filter(one -> fit.offers(one.hold()))
+        .toList();
+  }
+
+  /** Returns an experiment whose hold has caught a request. */
+  private Procedure holding(String form, SeenRequest request, Fault hold) {
+    return of(form, request.name() + " to " + request.to()).support(hold).until(hold, request);
+  }
+
+  /** No acknowledged write may be recent if the service is allowed to lose those. */
+  private Procedure ending(String form, Fault fault) {
+    if (!keepsWrites()) {
+      return of(form, "").idle(service.lossWindow().plus(MOMENT)).inject(fault).lasting(MOMENT);
+    }
+    return Stream.concat(seen.to(service).stream(), seen.from(service).stream())
+        .filter(SeenRequest::hasResponse)
+        .map(request -> Fault.holdResponses(request.link()).atRequest(request.name()))
+        .findFirst()
+        .map(hold -> loaded(form).support(hold).upTo(hold, 1).inject(fault, Mode.CONCURRENT))
+        .orElse(loaded(form).inject(fault))
+        .lasting(MOMENT);
+  }
+
+  private Stream<Procedure> eachNode(String verb, Function<Targets, Fault> fault) {
+    return nodes.stream().map(node -> ending(on(verb, node), fault.apply(one(node))));
+  }
+
+  /**
+   * The state after one change is that before the next, so only one kill follows a change. The wait
+   * lets other threads acknowledge the work that is held.
+   */
+  Stream<Procedure> kills() {
+    var changes = changes(Fault::kill);
+    if (changes.isEmpty() || !keepsWrites()) {
+      return eachNode("kill", Fault::kill);
+    }
+    var before = changes.stream().map(one -> holding("kill before", one, one.hold()));
+    var after =
+        changes.stream()
+            .filter(SeenRequest::hasResponse)
+            .min(Comparator.comparing(SeenRequest::name))
+            .stream()
+            .map(
+                one ->
+                    holding(
+                        "kill after", one, Fault.holdResponses(one.link()).atRequest(one.name())));
+    return Stream.concat(before, after)
+        .map(held -> held.lasting(seen.settling()).inject(Fault.kill(all()), Mode.AT_EVENT));
+  }
+
+  Stream<Procedure> killOfAll() {
+    return victims(Fault::kill).size() == nodes.size() && nodes.size() > 1
+        ? Stream.of(ending("kill all replicas", Fault.kill(all())))
+        : Stream.of();
+  }
+
+  /** Returns a restart during which the first connection to each dependency breaks. */
+  Stream<Procedure> disturbedRestart(List<Shape> links) {
+    return victims(Fault::kill).stream()
+        .limit(keepsWrites() && !links.isEmpty() ? 1 : 0)
+        .map(
+            node -> {
+              Procedure down =
+                  loaded("restart and lose the first responses").inject(Fault.kill(one(node)));
+              for (Shape link : links) {
+                down = down.support(Fault.loseResponses(link, 1).atMost(1));
+              }
+              return down;
+            });
+  }
+
+  /**
+   * The first hold builds a backlog, so that the second catches a consumer within a batch. That
+   * work can continue shortly after the signal.
+   */
+  Stream<Procedure> stops() {
+    var changes = changes(Fault::deploy);
+    if (changes.isEmpty() || !keepsWrites()) {
+      return eachNode("stop gracefully", isApplication ? Fault::deploy : Fault::stop);
+    }
+    return changes.stream()
+        .map(
+            one ->
+                holding("stop gracefully during", one, one.hold())
+                    .lasting(MOMENT)
+                    .support(one.hold())
+                    .heal(one.hold())
+                    .upTo(one.hold(), 1)
+                    .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
+                    .lasting(MOMENT));
+  }
+
+  /** Deploys the declared versions in their order. A rollback need not be supported. */
+  Stream<Procedure> deployment(List<String> versions) {
+    if (versions.isEmpty()) {
+      return nodes.size() > 1 ? Stream.of(ending("deploy", Fault.deploy(all()))) : Stream.of();
+    }
+    // The load can pause only before the first fault.
+    Procedure all =
+        keepsWrites() ? loaded("deploy") : of("deploy", "").idle(service.lossWindow().plus(MOMENT));
+    for (String version : keepsWrites() ? versions : versions.subList(0, 1)) {
+      Fault deploy = Fault.deploy(all(), Key.GRACE, version);
+      all = all.inject(deploy).heal(deploy).underLoad(MOMENT, Procedure.FEW);
+    }
+    return Stream.of(all);
+  }
+
+  /** Another replica can take over the work of a paused one, whose change then arrives late. */
+  Stream<Procedure> pauses() {
+    if (nodes.size() + service.dependencies().size() < 2) {
+      return Stream.of();
+    }
+    var changes = changes(Fault::pause);
+    Stream<Procedure> brief =
+        nodes.size() == 1
+            ? pause(PAUSE).stream()
+            : changes.isEmpty()
+                ? nodes.stream()
+                    .map(
+                        node ->
+                            loaded(on("pause", node)).inject(Fault.pause(one(node))).lasting(PAUSE))
+                : changes.stream()
+                    .map(
+                        one ->
+                            holding("pause before", one, one.hold().atMost(1))
+                                .inject(Fault.pause(all()), Mode.AT_EVENT)
+                                .lasting(PAUSE));
+    return Stream.concat(brief, pause(LinkExperiments.LONG).stream());
+  }
+
+  /** The rarest change is the most likely to be that of a leased job. */
+  private Optional<Procedure> pause(Duration length) {
+    Procedure begun = loaded("pause for " + TimeText.of(length));
+    var hold =
+        changes(Fault::pause).stream()
+            .max(Comparator.comparing(SeenRequest::period))
+            .map(one -> one.hold().atMost(1));
+    return victims(Fault::pause).stream()
+        .findFirst()
+        .map(
+            node ->
+                hold.map(held -> begun.support(held).upTo(held, 1))
+                    .orElse(begun)
+                    .inject(Fault.pause(one(node)), Mode.AT_EVENT)
+                    .lasting(length));
+  }
+
+  /** The server keeps running, and so loses nothing. */
+  Procedure failover(Failover mode) {
+    Fault fault = Fault.failover(all(), mode);
+    return mode == Failover.GONE
+        ? loaded("fail over to another address").inject(fault).lasting(LinkExperiments.SHORT)
+        : loaded("fail over").inject(fault).upTo(fault, 1).lasting(MOMENT);
+  }
+
+  /** A slow fsync widens the time in which a write is acknowledged, but not yet durable. */
+  Procedure powerLoss() {
+    Fault fault = Fault.powerLoss(all());
+    return keepsWrites()
+        ? of("lose power", "")
+            .support(slowSync())
+            .underLoad(ofMillis(600), Procedure.FEW)
+            .inject(fault)
+            .lasting(MOMENT)
+        : ending("lose power", fault);
+  }
+
+  Fault slowSync() {
+    return Fault.slowSync(all(), ofMillis(10));
+  }
+
+  Stream<Procedure> clockJumps() {
+    return nodes.stream()
+        .map(
+            node ->
+                loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
+                    .inject(Fault.strobeClock(one(node), ofSeconds(5), ofMillis(100)))
+                    .lasting(ofSeconds(2)));
+  }
+
+  Stream<Procedure> leaves() {
+    return nodes.stream()
+        .map(
+            node ->
+                loaded("remove the member " + node).inject(Fault.leave(one(node))).lasting(MOMENT));
+  }
+
+  /** Cuts each replica off from the others in turn, so that one of them is the leader. */
+  Stream<Procedure> partitions(Duration length) {
+    return nodes.stream()
+        .filter(any -> nodes.size() > 1)
+        .map(
+            alone -> {
+              String others =
+                  nodes.stream()
+                      .filter(node -> !node.equals(alone))
+                      .collect(Collectors.joining("+"));
+              return loaded("isolate " + alone + " for " + TimeText.of(length))
+                  .inject(Fault.partition(Shape.pair(alone, others)))
+                  .lasting(length);
+            });
+  }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.CustomFault;
+import dev.ordeal.harness.cluster.CustomFaults;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.nemesis.Everything;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Plan;
+import dev.ordeal.nemesis.Sweep;
+import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
+import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The plan {@link Everything}, fitted to one stack of services.
+ *
+ * @param spared the nodes that no fault may affect
+ * @param custom the experiments of the user's own faults
+ * @param sweep selects the I/O points and their faults, if the stack has a JVM with the agent
+ */
+public record StackExperiments(
+    Cluster cluster,
+    List<String> spared,
+    FaultFit fit,
+    List<Procedure> custom,
+    Optional<Sweep> sweep,
+    ExperimentEvents events,
+    List<Fault> faults)
+    implements StackFaults {
+
+  /**
+   * Fits the plan, unless no experiment applies or it exempts unknown nodes. Those mistakes are
+   * reported as on any other cluster.
+   */
+  public static Optional<StackExperiments> of(
+      Everything source, Cluster cluster, Consumer<String> leftOut) {
+    var fit = new FaultFit(source.without(), cluster);
+    var spared = ClusterNames.nodes(source.exempt(), cluster);
+    var catalogue = new StackCatalogue(cluster, spared, fit, Discoveries.NONE);
+    var known = catalogue.experiments();
+    if (known.isEmpty() || !ClusterNames.all(cluster).containsAll(spared)) {
+      return Optional.empty();
+    }
+    fit.lacks().forEach(leftOut);
+    var sweep = sweep(source, cluster, fit, leftOut);
+    var single = catalogue.withoutFailover();
+    if (!single.isEmpty()) {
+      leftOut.accept(
+          "A failover of %s was left out: declare it with .failsOver() if production has a standby."
+              .formatted(String.join(", ", single)));
+    }
+    var custom = custom(cluster, catalogue, leftOut);
+    var faults = new LinkedHashSet<Fault>();
+    Stream.concat(known.stream(), custom.stream()).forEach(one -> faults.addAll(one.faults()));
+    faults.addAll(catalogue.holds());
+    sweep.ifPresent(one -> faults.addAll(one.faults()));
+    return Optional.of(
+        new StackExperiments(
+            cluster, spared, fit, custom, sweep, new ExperimentEvents(), List.copyOf(faults)));
+  }
+
+  /** A plan that combines this one with others schedules the user's faults itself. */
+  private static List<Procedure> custom(
+      Cluster cluster, StackCatalogue catalogue, Consumer<String> leftOut) {
+    if (cluster.capability(ExperimentQueue.class).isEmpty()) {
+      return List.of();
+    }
+    var all = new ArrayList<Procedure>();
+    for (CustomFault fault : CustomFaults.of(cluster).values()) {
+      if (Collections.disjoint(
+          fault.traits(), Set.of(FaultTrait.ERASES_DATA, FaultTrait.DAMAGES_DATA))) {
+        all.addAll(catalogue.custom(fault));
+      } else {
+        leftOut.accept(
+            FaultFit.leftOut(fault.name(), "not every service can survive the loss of its data"));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the nodes of applications that may be crashed at their I/O points. */
+  static List<Node> crashable(Everything source, Cluster cluster) {
+    var fit = new FaultFit(source.without(), cluster);
+    var spared = ClusterNames.nodes(source.exempt(), cluster);
+    var names = new StackCatalogue(cluster, spared, fit, Discoveries.NONE).sweptNodes();
+    return cluster.nodes().stream()
+        .filter(node -> names.contains(node.name()) && !fit.isExcluded(Fault.kill(Targets.it())))
+        .filter(node -> !fit.isExcluded(Fault.kill(Targets.named(node.name()))))
+        .toList();
+  }
+
+  private static Optional<Sweep> sweep(
+      Everything source, Cluster cluster, FaultFit fit, Consumer<String> leftOut) {
+    var agents = cluster.capability(JvmPoints.class);
+    List<Node> nodes = crashable(source, cluster);
+    var jvms =
+        nodes.stream()
+            .filter(node -> agents.filter(all -> all.obstacle(node).isEmpty()).isPresent())
+            .map(Node::name)
+            .toArray(String[]::new);
+    var obstacles =
+        nodes.stream()
+            .filter(node -> isProcess(node, cluster))
+            .flatMap(node -> agents.flatMap(all -> all.obstacle(node)).stream())
+            .toList();
+    obstacles.forEach(why -> leftOut.accept("Faults at I/O points were left out: " + why + "."));
+    if (jvms.length == 0) {
+      if (!nodes.isEmpty() && obstacles.isEmpty()) {
+        leftOut.accept("Faults at I/O points were left out: no application is a JVM process.");
+      }
+      return Optional.empty();
+    }
+    var supported = Plan.sweep().fittedTo(cluster, any -> {}).faults();
+    var actions =
+        Plan.sweep().actions().stream()
+            .filter(action -> supported.contains(SweepActions.fault(action)))
+            .filter(action -> !fit.isExcluded(SweepActions.fault(action)));
+    return Optional.of(
+        Plan.sweep().of(jvms).with(Sweep.Action.CRASH, actions.toArray(Sweep.Action[]::new)));
+  }
+
+  private static boolean isProcess(Node node, Cluster cluster) {
+    return cluster.capability(Services.class).orElseThrow().all().stream()
+        .anyMatch(one -> one.kind().equals("processes") && one.nodes().contains(node.name()));
+  }
+
+  /** Returns a copy for a plan that has a sweep of its own. */
+  public StackExperiments withoutSweep() {
+    return new StackExperiments(cluster, spared, fit, custom, Optional.empty(), events, faults);
+  }
+
+  /** Returns the list that follows from what a run has discovered. */
+  public List<Procedure> experiments(Discoveries seen) {
+    return Stream.concat(
+            new StackCatalogue(cluster, spared, fit, seen).experiments().stream(), custom.stream())
+        .toList();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
+import dev.ordeal.nemesis.internal.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.triggers.PointFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/**
+ * Finds the requests and points at which experiments are placed. Only the baseline contributes
+ * requests, because those of error handling differ from run to run, and do not recur without a
+ * fault. Changes to files count whenever they appear, as those of a compaction or a recovery do.
+ * Times are in nanoseconds. This class is mutable.
+ */
+final class Discovery {
+  /** Outlasts the interval at which Kafka's consumers commit their offsets by default. */
+  private static final Duration LONGEST_SETTLING = Duration.ofSeconds(6);
+
+  private static final List<Role> ORDER =
+      List.of(Role.COMMIT, Role.OPAQUE, Role.WRITE, Role.READ, Role.HANDSHAKE);
+
+  private final Cluster cluster;
+  private final StackExperiments plan;
+  private final Services stack;
+  private final long start;
+  private final Map<SeenRequest, Long> before;
+  private final Set<String> earlyPoints = new HashSet<>();
+  private List<SeenRequest> recurring = List.of();
+  private int kinds = -1;
+
+  Discovery(Cluster cluster, StackExperiments plan, long now) {
+    this.cluster = cluster;
+    this.plan = plan;
+    this.stack = cluster.capability(Services.class).orElseThrow();
+    this.start = now;
+    this.before = counts();
+  }
+
+  private List<LinkRequests.Request> seen() {
+    return cluster.capability(LinkRequests.class).map(LinkRequests::seen).orElse(List.of());
+  }
+
+  private String service(String node) {
+    return stack.of(node).map(Member::name).orElse(node);
+  }
+
+  private boolean isTested(Link link) {
+    return !plan.spared().contains(link.from())
+        && !plan.spared().contains(link.to())
+        && stack
+            .of(link.from())
+            .filter(one -> !one.isJob() && one.dependencies().contains(service(link.to())))
+            .isPresent();
+  }
+
+  /** Returns the counts for whole services. The keys have no period. */
+  private Map<SeenRequest, Long> counts() {
+    var counts = new LinkedHashMap<SeenRequest, Long>();
+    for (var one : seen()) {
+      if (isTested(one.link()) && ORDER.contains(one.role())) {
+        var key =
+            new SeenRequest(
+                service(one.link().from()),
+                service(one.link().to()),
+                one.name(),
+                one.role(),
+                one.hasResponse(),
+                Duration.ZERO);
+        counts.merge(key, one.count(), Long::sum);
+      }
+    }
+    return counts;
+  }
+
+  /** Returns the handshakes, and the requests that the load has caused at least so many times. */
+  private List<SeenRequest> requests(int least, long now) {
+    var found = new ArrayList<SeenRequest>();
+    counts()
+        .forEach(
+            (one, total) -> {
+              long count = total - before.getOrDefault(one, 0L);
+              if (one.role() == Role.HANDSHAKE) {
+                found.add(one);
+              } else if (count >= least) {
+                found.add(
+                    new SeenRequest(
+                        one.from(),
+                        one.to(),
+                        one.name(),
+                        one.role(),
+                        one.hasResponse(),
+                        Duration.ofNanos((now - start) / count)));
+              }
+            });
+    found.sort(Comparator.comparing(one -> ORDER.indexOf(one.role())));
+    return found;
+  }
+
+  /** Ends a round of the baseline, and returns whether it has found nothing new. */
+  boolean endRound(long now) {
+    recurring = requests(2, now);
+    var points = plan.events().points();
+    points.forEach(one -> earlyPoints.add(one.point().name()));
+    int known = kinds;
+    kinds = requests(1, now).size() + (int) points.stream().filter(PointFault::isLocal).count();
+    return kinds == known;
+  }
+
+  Discoveries soFar(long now) {
+    var points =
+        plan.events().points().stream()
+            .filter(one -> one.isLocal() || earlyPoints.contains(one.point().name()))
+            .toList();
+    int connections =
+        seen().stream()
+            .map(LinkRequests.Request::link)
+            .distinct()
+            .filter(this::isTested)
+            .mapToInt(
+                link -> cluster.capability(LinkRequests.class).orElseThrow().mostConnections(link))
+            .max()
+            .orElse(0);
+    var periods =
+        requests(1, now).stream().filter(one -> one.role() == Role.COMMIT).map(SeenRequest::period);
+    Duration settling =
+        periods.reduce(Discoveries.NONE.settling(), BinaryOperator.maxBy(Duration::compareTo));
+    return new Discoveries(
+        recurring,
+        points,
+        connections,
+        Collections.min(List.of(settling, LONGEST_SETTLING)),
+        idleLinks());
+  }
+
+  private Set<String> idleLinks() {
+    var idle = new HashSet<String>();
+    cluster
+        .capability(Traffic.class)
+        .ifPresent(
+            traffic -> {
+              stack
+                  .all()
+                  .forEach(
+                      one -> one.dependencies().forEach(to -> idle.add(one.name() + "->" + to)));
+              traffic
+                  .ever()
+                  .forEach(link -> idle.remove(service(link.from()) + "->" + service(link.to())));
+            });
+    return idle;
+  }
+}

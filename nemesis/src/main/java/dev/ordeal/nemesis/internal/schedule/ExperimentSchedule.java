@@ -1,0 +1,259 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.ProbeReason;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.events.RunEvent.Agenda;
+import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
+import dev.ordeal.checkers.internal.events.RunEvent.ListPoints;
+import dev.ordeal.checkers.internal.events.RunEvent.Missed;
+import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
+import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.NamedPlan;
+import dev.ordeal.nemesis.internal.catalogue.DependencyStages;
+import dev.ordeal.nemesis.internal.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+
+/**
+ * The schedule of the default plan on one stack: a baseline, and then the experiments that the
+ * {@link ExperimentQueue} supplies, each with its check. It is mutable, and makes each decision
+ * once, however often it is polled.
+ */
+final class ExperimentSchedule {
+  /**
+   * One round of the baseline. Its check then waits for the background work of these operations.
+   */
+  private static final Instruction ROUND = new Instruction.Wait(Duration.ofMillis(700), 15);
+
+  /** Ends the baseline of a system whose requests never stop varying. */
+  private static final int MOST_ROUNDS = 8;
+
+  /** The attempts at a short fault that does not take effect. */
+  private static final int ATTEMPTS = 3;
+
+  private static final Duration LONGEST_REPEATED = Duration.ofSeconds(10);
+
+  private final StackExperiments plan;
+  private final Scope scope;
+  private final ExperimentQueue queue;
+  private final Discovery discovery;
+  private final boolean ownsList;
+  private final boolean mayOverrun;
+  private final long start;
+
+  /** The events that did not occur, for which no further experiment waits. */
+  private final Set<List<String>> absent = new HashSet<>();
+
+  private final Set<String> tested = new HashSet<>();
+  private boolean mayHide = true;
+  private int begun;
+  private long countedUntil;
+
+  private ExperimentSchedule(StackExperiments plan, Scope scope, long now) {
+    var shared = plan.cluster().capability(ExperimentQueue.class);
+    this.plan = plan;
+    this.scope = scope;
+    this.queue = shared.orElseGet(() -> new LocalQueue(scope));
+    this.discovery = new Discovery(plan.cluster(), plan, now);
+    this.ownsList = queue.needsList();
+    this.mayOverrun = shared.isPresent() || scope.mayOverrun();
+    this.start = now;
+    this.countedUntil = now;
+  }
+
+  static Generator of(NamedPlan source, StackExperiments plan, Scope scope) {
+    return decided(now -> new ExperimentSchedule(plan, scope, now).opening(source.exempt()));
+  }
+
+  private static Generator decided(LongFunction<Generator> decision) {
+    var made = new ArrayList<Generator>();
+    return context -> {
+      if (made.isEmpty()) {
+        made.add(decision.apply(context.time()));
+      }
+      return made.get(0).next(context);
+    };
+  }
+
+  /** Unlike a sequence, this leaves no wrapper around its sequel. */
+  private final class Then implements Generator {
+    private final Generator first;
+    private final Generator sequel;
+
+    Then(Generator first, Generator sequel) {
+      this.first = first;
+      this.sequel = sequel;
+    }
+
+    @Override
+    public Next next(Context context) {
+      Next next = first.next(context);
+      return next instanceof Exhausted
+          ? sequel.next(context)
+          : next.withRest(rest -> new Then(rest, sequel));
+    }
+
+    @Override
+    public Generator update(Context context, Op event) {
+      mayHide &=
+          EventCodec.decode(event, RecoveryCheck.class)
+              .flatMap(RecoveryCheck::finalPhase)
+              .isEmpty();
+      return new Then(first.update(context, event), sequel);
+    }
+  }
+
+  private Generator then(Generator first, LongFunction<Generator> sequel) {
+    return new Then(first, decided(sequel));
+  }
+
+  private static Generator mark(RunEvent.Request event) {
+    return OwnOps.of(Generators.once(event.op()));
+  }
+
+  /** The first listing starts the discovery of points, and the second records them. */
+  private Generator listing(int number) {
+    return plan.sweep().isEmpty()
+        ? Generators.nothing()
+        : mark(new ListPoints(scope.place().id("points", number), false, false));
+  }
+
+  private Generator opening(List<String> exempt) {
+    var agenda = new Agenda(true, "", List.of(), List.of(), exempt, mayOverrun);
+    return then(Generators.sequence(mark(agenda), listing(0)), now -> baseline(1));
+  }
+
+  private Generator baseline(int round) {
+    Place at = scope.place().at("baseline").at(round - 1);
+    Generator load = new ProcedureRun(List.of(ROUND), plan, at, fault -> fault);
+    Generator check =
+        queue.checksBaseline() ? mark(new Recovered(at.step())) : Generators.nothing();
+    return then(
+        Generators.sequence(
+            round == 1 ? Generators.any(load, AfterSuccess.awaitMainFunctions(start)) : load,
+            check),
+        now -> {
+          if (ownsList) {
+            boolean isSettled = discovery.endRound(now) || round >= MOST_ROUNDS;
+            if (!queue.suffices(
+                plan.experiments(discovery.soFar(now)), isSettled, Duration.ofNanos(now - start))) {
+              return baseline(round + 1);
+            }
+          }
+          countedUntil = mayOverrun ? now : start;
+          return following(now);
+        });
+  }
+
+  private Generator following(long now) {
+    var known = plan.experiments(discovery.soFar(now));
+    queue.offer(known.stream().filter(one -> ownsList || one.isDiscovered()).toList());
+    var next = queue.take(Duration.ofNanos(now - countedUntil), mayHide).map(Procedure.class::cast);
+    countedUntil = now;
+    return next.map(this::experiment).orElseGet(this::closing);
+  }
+
+  private Generator experiment(Procedure procedure) {
+    Place at = scope.place().at(InjectionId.EXPERIMENT).at(begun++);
+    tested.add(procedure.target());
+    var idle =
+        Optional.of(procedure.mainFaults().get(0).words()).filter(any -> procedure.pausesLoad());
+    return then(
+        mark(new RunEvent.Step(at.step(), procedure.name(), Optional.empty(), idle)),
+        now ->
+            absent.contains(event(procedure))
+                ? unreached(procedure, at)
+                : attempt(procedure, at, 1, now));
+  }
+
+  private static List<String> event(Procedure procedure) {
+    return List.of(procedure.target(), procedure.event());
+  }
+
+  private Generator attempt(Procedure procedure, Place at, int number, long began) {
+    var run =
+        new ProcedureRun(
+            procedure.instructions(),
+            plan,
+            at.at(number - 1),
+            number == 1 ? fault -> fault : DependencyStages::certain);
+    return then(
+        run,
+        now -> {
+          if (procedure.restarts() && mayOverrun) {
+            countedUntil += Math.max(0, now - began - procedure.length().toNanos());
+          }
+          if (run.results().stream().anyMatch(result -> result.probe().isConfirmed())) {
+            return check(at);
+          } else if (run.lacksEvent()) {
+            return unreached(procedure, at);
+          }
+          return number < ATTEMPTS
+                  && !procedure.pausesLoad()
+                  && procedure.length().compareTo(LONGEST_REPEATED) < 0
+              ? attempt(procedure, at, number + 1, now)
+              : unconfirmed(procedure, at, run.results());
+        });
+  }
+
+  /** The list gets the same kind of fault without an event, so that the target still meets it. */
+  private Generator unreached(Procedure procedure, Place at) {
+    absent.add(event(procedure));
+    queue.offer(
+        plan.experiments(Discoveries.NONE).stream()
+            .filter(
+                one ->
+                    one.target().equals(procedure.target()) && one.kind().equals(procedure.kind()))
+            .filter(one -> one.isOfApplication() && one.length().compareTo(LONGEST_REPEATED) < 0)
+            .toList());
+    return then(
+        mark(new Missed(at.step(), "", "", "its request or point did not occur again")),
+        now -> check(at));
+  }
+
+  private Generator unconfirmed(Procedure procedure, Place at, List<RunEvent.FaultResult> results) {
+    String why =
+        results.stream()
+            .flatMap(result -> result.impact().failure().or(result.probe()::observation).stream())
+            .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
+            .reduce("it was not probed", (earlier, later) -> later);
+    boolean isOfLink = procedure.target().contains("->");
+    String kind = ProbeReason.of(why) == ProbeReason.ONLY_READS ? "" : procedure.kind();
+    return then(
+        mark(new Missed(at.step(), kind, isOfLink ? procedure.target() : "", why)),
+        now -> check(at));
+  }
+
+  private Generator check(Place at) {
+    return then(mark(new Recovered(at.step())), this::following);
+  }
+
+  private Generator closing() {
+    var omitted = queue.omitted();
+    var untested =
+        omitted.stream()
+            .map(Experiment::target)
+            .distinct()
+            .filter(one -> !tested.contains(one))
+            .toList();
+    var names = omitted.stream().map(Experiment::name).toList();
+    return Generators.sequence(
+        listing(1), mark(new AgendaEnd(true, names, List.of(), untested, mayOverrun)));
+  }
+}

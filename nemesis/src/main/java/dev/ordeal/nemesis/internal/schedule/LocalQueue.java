@@ -1,0 +1,54 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The experiments of a default plan that is a part of another plan, and so has only one stack. */
+final class LocalQueue implements ExperimentQueue {
+  private final ExperimentBacklog backlog;
+  private final boolean mayOverrun;
+  private boolean mayBeDamaged;
+  private Duration planned = Duration.ZERO;
+
+  /** The most by which an experiment has exceeded its planned length. */
+  private Duration excess = Duration.ZERO;
+
+  LocalQueue(Scope scope) {
+    backlog = new ExperimentBacklog(Optional.of(scope.longest()));
+    mayOverrun = scope.mayOverrun();
+  }
+
+  @Override
+  public boolean needsList() {
+    return backlog.all().isEmpty();
+  }
+
+  @Override
+  public void offer(List<? extends Experiment> experiments) {
+    experiments.forEach(backlog::add);
+  }
+
+  @Override
+  public Optional<Experiment> take(Duration spent, boolean mayHide) {
+    backlog.spend(spent);
+    excess = Collections.max(List.of(excess, spent.minus(planned)));
+    var due =
+        backlog.due(one -> mayBeDamaged && one.restartsApplication()).stream()
+            .filter(one -> mayOverrun || backlog.fits(one.length().plus(excess.multipliedBy(2))))
+            .toList();
+    var next = mayHide ? backlog.restartsFirst(due, mayBeDamaged) : due.stream().findFirst();
+    mayBeDamaged |= mayHide && next.filter(Experiment::restartsApplication).isEmpty();
+    planned = next.map(Experiment::length).orElse(Duration.ZERO);
+    return next.map(backlog::take);
+  }
+
+  @Override
+  public List<Experiment> omitted() {
+    return backlog.left();
+  }
+}

@@ -1,0 +1,219 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.events.RunEvent.Hit;
+import dev.ordeal.checkers.internal.events.RunEvent.Unwatch;
+import dev.ordeal.checkers.internal.events.RunEvent.Watch;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generator.Emit;
+import dev.ordeal.harness.generator.Generator.Exhausted;
+import dev.ordeal.harness.generator.Generator.Next;
+import dev.ordeal.harness.generator.Generator.Pending;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the instructions of one experiment. It is mutable, so it offers the same op until that
+ * appears in the history.
+ */
+final class ProcedureRun implements Generator {
+  /** The longest wait for operations, because the load may have ended, or be stuck. */
+  private static final long OVERTIME = Duration.ofSeconds(10).toNanos();
+
+  private final Deque<Instruction> todo;
+  private final StackExperiments plan;
+  private final Place place;
+  private final UnaryOperator<Fault> strength;
+
+  /** The injections that are not healed, oldest first. */
+  private final Map<InjectionId, Fault> active = new LinkedHashMap<>();
+
+  private final Set<InjectionId> main = new HashSet<>();
+  private final Map<InjectionId, String> inFlight = new HashMap<>();
+  private final List<RunEvent.FaultResult> results = new ArrayList<>();
+  private @Nullable Op offered;
+  private InjectionId awaited = InjectionId.NONE;
+  private InjectionId watch = InjectionId.NONE;
+  private @Nullable String node;
+  private int ops;
+  private long since = -1;
+  private int completions;
+  private boolean lacksEvent;
+
+  /**
+   * Prepares one execution.
+   *
+   * @param strength changes each fault before it is injected
+   */
+  ProcedureRun(
+      List<Instruction> instructions,
+      StackExperiments plan,
+      Place place,
+      UnaryOperator<Fault> strength) {
+    this.todo = new ArrayDeque<>(instructions);
+    this.plan = plan;
+    this.place = place;
+    this.strength = strength;
+  }
+
+  /** Returns whether an event that the experiment needs did not occur. */
+  boolean lacksEvent() {
+    return lacksEvent;
+  }
+
+  /** Returns the results of the injections and heals of the main faults. */
+  List<RunEvent.FaultResult> results() {
+    return results;
+  }
+
+  @Override
+  public Next next(Context context) {
+    while (offered == null) {
+      if (todo.isEmpty()) {
+        active.values().forEach(fault -> todo.add(new Heal(fault, true)));
+      }
+      if (todo.isEmpty() || inFlight.containsKey(awaited)) {
+        return inFlight.isEmpty() ? new Exhausted() : new Pending(Long.MAX_VALUE, this);
+      }
+      if (since < 0) {
+        since = context.time();
+        completions = 0;
+      }
+      long due = due(todo.element(), context);
+      if (due > context.time()) {
+        return new Pending(due, this);
+      }
+      since = -1;
+      execute(todo.remove(), context);
+    }
+    return context.free().contains(Op.NEMESIS)
+        ? new Emit(Timetable.due(offered, context.time(), context), this)
+        : new Pending(Long.MAX_VALUE, this);
+  }
+
+  private long due(Instruction next, Context context) {
+    if (next instanceof Wait wait) {
+      return after(wait.time(), wait.operations());
+    } else if (next instanceof WaitAtRandom wait) {
+      return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
+    } else if (next instanceof Await await && !watch.isEmpty()) {
+      return inFlight.isEmpty() ? after(await.timeout(), await.operations()) : Long.MAX_VALUE;
+    }
+    return next instanceof Heal heal && inFlight.containsKey(injections(heal.fault()).get(0))
+        ? Long.MAX_VALUE
+        : 0;
+  }
+
+  private long after(Duration time, int operations) {
+    return since + time.toNanos() + (completions < operations ? OVERTIME : 0);
+  }
+
+  private RandomGenerator random(Context context) {
+    return context.random(place.at(ops).path().hashCode());
+  }
+
+  private List<InjectionId> injections(Fault fault) {
+    return active.keySet().stream().filter(id -> fault.equals(active.get(id))).toList();
+  }
+
+  private void execute(Instruction next, Context context) {
+    if (next instanceof Inject inject) {
+      inject(inject, context);
+    } else if (next instanceof Heal heal) {
+      InjectionId id = injections(heal.fault()).get(0);
+      active.remove(id);
+      offer(FaultOps.of(heal.fault()).healing(id), heal.isAwaited());
+    } else if (next instanceof Count count) {
+      var all = injections(count.fault());
+      watch(count.fault().inject() + " affects " + count.requests());
+      plan.events().expectRequests(watch, all.get(all.size() - 1), count.requests());
+    } else if (next instanceof Arm arm) {
+      watch(arm.point().point().name());
+      plan.events().expectPoint(watch, arm.point(), arm.skipped());
+    } else if (next instanceof Await await && !watch.isEmpty()) {
+      offer(new Unwatch(watch).op(), true);
+      watch = InjectionId.NONE;
+      if (await.isRequired()) {
+        lacksEvent = true;
+        todo.clear();
+      }
+    }
+  }
+
+  private void inject(Inject inject, Context context) {
+    var fault = FaultOps.of(strength.apply(inject.fault())).exempting(plan.spared());
+    InjectionId id = place.id(fault.words(), ops);
+    active.put(id, inject.fault());
+    if (!inject.modes().contains(Mode.AUXILIARY)) {
+      main.add(id);
+    }
+    var aimed = node != null && inject.modes().contains(Mode.AT_EVENT) ? fault.on(node) : fault;
+    offer(
+        aimed.injection(id, random(context).nextLong()), !inject.modes().contains(Mode.CONCURRENT));
+  }
+
+  private void watch(String condition) {
+    watch = place.id("event", ops);
+    offer(new Watch(watch, condition, "the experiment").op(), true);
+  }
+
+  private void offer(Op op, boolean isAwaited) {
+    offered = op;
+    awaited = isAwaited ? EventCodec.id(op) : InjectionId.NONE;
+    ops++;
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    if (!event.isNemesis()) {
+      completions += event.type().completes() ? 1 : 0;
+    } else if (EventCodec.decode(event) instanceof Hit hit) {
+      if (event.type().completes() && hit.id().equals(watch)) {
+        watch = InjectionId.NONE;
+        node = hit.node().orElse(null);
+      }
+    } else if (event.type().completes()) {
+      completed(event);
+    } else if (offered != null && EventCodec.id(event).equals(EventCodec.id(offered))) {
+      inFlight.put(EventCodec.id(event), event.f());
+      offered = null;
+    }
+    return this;
+  }
+
+  private void completed(Op event) {
+    InjectionId id = OwnOps.completed(inFlight, event);
+    inFlight.remove(id);
+    if (main.contains(id)) {
+      results.add(EventCodec.result(event.value()));
+    }
+    // The timeout of an event begins when the restart that leads to it has ended.
+    since = id != null && todo.peek() instanceof Await ? -1 : since;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.ordeal.nemesis.internal.triggers;
+
+import dev.ordeal.agent.Protocol.Ending;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.nemesis.internal.injection.Holds;
+import dev.ordeal.nemesis.internal.time.BackgroundTask;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The events for which the experiments of one run wait. The schedule registers each under the id of
+ * its watch, and the nemesis then watches for it. Thread-safe.
+ */
+public final class ExperimentEvents {
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
+  private volatile Holds holds = new Holds();
+  private volatile Optional<PointSweeper> sweeper = Optional.empty();
+
+  /** Creates the events of a run whose nemesis is not yet known. */
+  public ExperimentEvents() {}
+
+  /** Connects this to the state of the run's nemesis. */
+  public void attach(Holds ofRun, Optional<PointSweeper> points) {
+    holds = ofRun;
+    sweeper = points;
+  }
+
+  /** Returns the faults that the points need which have been discovered so far. */
+  public List<PointFault> points() {
+    return sweeper.map(PointSweeper::plannedFaults).orElse(List.of());
+  }
+
+  /** Registers the event that a fault has affected this many requests. Its node is their sender. */
+  public void expectRequests(InjectionId id, InjectionId fault, int count) {
+    byId.put(
+        id,
+        (cluster, watch) -> {
+          var polling =
+              new BackgroundTask(
+                  cluster,
+                  "watch",
+                  () -> {
+                    var affected = holds.affected(fault);
+                    long sum = affected.values().stream().mapToLong(Long::longValue).sum();
+                    if (sum >= count) {
+                      String sender =
+                          Collections.max(affected.entrySet(), Map.Entry.comparingByValue())
+                              .getKey()
+                              .from();
+                      cluster.nodes().stream()
+                          .filter(node -> node.name().equals(sender))
+                          .forEach(node -> watch.saw(node, "requests affected: " + sum));
+                    }
+                    return Optional.of(POLL);
+                  });
+          watch.closes(polling::end);
+          polling.begin(Duration.ZERO);
+        });
+  }
+
+  /** Registers the event that a thread is held at a point, after some calls were let through. */
+  public void expectPoint(InjectionId id, PointFault fault, int skipped) {
+    byId.put(id, (cluster, watch) -> arm(fault, skipped, cluster, watch));
+  }
+
+  private void arm(PointFault fault, int skipped, Cluster cluster, Watch watch) {
+    var armed =
+        cluster
+            .capability(JvmPoints.class)
+            .orElseThrow()
+            .arm(
+                sweeper.orElseThrow().nodes(),
+                hit -> {
+                  if (skipped > 0) {
+                    arm(fault, skipped - 1, cluster, watch);
+                    hit.end(Ending.CONTINUE);
+                  } else {
+                    sweeper.orElseThrow().hold(hit, fault.due(), watch);
+                  }
+                });
+    watch.closes(armed::close);
+    armed.addExact(fault.point().name(), fault.otherCallers());
+  }
+
+  /** Returns the condition that is registered for a watch, if there is one. */
+  public Optional<Condition> condition(InjectionId id) {
+    return Optional.ofNullable(byId.remove(id)).map(event -> event::accept);
+  }
+}
