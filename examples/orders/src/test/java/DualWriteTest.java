@@ -3,7 +3,6 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.nemesis.Plan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -15,8 +14,8 @@ class DualWriteTest {
     trial
         .on(Stack.of(OrdersTest.APP.environment("DUAL_WRITE", "true")))
         .workload(OrdersTest.ORDERS)
-        .faults(Plan.everything())
-        .time(ofSeconds(25))
+        .allExperiments()
+        .failFast()
         .recovery(ofSeconds(10))
         .run()
         .assertAnomaly("partial-effect");

@@ -4,11 +4,13 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.jdbc.Sql;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OrdealExtension.class)
@@ -27,15 +29,9 @@ class OrdersTest {
               exactlyOnce(Sql.at(DB_URL).ids("select id from orders")),
               exactlyOnce(Sql.at(DB_URL).ids("select order_id from shipments")));
 
-  @Test
-  void every_order_is_shipped(Trial trial) {
-    trial
-        .on(Stack.of(APP))
-        .workload(ORDERS)
-        .faults(Plan.everything())
-        .time(ofSeconds(25))
-        .recovery(ofSeconds(10))
-        .run()
-        .assertValid();
+  @TestFactory
+  Stream<DynamicTest> every_order_is_shipped(Trial trial) {
+    return Experiments.of(
+        trial.on(Stack.of(APP)).workload(ORDERS).recovery(ofSeconds(10)).copies(4));
   }
 }

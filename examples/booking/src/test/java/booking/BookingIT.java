@@ -9,7 +9,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.jdbc.Sql;
 import dev.ordeal.workloads.kafka.Topic;
@@ -54,8 +53,13 @@ class BookingIT {
               .idempotent()
               .states(sql.rows("select id, status from booking_view"), "NEW", "PAID", "CANCELLED")
               .inOrder(events.fields("bookingId", "version"));
-      var faults = Plan.dependenciesOf(app);
-      return trial.on(Stack.of(app)).workload(flow).faults(faults).time(ofMinutes(3)).run();
+      return trial
+          .on(Stack.of(app))
+          .workload(flow)
+          .setup(nodes -> stub.reset())
+          .allExperiments()
+          .failFast()
+          .run();
     }
   }
 }

@@ -37,6 +37,11 @@ final class PaymentStub extends PaymentsGrpc.PaymentsImplBase implements AutoClo
     return List.copyOf(charges.values());
   }
 
+  /** Forgets the charges, because a fresh database generates the same ids again. */
+  void reset() {
+    charges.clear();
+  }
+
   @Override
   public void close() {
     server.shutdownNow();

@@ -1,5 +1,7 @@
 package shop;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Compose;
 import dev.ordeal.harness.cluster.services.Service;
@@ -19,7 +21,7 @@ class ComposeIT {
   @Test
   void the_correct_shop_keeps_its_invariants(Trial trial) throws IOException {
     try (var stub = new PaymentStub()) {
-      ShopTrial.of(trial, stack(stub, Bug.NONE), stub).run().assertValid();
+      ShopTrial.of(trial, stack(stub, Bug.NONE), stub).time(ofSeconds(60)).run().assertValid();
     }
   }
 
@@ -27,6 +29,7 @@ class ComposeIT {
   void a_dual_write_loses_shipments(Trial trial) throws IOException {
     try (var stub = new PaymentStub()) {
       ShopTrial.of(trial, stack(stub, Bug.DUAL_WRITE), stub)
+          .failFast()
           .run()
           .assertAnomaly(Set.of("lost-effect", "partial-effect"));
     }

@@ -1,5 +1,7 @@
 package shop;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -19,7 +21,7 @@ class DatabaseContainerIT {
     var db = Service.container("db", postgres);
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(db, Service.redis("redis"), stub, Bug.NONE);
-      ShopTrial.of(trial, stack, stub).run().assertValid();
+      ShopTrial.of(trial, stack, stub).time(ofSeconds(60)).run().assertValid();
     }
   }
 }

@@ -37,7 +37,7 @@ class DetectionTable {
           Bug.LOST_INVALIDATION, "cachedAsUnshipped",
           Bug.CHECK_THEN_ACT, "^invariant-violation",
           Bug.UNFENCED_LEASE, "is in invoices more than once",
-          Bug.NO_SOCKET_TIMEOUT, "^no-progress|missing from",
+          Bug.NO_SOCKET_TIMEOUT, "^hung-call",
           Bug.NO_COMPENSATION, "missing from sales|is in charges");
 
   /** The lines at which a fault exposes each bug. A sweep must name one of them. */
@@ -49,7 +49,6 @@ class DetectionTable {
           Bug.NO_COMPENSATION, "at (Payments.java:33|Orders.java:(41|47|55)|Stock|Events.java:38)");
 
   private static final boolean SWEEPS = Boolean.getBoolean("shop.sweep");
-  private static final boolean HAS_DEFAULT_PLAN = Boolean.getBoolean("shop.everything");
 
   private record Result(Bug bug, long seed, boolean expected, String found, String where) {
     @Override
@@ -88,10 +87,7 @@ class DetectionTable {
   private static Result run(Bug bug, long seed) {
     try {
       Trial trial = Trial.named("shop-" + bug).seed(seed).quiet();
-      Run run =
-          SWEEPS
-              ? sweep(trial, bug)
-              : HAS_DEFAULT_PLAN ? everything(trial, bug) : ShopTest.run(trial, bug);
+      Run run = SWEEPS ? sweep(trial, bug) : ShopTest.run(trial, bug);
       boolean expected =
           bug == Bug.NONE
               ? run.outcome() == Outcome.VALID
@@ -105,19 +101,12 @@ class DetectionTable {
     }
   }
 
-  private static Run everything(Trial trial, Bug bug) throws IOException {
-    try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
-      return ShopTrial.of(trial, stack, stub).faults(Plan.everything()).time(ofMinutes(5)).run();
-    }
-  }
-
   private static Run sweep(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
       // Two replicas relay most messages twice, which often hides the loss of one.
       var single = stack.with("app", app -> app.replicas(1));
-      var sweep = ShopTrial.of(trial, single, stub).faults(Plan.sweep());
+      var sweep = trial.on(single).workload(ShopTrial.orders(stub)).faults(Plan.sweep());
       // A violation needs no complete sweep, but a valid verdict does.
       int minutes = bug == Bug.NONE ? 25 : bug == Bug.NO_COMPENSATION ? 5 : 3;
       return sweep.pace(0.3).time(ofMinutes(minutes)).run();

@@ -30,7 +30,7 @@ class ShopTest {
   static Run run(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
-      return ShopTrial.of(trial, stack, stub).run();
+      return ShopTrial.of(trial, stack, stub).failFast().run();
     }
   }
 }

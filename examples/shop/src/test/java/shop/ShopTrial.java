@@ -8,7 +8,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.util.Collection;
@@ -45,8 +44,7 @@ final class ShopTrial {
   }
 
   static Trial of(Trial trial, Stack stack, PaymentStub stub) {
-    var faults = Plan.dependenciesOf("app");
-    return trial.on(stack).workload(orders(stub)).faults(faults).time(ofSeconds(60));
+    return trial.on(stack).workload(orders(stub)).allExperiments();
   }
 
   /** Returns the orders whose cached status is not the final one. */

@@ -1,5 +1,6 @@
 package shop;
 
+import static java.time.Duration.ofSeconds;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
 
 import dev.ordeal.harness.Trial;
@@ -48,7 +49,7 @@ class SpringBootIT {
   void the_shop_survives_faults_of_its_database(Trial trial, @LocalServerPort int port) {
     var app = Service.running("app", () -> "127.0.0.1:" + port).dependsOn(TO_DB);
     var stack = Stack.of(app.readyAt("/health"), Service.container("redis", REDIS));
-    ShopTrial.of(trial, stack, stub).run().assertValid();
+    ShopTrial.of(trial, stack, stub).time(ofSeconds(60)).run().assertValid();
   }
 
   @AfterAll

@@ -1,7 +1,6 @@
 package dev.ordeal.benchmark;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.benchmark.Case.Variant;
@@ -44,7 +43,7 @@ record Attempt(Case bug, Variant variant, String plan, Duration time, long seed)
   /** Applies the plan. The default is the benchmark's one configuration, which knows no case. */
   private Trial configured(Trial trial) {
     return switch (plan) {
-      case DEFAULT -> trial.faults(Plan.everything()).time(ofMinutes(5)).recovery(RECOVERY);
+      case DEFAULT -> trial.allExperiments().failFast().recovery(RECOVERY);
       case HAND -> trial.faults(Plan.parse(bug.plan)).time(bug.time).recovery(RECOVERY);
       default -> trial.faults(Plan.parse(plan)).time(time).recovery(RECOVERY);
     };

@@ -21,10 +21,10 @@ class ProgressLineTest {
 
   @Test
   void it_counts_operations_and_faults_and_the_seconds_left() {
-    assertThat(line(() -> progress(8), false).text())
+    assertThat(ProgressLine.text("lock", TRIAL, progress(8)))
         .isEqualTo("lock: 100 ops (60 ok, 30 fail, 4 info), 3 nemesis ops, 12 s left");
-    assertThat(line(() -> progress(20), false).text()).endsWith("nemesis ops, finishing");
-    assertThat(line(() -> progress(25), false).text()).endsWith("nemesis ops, finishing");
+    assertThat(ProgressLine.text("lock", TRIAL, progress(20))).endsWith("nemesis ops, finishing");
+    assertThat(ProgressLine.text("lock", TRIAL, progress(25))).endsWith("nemesis ops, finishing");
   }
 
   @Test
@@ -70,7 +70,8 @@ class ProgressLineTest {
   }
 
   private ProgressLine line(Supplier<Progress> progress, boolean terminal) {
-    return new ProgressLine("lock", TRIAL, progress, out, terminal, PERIOD);
+    return new ProgressLine(
+        () -> ProgressLine.text("lock", TRIAL, progress.get()), out, terminal, PERIOD);
   }
 
   private static Progress progress(long seconds) {
