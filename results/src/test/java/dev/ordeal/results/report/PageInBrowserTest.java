@@ -126,7 +126,9 @@ class PageInBrowserTest {
     show(
         StoredRun.open(RunStore.at(Path.of("src/test/resources/stored/format-9")).runs().get(0))
             .page());
-    assertThat(browser.findElements(By.cssSelector("#services .invalid"))).hasSize(1);
+    assertThat(browser.findElements(By.cssSelector("#services .invalid")))
+        .as("the partition and the kill of one step")
+        .hasSize(2);
     assertThat(browser.findElements(By.cssSelector("#services .valid"))).isEmpty();
     assertThat(text("obligations")).doesNotContain("not applicable");
   }

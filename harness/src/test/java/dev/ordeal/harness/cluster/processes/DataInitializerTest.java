@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,10 +30,14 @@ class DataInitializerTest {
   }
 
   private void create(int code) {
+    create(code, folder, "n1", false);
+  }
+
+  private static void create(int code, Path folder, String node, boolean mayCopy) {
     var place =
-        new NodePlace("n1", new HostPort("127.0.0.1", 1), new TreeMap<>(), folder.toString());
+        new NodePlace(node, new HostPort("127.0.0.1", 1), new TreeMap<>(), folder.toString());
     var command = HelperJvm.alone(Program.class).process(List.of(), List.of("" + code)).command();
-    new DataInitializer(place, Map.of(), folder.resolve("log")).create("db", command);
+    new DataInitializer(place, Map.of(), folder.resolve("log"), mayCopy).create("db", command);
   }
 
   @Test
@@ -44,5 +49,17 @@ class DataInitializerTest {
     create(9);
 
     assertThat(folder.resolve("db/code")).hasContent("0");
+  }
+
+  @Test
+  void a_later_cluster_gets_a_copy_of_the_fresh_data_of_the_same_node(
+      @TempDir Path later, @TempDir Path other) throws IOException {
+    create(0, folder, "n1", true);
+    Files.writeString(folder.resolve("db/code"), "changed");
+    create(0, later, "n1", true);
+    create(0, other, "n" + UUID.randomUUID(), true);
+    assertThat(later.resolve("db/code")).hasContent("0");
+    assertThat(later.resolve("log")).doesNotExist();
+    assertThat(other.resolve("log")).content().contains("last words");
   }
 }

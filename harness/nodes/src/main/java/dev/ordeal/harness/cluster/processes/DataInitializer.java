@@ -12,8 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program such as {@code initdb} before a node starts. It writes to the node's log. */
-record DataInitializer(NodePlace place, Map<String, String> environment, Path log)
+/**
+ * Runs a program such as {@code initdb} before a node starts. It writes to the node's log.
+ *
+ * @param mayCopy whether a copy of what the program has created earlier in this JVM may replace it
+ */
+record DataInitializer(NodePlace place, Map<String, String> environment, Path log, boolean mayCopy)
     implements LaunchSteps.Initializer {
   private static final int TIMEOUT_MINUTES = 5;
 
@@ -27,13 +31,27 @@ record DataInitializer(NodePlace place, Map<String, String> environment, Path lo
     try {
       Files.writeString(marker, "");
       Folders.delete(data.resolve(folder));
-      run(command);
+      if (mayCopy) {
+        DataTemplate.of(inputs(folder, command)).create(data.resolve(folder), () -> run(command));
+      } else {
+        run(command);
+      }
       Files.delete(marker);
       // A marker that came back after a power loss would cost the node its data.
       Folders.force(data);
     } catch (IOException failure) {
       throw new SetupFailure(place.name() + " cannot create its data: " + failure, failure);
     }
+  }
+
+  /** The nodes of one cluster share no template, because data may contain a random identity. */
+  private List<Object> inputs(String folder, List<String> command) {
+    return List.of(
+        folder,
+        command,
+        place.name(),
+        List.copyOf(place.all().keySet()),
+        TempFolders.removedFrom(environment));
   }
 
   private void run(List<String> command) {

@@ -153,7 +153,9 @@ final class ProcessHost extends StartingHost {
             : version.command().apply(place);
     var environment = new HashMap<>(environment(place));
     temporary.addTo(environment, name, program);
-    var initializer = new DataInitializer(place, environment, parts().logFile(name));
+    // A copy would differ in what has been synced, or in the time of a skewed clock.
+    boolean mayCopy = !has(Option.DISKS) && clocks.isEmpty();
+    var initializer = new DataInitializer(place, environment, parts().logFile(name), mayCopy);
     Path data = data(name);
     cleanups.put(name, () -> version.launchSteps().ended(data));
     program = version.launchSteps().prepare(data, program, environment, initializer);
@@ -178,8 +180,11 @@ final class ProcessHost extends StartingHost {
 
   @Override
   protected boolean readsHostsFile() {
-    return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion))
-        .allMatch(version -> version.command() instanceof JavaCommand);
+    return versions().allMatch(version -> version.command() instanceof JavaCommand);
+  }
+
+  private Stream<ServiceSpec> versions() {
+    return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion));
   }
 
   private static void write(NodePlace place, String name, String text) {
@@ -223,6 +228,7 @@ final class ProcessHost extends StartingHost {
   public void ready(Node node) {
     homes.refresh(node.name());
     process(node).ready();
+    program(node.name()).launchSteps().ready(data(node.name()));
     parts().agents().starting(node.name(), false);
     clocks.ifPresent(clock -> clock.started(node));
   }
@@ -355,6 +361,7 @@ final class ProcessHost extends StartingHost {
         temporary.delete();
         homes.close();
         clocks.ifPresent(ProcessClocks::close);
+        versions().forEach(version -> version.launchSteps().closed());
       }
     }
   }

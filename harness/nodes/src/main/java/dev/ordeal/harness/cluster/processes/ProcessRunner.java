@@ -27,6 +27,11 @@ public final class ProcessRunner implements Runner {
         .withCommand(command);
   }
 
+  /** Returns a copy of a service whose Java program starts faster once it has been ready before. */
+  public static ServiceSpec sharingClasses(ServiceSpec spec, JavaCommand program) {
+    return spec.withLaunchSteps(new RecordedArchive(program, spec.launchSteps()));
+  }
+
   @Override
   public Kind kind() {
     return Kind.PROCESSES;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,13 @@ final class TempFolders {
       String option = "\"-Djava.io.tmpdir=" + folder + "\"";
       environment.put(JAVA_OPTIONS, own == null ? option : option + " " + own);
     }
+  }
+
+  /** Returns an environment without the variables that name the node's directory. */
+  static Map<String, String> removedFrom(Map<String, String> environment) {
+    var rest = new HashMap<>(environment);
+    rest.keySet().removeAll(Set.of("TMPDIR", JAVA_OPTIONS));
+    return rest;
   }
 
   static boolean isJava(List<String> command) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -87,6 +88,14 @@ public record RunningRunner(
   @Override
   public Kind kind() {
     return Kind.RUNNING;
+  }
+
+  @Override
+  public Optional<String> obstacleToCopies() {
+    return Optional.of(
+        links.isEmpty()
+            ? "is a running service, which all copies would share"
+            : "is a running service, whose FaultLink serves one stack at a time");
   }
 
   @Override

@@ -14,7 +14,8 @@ public interface LaunchSteps {
   interface Initializer {
     /**
      * Runs a command in the node's data folder, unless it has already created the given subfolder.
-     * What an interrupted run has left there is deleted first.
+     * What an interrupted run has left there is deleted first. The subfolder may be copied from an
+     * earlier cluster, so it must not depend on addresses or paths.
      */
     void create(String folder, List<String> command);
   }
@@ -23,6 +24,9 @@ public interface LaunchSteps {
   List<String> prepare(
       Path data, List<String> command, Map<String, String> environment, Initializer initializer);
 
+  /** Called when the node has become ready. */
+  default void ready(Path data) {}
+
   /** Returns a signal that ends the process at once, but lets it free what a kill would leak. */
   default Optional<String> closingSignal() {
     return Optional.empty();
@@ -30,4 +34,7 @@ public interface LaunchSteps {
 
   /** Frees what the node has left outside its data folder. Its process has ended, or never ran. */
   default void ended(Path data) {}
+
+  /** Ends any work in the background, because a cluster closes. */
+  default void closed() {}
 }

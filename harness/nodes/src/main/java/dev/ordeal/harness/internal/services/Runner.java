@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.services;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /** What runs the nodes of a service, with the settings that only this kind of service has. */
 public interface Runner {
@@ -22,6 +23,13 @@ public interface Runner {
   /** Fills in what is known only when a cluster opens, such as the port that an image exposes. */
   default ServiceSpec resolve(ServiceSpec spec) {
     return spec;
+  }
+
+  /**
+   * Returns why two clusters cannot run this service at once, as a clause that follows its name.
+   */
+  default Optional<String> obstacleToCopies() {
+    return Optional.empty();
   }
 
   /** Returns the host of a service in one cluster, without starting anything. */

@@ -21,6 +21,7 @@ import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
+import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
@@ -99,7 +100,7 @@ public final class ServiceCluster implements Cluster {
     }
     if (topology.isNamed()) {
       capabilities.with(Services.class, topology::described).with(Roles.class, topology::roles);
-      capabilities.with(Versions.class, () -> processes);
+      capabilities.with(Versions.class, () -> processes).with(Isolation.class, topology::isolation);
       capabilities.withAny(ClientTimeout.class, topology::clientTimeout);
     }
   }

@@ -3,14 +3,18 @@ package dev.ordeal.harness.cluster.services;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import java.io.File;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,6 +35,12 @@ final class LocalServers {
 
   private static final String CLUSTER_ID = "b3JkZWFsLWxvY2FsLWthZg";
   private static final String BROKER_CLASS = "kafka.Kafka";
+  private static final List<String> BROKER_FLAGS =
+      List.of(
+          "-Xmx512m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-Dlogback.configurationFile=logback-test.xml");
 
   private LocalServers() {}
 
@@ -56,7 +66,14 @@ final class LocalServers {
           "the Kafka broker is not on the class path: add the test dependency"
               + " org.apache.kafka:kafka_2.13, or use Service.container");
     }
-    var classPath = "." + File.pathSeparator + JavaCommand.of(BROKER_CLASS).classPath();
+    // Only the classes of jars that precede all folders can be archived.
+    var entries = ClassPathEntries.of(JavaCommand.of(BROKER_CLASS).classPath());
+    var classPath =
+        ClassPathEntries.join(
+            entries.stream()
+                .sorted(Comparator.comparing(one -> !Files.isRegularFile(one)))
+                .toList());
+    var broker = new JavaCommand(BROKER_CLASS, classPath, BROKER_FLAGS, place -> List.of(), false);
     var service =
         Service.process(name, place -> java(classPath, BROKER_CLASS, "server.properties"))
             .port(9092)
@@ -70,7 +87,7 @@ final class LocalServers {
                 place ->
                     Map.of(
                         "server.properties", brokerSettings(place), "logback-test.xml", LOGBACK));
-    return known(KnownServer.KAFKA, service.with(spec));
+    return known(KnownServer.KAFKA, service.with(ProcessRunner.sharingClasses(spec, broker)));
   }
 
   private static boolean isOnClassPath(String type) {
@@ -88,8 +105,11 @@ final class LocalServers {
   }
 
   private static List<String> java(String classPath, String... arguments) {
-    var jvm = List.of(HelperJvm.JAVA, "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-    return Stream.of(jvm, ClassPathWords.of(classPath), List.of(arguments))
+    return Stream.of(
+            List.of(HelperJvm.JAVA),
+            BROKER_FLAGS,
+            ClassPathWords.of(classPath + File.pathSeparator + "."),
+            List.of(arguments))
         .flatMap(List::stream)
         .toList();
   }

@@ -62,7 +62,8 @@ public final class Service {
    */
   public static Service java(String name, Class<?> mainClass) {
     // The training run of an archive lacks the dependencies, without which few applications start.
-    return java(name, JavaCommand.of(mainClass).flags("-Xmx256m", "-Xss1m").archived(false));
+    return sharingClasses(
+        name, JavaCommand.of(mainClass).flags("-Xmx256m", "-Xss1m").archived(false));
   }
 
   /**
@@ -70,7 +71,7 @@ public final class Service {
    * JVM with a 256 MiB heap. The program must listen on {@code ${host}} and {@code ${port}}.
    */
   public static Service java(String name, Path jar) {
-    return java(name, JavaCommand.jar(jar).flags("-Xmx256m", "-Xss1m"));
+    return sharingClasses(name, JavaCommand.jar(jar).flags("-Xmx256m", "-Xss1m"));
   }
 
   /** Returns a service that runs a Java program with the given class path and JVM flags. */
@@ -160,6 +161,10 @@ public final class Service {
    */
   public static Service running(String name, Supplier<?> address) {
     return of(name, RunningRunner.service(1, List.of(() -> text(address.get()))));
+  }
+
+  private static Service sharingClasses(String name, JavaCommand command) {
+    return of(name, ProcessRunner.sharingClasses(ProcessRunner.service(1, command), command));
   }
 
   private static String text(@Nullable Object address) {

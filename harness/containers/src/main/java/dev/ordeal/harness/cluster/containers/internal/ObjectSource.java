@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -97,5 +98,10 @@ public final class ObjectSource implements ContainerRunner.Source {
       restore = null;
       container.stop();
     }
+  }
+
+  @Override
+  public Optional<String> obstacleToCopies() {
+    return Optional.of("is one Testcontainers object, and not a supplier of new ones");
   }
 }

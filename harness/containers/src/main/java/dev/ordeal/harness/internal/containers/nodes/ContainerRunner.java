@@ -42,6 +42,11 @@ public record ContainerRunner(
       return spec;
     }
 
+    /** Returns the result of {@link Runner#obstacleToCopies}. */
+    default Optional<String> obstacleToCopies() {
+      return Optional.empty();
+    }
+
     /** Called after the cluster's containers have been removed. */
     default void removed() {}
   }
@@ -74,6 +79,11 @@ public record ContainerRunner(
   @Override
   public ServiceSpec resolve(ServiceSpec spec) {
     return containers.resolve(spec);
+  }
+
+  @Override
+  public Optional<String> obstacleToCopies() {
+    return containers.obstacleToCopies();
   }
 
   @Override

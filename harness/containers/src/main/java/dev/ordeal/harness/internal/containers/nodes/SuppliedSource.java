@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
+import com.github.dockerjava.api.model.AccessMode;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
@@ -7,8 +8,10 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /** Takes each container of a service from a supplier of the user's. */
@@ -44,5 +47,18 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
   @Override
   public Function<NodePlace, GenericContainer<?>> on(Engine engine) {
     return place -> containers.get();
+  }
+
+  @Override
+  public Optional<String> obstacleToCopies() {
+    var example = containers.get();
+    return Stream.concat(
+            example.getPortBindings().stream()
+                .filter(one -> one.matches("(.*:)?[1-9]\\d*:[^:]+"))
+                .map(one -> "has the fixed port " + one),
+            example.getBinds().stream()
+                .filter(one -> one.getAccessMode() != AccessMode.ro)
+                .map(one -> "can write to " + one.getPath() + ", which all copies would share"))
+        .findFirst();
   }
 }

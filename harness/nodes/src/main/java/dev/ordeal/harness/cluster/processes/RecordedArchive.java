@@ -1,0 +1,204 @@
+package dev.ordeal.harness.cluster.processes;
+
+import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.classpath.ClassPathEntries;
+import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
+import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import dev.ordeal.harness.internal.services.LaunchSteps;
+import dev.ordeal.results.internal.environment.Daemons;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Speeds up a Java program with a class data sharing archive of the classes that an earlier, real
+ * start has loaded. Unlike a {@link ClassArchive}, it needs no training run, and leaves the class
+ * path and the class loaders as they are. The JVM can then share only the classes of the JDK and of
+ * the jars that precede the first folder. If anything fails, starts are only slower.
+ */
+final class RecordedArchive implements LaunchSteps {
+  private static final System.Logger LOG = System.getLogger(RecordedArchive.class.getName());
+  private static final String ARCHIVE = "classes.jsa";
+  private static final int TIMEOUT_MINUTES = 5;
+
+  /** How long a cluster that closes waits for an archive, before it gives that up. */
+  private static final Duration CLOSING = Duration.ofSeconds(5);
+
+  private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+  private static final Pattern OWN_SHARING = Pattern.compile("-Xshare|-XX:\\S*(Archive|AOT)");
+
+  /** The cache folders that this JVM has locked against deletion. */
+  private static final Set<Path> USED = new HashSet<>();
+
+  /** The cache folders for which this JVM has begun to create an archive. */
+  private static final Set<Path> TRIED = ConcurrentHashMap.newKeySet();
+
+  private final JavaCommand program;
+  private final LaunchSteps before;
+  private final Queue<Thread> creations = new ConcurrentLinkedQueue<>();
+
+  /** The class list that each running node writes, by its data folder. */
+  private final Map<Path, Path> lists = new ConcurrentHashMap<>();
+
+  RecordedArchive(JavaCommand program, LaunchSteps before) {
+    this.program = program;
+    this.before = before;
+  }
+
+  @Override
+  public List<String> prepare(
+      Path data, List<String> command, Map<String, String> environment, Initializer initializer) {
+    var words = new ArrayList<>(before.prepare(data, command, environment, initializer));
+    if (VARIABLES.stream()
+        .map(name -> environment.getOrDefault(name, System.getenv().getOrDefault(name, "")))
+        .anyMatch(OWN_SHARING.asPredicate())) {
+      return words;
+    }
+    try {
+      Path folder = folder();
+      if (Files.exists(folder.resolve(ARCHIVE))) {
+        words.add(1, "-XX:SharedArchiveFile=" + folder.resolve(ARCHIVE));
+      } else if (!TRIED.contains(folder)) {
+        words.add(
+            1,
+            "-XX:DumpLoadedClassList="
+                + lists.computeIfAbsent(data, any -> folder.resolve(UUID.randomUUID() + ".list")));
+      }
+    } catch (IOException | UncheckedIOException failure) {
+      LOG.log(System.Logger.Level.DEBUG, "the cache of class archives cannot be used", failure);
+    }
+    return words;
+  }
+
+  private Path folder() throws IOException {
+    var cache = ArchiveCache.current();
+    String name =
+        ClassPath.fingerprint(
+            program.mainClass() + program.classPath(), program.flags(), leadingJars());
+    synchronized (USED) {
+      if (USED.add(cache.folder(name))) {
+        cache.use(name, () -> {});
+        cache.tidy(name);
+      }
+    }
+    return cache.folder(name);
+  }
+
+  private String leadingJars() {
+    return ClassPathEntries.join(
+        ClassPathEntries.of(program.classPath()).stream().takeWhile(Files::isRegularFile).toList());
+  }
+
+  @Override
+  public void ready(Path data) {
+    Path list = lists.get(data);
+    if (list != null && TRIED.add(Objects.requireNonNull(list.getParent()))) {
+      try {
+        String text = Files.readString(list, StandardCharsets.ISO_8859_1);
+        // The node is still writing, and the sources of other class loaders may be temporary.
+        var classes =
+            text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .filter(line -> !line.contains(" source: "))
+                .toList();
+        Thread creation =
+            Daemons.thread(
+                "ordeal-class-archive", () -> create(list.resolveSibling(ARCHIVE), classes));
+        creation.start();
+        creations.add(creation);
+      } catch (IOException unsupported) {
+        LOG.log(System.Logger.Level.DEBUG, "the JVM has not listed its classes", unsupported);
+      }
+    }
+  }
+
+  private void create(Path archive, List<String> classes) {
+    Path work = archive.resolveSibling(UUID.randomUUID().toString());
+    try {
+      try {
+        Files.write(
+            Files.createDirectory(work).resolve("list"), classes, StandardCharsets.ISO_8859_1);
+        dump(work);
+        // Windows could not delete the read-only file that the JVM writes.
+        work.resolve(ARCHIVE).toFile().setWritable(true);
+        try (var file = FileChannel.open(work.resolve(ARCHIVE), StandardOpenOption.WRITE)) {
+          // A JVM can crash on an archive that a power loss has damaged.
+          file.force(true);
+        }
+        Files.move(work.resolve(ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Folders.delete(work);
+      }
+    } catch (IOException | UncheckedIOException | InterruptedException failure) {
+      LOG.log(System.Logger.Level.DEBUG, "cannot create " + archive, failure);
+    }
+  }
+
+  private void dump(Path work) throws IOException, InterruptedException {
+    var command = new ArrayList<>(List.of(HelperJvm.JAVA));
+    command.addAll(program.flags());
+    command.addAll(
+        List.of(
+            "-Xshare:dump", "-XX:SharedClassListFile=list", "-XX:SharedArchiveFile=" + ARCHIVE));
+    command.addAll(leadingJars().isEmpty() ? List.of() : ClassPathWords.of(leadingJars()));
+    var builder =
+        new ProcessBuilder(command)
+            .directory(work.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> VARIABLES.contains(name) || name.equals("CLASSPATH"));
+    Process process = builder.start();
+    ReaperHandle.shared().watch(process.toHandle());
+    try {
+      if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+        throw new IOException("java -Xshare:dump has failed");
+      }
+    } finally {
+      process.destroyForcibly();
+      ReaperHandle.shared().forget(process.toHandle());
+    }
+  }
+
+  @Override
+  public void ended(Path data) {
+    Optional.ofNullable(lists.remove(data)).ifPresent(list -> list.toFile().delete());
+  }
+
+  @Override
+  public void closed() {
+    for (Thread creation = creations.poll(); creation != null; creation = creations.poll()) {
+      Thread own = creation;
+      Waiting.uninterruptibly(
+          CLOSING.toNanos(),
+          (time, unit) -> {
+            unit.timedJoin(own, time);
+            return !own.isAlive();
+          });
+      own.interrupt();
+    }
+  }
+}
