@@ -1,9 +1,9 @@
 package dev.ordeal.results;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
-import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.SessionFolders;
@@ -109,10 +109,13 @@ public final class StoredExperiments {
         .findFirst();
   }
 
-  /** Returns the result of one experiment, with its witnesses and commands. */
-  public String text(ExperimentRow row) {
-    return ExperimentText.of(
-        view(StoredRun.open(directory).info(), judge(), conclusion(directory)), row);
+  /** Returns a result with its witnesses and commands, if the stored files support it. */
+  public Optional<String> text(ExperimentResult result) {
+    ExperimentRun run = view(StoredRun.open(directory).info(), judge(), conclusion(directory));
+    return run.judge().rows().stream()
+        .filter(row -> row.name().equals(result.name()) && row.status() == result.status())
+        .findFirst()
+        .map(row -> ExperimentText.of(run, row));
   }
 
   /** Writes the reports of the run and of its sessions. */

@@ -2,11 +2,13 @@ package dev.ordeal.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,19 @@ class BuildTest {
   void maven_runs_the_method_of_a_class() throws IOException {
     write("pom.xml", "<project/>");
     assertThat(again(root, TEST)).isEqualTo("mvn test -Dtest=BuildTest#fails -Dordeal.seed=7");
+  }
+
+  @Test
+  void the_name_of_an_experiment_stays_one_argument_in_every_shell() {
+    var only = Map.of("ordeal.experiment", "app->pay: reset at GET /a (2)");
+    assertThat(new MavenBuild("mvn", "", Optional.empty(), ShellSyntax.POSIX).again(TEST, only))
+        .endsWith(" -Dordeal.experiment='app->pay: reset at GET /a (2)'");
+    assertThat(new MavenBuild("mvn", "", Optional.empty(), ShellSyntax.WINDOWS).again(TEST, only))
+        .endsWith(" \"-Dordeal.experiment=app->pay: reset at GET /a (2)\"");
+    assertThat(new GradleBuild("gradle", "", "test", ShellSyntax.POSIX).again(TEST, only))
+        .startsWith("ORDEAL_EXPERIMENT='app->pay: reset at GET /a (2)' gradle ");
+    assertThat(new GradleBuild("gradle", "", "test", ShellSyntax.WINDOWS).again(TEST, only))
+        .startsWith("cmd /c \"set ORDEAL_EXPERIMENT=app-^>pay: reset at GET /a (2)&& gradle ");
   }
 
   @Test

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -110,6 +112,12 @@ final class TestSession implements Trial.Observer {
           .filter(run -> !run.isAsserted())
           .filter(run -> thrown.isEmpty() || run.outcome() == Outcome.INVALID)
           .forEach(Run::assertValid);
+      if (AnnotationSupport.isAnnotated(context.getTestMethod(), TestFactory.class)) {
+        // The failure of a dynamic test is not one of its factory.
+        fresh.stream()
+            .filter(run -> run.outcome() != Outcome.VALID)
+            .forEach(run -> AttachedPage.publish(context, run));
+      }
     } catch (AssertionError forgotten) {
       fresh.forEach(run -> AttachedPage.publish(context, run));
       throw forgotten;

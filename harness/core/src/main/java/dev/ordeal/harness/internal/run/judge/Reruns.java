@@ -63,6 +63,17 @@ public final class Reruns {
     }
   }
 
+  /**
+   * Notes that the current test is a factory, which succeeds although a test that it creates will
+   * fail.
+   */
+  public static void noteFailure(String message) {
+    Attempt attempt = CURRENT.get();
+    if (attempt != null && attempt.isFinal) {
+      attempt.failures.putIfAbsent(attempt.test, message);
+    }
+  }
+
   /** Throws an {@code AssertionError} if the current test has failed in a way that is final. */
   public static void requireAllowed() {
     Attempt attempt = CURRENT.get();
