@@ -14,7 +14,6 @@ import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.history.Op;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +80,10 @@ class CrashFirstStartTest {
 
     var anomalies = run.assertAnomaly("failed-restart").verdict().anomalies();
     assertThat(anomalies.get(anomalies.size() - 1).because()).contains("in its first start");
-    assertThat(run.history()).anyMatch(op -> op.type() == Op.Type.INVOKE && !op.isNemesis());
+    assertThat(run.experiments())
+        .filteredOn(one -> !one.anomalies().isEmpty())
+        .anyMatch(one -> one.name().startsWith("app: kill during the first start"));
+    assertThat(run.verdict().evidence().operations()).isNotEmpty();
   }
 
   @Test

@@ -4,8 +4,12 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Cluster;
@@ -48,52 +52,53 @@ class StackPlanTest {
     return run(plan, seconds, cluster -> cluster);
   }
 
-  private static List<String> steps(Run run, String field) {
-    return Rehearsal.ops(run).stream()
-        .filter(op -> op.f().equals("step"))
-        .map(op -> String.valueOf(((Map<?, ?>) op.value()).get(field)))
-        .toList();
+  private static List<String> names(Run run) {
+    return Events.all(run.history(), RunEvent.Step.class).map(one -> one.event().name()).toList();
   }
 
   @Test
-  void every_link_and_service_meets_its_faults_and_silence_comes_last() throws IOException {
-    Run run = run("everything", 400);
+  void every_link_and_service_meets_each_of_its_faults_once() throws IOException {
+    Run run = run("everything", 2000);
+
     run.assertValid();
-    List<String> names = steps(run, "name");
     for (String link : List.of("app->db", "app->cache", "app->pay")) {
-      for (String what : List.of("lost responses", "flapping", "long outage", "long stall")) {
-        assertThat(names).contains(what + " of " + link);
+      for (String what :
+          List.of(
+              "lose responses at random",
+              "silence the open connections",
+              "refuse connections for 65 s",
+              "drop all data for 65 s")) {
+        assertThat(names(run)).contains(link + ": " + what);
       }
     }
-    assertThat(names)
-        .containsSequence("crash of db", "crash of cache", "HTTP errors of app->pay")
-        .contains("graceful restart of db", "deployment of app", "pause of app")
-        .doesNotContain("crash of pay")
-        .endsWith("silence of app->db", "silence of app->cache", "silence of app->pay");
-    assertThat(run.text()).doesNotContain("did not fit");
-    assertThat(run.history().time(run.history().size() - 1))
-        .isBetween(ofSeconds(360).toNanos(), ofSeconds(401).toNanos());
+    assertThat(names(run))
+        .doesNotHaveDuplicates()
+        .contains(
+            "db: kill",
+            "db: stop gracefully",
+            "app->pay: return errors at random",
+            "app: kill n1",
+            "app: pause n2")
+        .doesNotContain("pay: kill");
   }
 
   @Test
-  void each_step_is_checked_and_has_a_plan_that_repeats_it() throws IOException {
+  void each_experiment_is_checked() throws IOException {
     Run run = run("everything", 400);
     var marks = Set.of("step", "recovery-check", "recovered");
     var order = Rehearsal.ops(run).stream().map(Op::f).filter(marks::contains).toList();
     assertThat(String.join(" ", order).replace("step recovery-check recovered", "").strip())
-        .isEqualTo("recovery-check recovered");
-    assertThat(steps(run, "plan"))
-        .contains("kill db, once for 1 s after 500 ms")
-        .allMatch(text -> Plan.parse(text).text().equals(text));
+        .matches("(recovery-check recovered ?)+");
   }
 
   /** The checks of this workload only see that operations succeed. */
   @Test
   void no_restart_of_the_application_follows_a_fault_of_its_dependencies() throws IOException {
-    List<String> names = steps(run("everything", 400), "name");
-    assertThat(names.subList(names.indexOf("crash of db"), names.size()))
-        .noneMatch(name -> name.matches("(.*crash.*|deployment|power loss) of app"));
-    assertThat(names.get(0)).isEqualTo("lost responses of app->db");
+    List<String> names = names(run("everything", 400));
+
+    assertThat(names.get(0)).isEqualTo("app: kill n1");
+    assertThat(names.subList(names.indexOf("db: kill"), names.size()))
+        .noneMatch(name -> name.matches("app: (kill|stop|deploy|lose power|restart).*"));
   }
 
   /** A generator that lets its workload's final phase serve as a check. */
@@ -123,7 +128,7 @@ class StackPlanTest {
               .time(ofSeconds(60))
               .on(SimulatedServices.of(testbed, ofSeconds(3)), directory)
               .run();
-      assertThat(steps(run, "name")).startsWith("crash of db", "crash of cache");
+      assertThat(names(run)).startsWith("app->db: lose responses at random");
     }
   }
 
@@ -131,20 +136,33 @@ class StackPlanTest {
   void a_short_trial_lists_what_did_not_fit() throws IOException {
     Run run = run("everything", 60);
     run.assertValid();
+    assertThat(run.experiments())
+        .filteredOn(one -> one.name().endsWith("for 65 s"))
+        .isNotEmpty()
+        .allMatch(
+            one ->
+                one.status() == ExperimentResult.Status.NOT_RUN && one.detail().contains("time"));
+  }
+
+  @Test
+  void a_very_short_trial_tests_each_link_and_service_once() throws IOException {
+    assertThat(names(run("everything", 1).assertValid()))
+        .map(name -> name.replaceAll(":.*", ""))
+        .containsExactlyInAnyOrder("app", "db", "cache", "app->db", "app->cache", "app->pay");
+  }
+
+  @Test
+  void within_a_phase_the_list_ends_in_time() throws IOException {
+    Run run = run("phases [calm 2 s] [storm 100 s: everything]", 110);
+
+    run.assertValid();
     assertThat(run.verdict().evidence().notes())
-        .anyMatch(note -> note.matches(".*did not fit.*long outage of app->db.*"));
+        .anyMatch(note -> note.matches(".*did not fit.*for 65 s.*"));
   }
 
   @Test
-  void a_trial_that_ends_before_the_plan_is_inconclusive() throws IOException {
-    assertThat(run("everything", 5).verdict().evidence().causes())
-        .extracting(Gap::cause)
-        .contains(Gap.Cause.FAULT_NOT_APPLIED);
-  }
-
-  @Test
-  void a_trial_in_which_a_link_met_no_fault_is_inconclusive() throws IOException {
-    assertThat(run("everything", 20).verdict().evidence().causes())
+  void a_phase_in_which_a_link_met_no_fault_is_inconclusive() throws IOException {
+    assertThat(run("phases [storm 20 s: everything]", 25).verdict().evidence().causes())
         .extracting(Gap::cause)
         .contains(Gap.Cause.FAULT_NOT_APPLIED);
   }
@@ -154,17 +172,20 @@ class StackPlanTest {
   void exclusions_match_by_kind_and_target() throws IOException {
     Run run = run("everything exempting cache but kill db, silence app->pay", 400);
     run.assertValid();
-    assertThat(steps(run, "plan"))
+    assertThat(Rehearsal.ops(run).stream().map(op -> EventCodec.id(op).text()))
         .anyMatch(text -> text.startsWith("stop db"))
         .anyMatch(text -> text.startsWith("silence app->db"))
         .noneMatch(text -> text.matches(".*(kill (db|n3)|silence app->pay|cache|n4).*"));
   }
 
   @Test
-  void a_link_without_traffic_is_tried_again_and_then_reported() throws IOException {
+  void a_link_without_traffic_gets_one_experiment_and_is_reported() throws IOException {
     var silent = Optional.of(new DirectTraffic(Set.of(), false));
     Run run = run("everything", 400, all -> new Lacking(all, Map.of(Traffic.class, silent)));
-    assertThat(steps(run, "name")).containsSequence("flapping of app->db", "flapping of app->db");
+    assertThat(run.experiments())
+        .filteredOn(one -> one.name().startsWith("app->db"))
+        .extracting(ExperimentResult::status)
+        .containsExactly(ExperimentResult.Status.INCONCLUSIVE);
     assertThat(run.verdict().evidence().causes())
         .extracting(Gap::code)
         .contains("link-untested:app->db");

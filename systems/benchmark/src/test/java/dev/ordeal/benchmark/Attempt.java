@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One run of a case.
@@ -89,19 +88,17 @@ record Attempt(Case bug, Variant variant, String plan, Duration time, long seed)
     try (var fixture = new Fixture()) {
       var actions = Actions.of("do", (http, id) -> http.post("/do/" + id)).rate(ACTIONS_PER_SECOND);
       var stack = stack(fixture);
-      // A failed first start has no load, so its whole run counts.
-      var loadBegan = new AtomicLong(System.nanoTime());
+      long began = System.nanoTime();
       var trial =
           Trial.named(bug.name + "." + variant)
               .on(stack)
               .workload(bug.invariants.apply(fixture, actions))
-              .setup(nodes -> loadBegan.set(System.nanoTime()))
               .setup(nodes -> started.run())
               .seed(seed)
               .store(store)
               .quiet();
       Run run = configured(trial).run();
-      return result(run, (System.nanoTime() - loadBegan.get()) / 1e9);
+      return result(run, (System.nanoTime() - began) / 1e9);
     } catch (RuntimeException | AssertionError failure) {
       System.err.println(key() + ": " + failure);
       var outcome =

@@ -1,9 +1,9 @@
 package dev.ordeal.systems.links;
 
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -18,16 +18,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("ci")
 class DefaultPlanTest {
   @Test
-  void the_trial_ends_at_the_step_that_loses_an_effect_and_names_it(Trial trial) {
+  void a_trial_with_a_time_names_the_experiment_that_loses_an_effect(Trial trial) {
     Run run =
         Forwarders.trial(trial, Trait.LOSSY)
             .faults(Plan.everything())
-            .time(ofMinutes(5))
+            .time(ofSeconds(5))
             .recovery(ofSeconds(8))
             .run();
     run.assertAnomaly("lost-effect");
-    assertThat(run.history().stream().filter(op -> op.f().equals("agenda"))).hasSize(2);
-    assertThat(run.text())
-        .containsPattern("(culprit|suspect): +(lost responses|crash 1|flapping) ");
+    assertThat(run.experiments())
+        .filteredOn(one -> !one.anomalies().isEmpty())
+        .extracting(ExperimentResult::name)
+        .contains("app->ledger: reset the connection before any request");
+    assertThat(run.history()).contains(run.verdict().anomalies().get(0).breaks());
+    assertThat(run.directory().resolve("app.log")).exists();
   }
 }

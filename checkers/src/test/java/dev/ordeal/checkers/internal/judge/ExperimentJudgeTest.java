@@ -1,0 +1,205 @@
+package dev.ordeal.checkers.internal.judge;
+
+import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
+import static dev.ordeal.checkers.internal.experiments.ExperimentLog.SEQUENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.experiments.Acceptance;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
+import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The list has the experiments a and b. Each attempt of a session spans ten positions. */
+class ExperimentJudgeTest {
+  private final List<Session> sessions = new ArrayList<>();
+  private final Map<Integer, Verdict> verdicts = new HashMap<>();
+  private final List<Acceptance> acceptances = new ArrayList<>();
+
+  private void session(Verdict verdict, String... experiments) {
+    var attempts = new ArrayList<Attempt>();
+    for (int i = 0; i <= experiments.length; i++) {
+      Ending ending =
+          i == experiments.length && !verdict.anomalies().isEmpty()
+              ? Ending.UNFINISHED
+              : Ending.CHECKED;
+      attempts.add(
+          new Attempt(
+              i == 0 ? BASELINE : experiments[i - 1],
+              10 * i,
+              Duration.ZERO,
+              Duration.ZERO,
+              ending,
+              "",
+              List.of()));
+    }
+    sessions.add(new Session(sessions.size() + 1, attempts, ""));
+    verdicts.put(sessions.size(), verdict);
+  }
+
+  private static Verdict found(int action, int observation, String... symptoms) {
+    return Verdict.of(
+        Stream.of(symptoms)
+            .map(Symptom::parse)
+            .map(
+                one ->
+                    Anomaly.of(
+                        one.anomaly(),
+                        "",
+                        new Op(action, 0, 0, Op.Type.OK, "order", 1L, null),
+                        new Op(
+                            observation,
+                            0,
+                            0,
+                            Op.Type.OK,
+                            "observe:" + one.observer(),
+                            List.of(),
+                            null)))
+            .toList());
+  }
+
+  private void accept(String experiment, String symptom) {
+    acceptances.add(new Acceptance(new NamePattern(experiment), Symptom.parse(symptom), "known"));
+  }
+
+  private ExperimentJudge judge() {
+    var entries =
+        Stream.of(BASELINE, "a", "b")
+            .map(name -> new Entry(name, "link " + name, "", Optional.empty()));
+    return new ExperimentJudge(
+        new ExperimentLog(entries.toList(), sessions, acceptances, List.of(), Optional.empty(), ""),
+        verdicts);
+  }
+
+  private List<String> names(Status status) {
+    return judge().rows().stream()
+        .filter(row -> row.status() == status)
+        .map(ExperimentRow::name)
+        .toList();
+  }
+
+  private Validity outcome() {
+    return VerdictPolicy.outcome(judge().verdict());
+  }
+
+  @Test
+  void a_witness_within_one_experiment_blames_it_at_once() {
+    session(found(21, 25, "lost-effect"), "a", "b");
+
+    assertThat(names(Status.FAILED)).containsExactly("b");
+    assertThat(judge().unresolved()).isEmpty();
+  }
+
+  @Test
+  void a_late_duplicate_is_blamed_on_the_experiment_of_its_action() {
+    session(found(11, 25, "repeated-effect"), "a", "b");
+    assertThat(judge().unresolved()).containsExactly("b");
+    assertThat(names(Status.FAILED)).doesNotContain("b");
+
+    session(Verdict.valid(), "b");
+    assertThat(names(Status.FAILED)).containsExactly("a");
+    assertThat(names(Status.PASSED)).contains("b");
+  }
+
+  @Test
+  void a_loss_of_older_data_is_blamed_on_the_experiment_that_repeats_it() {
+    session(found(11, 25, "lost-effect"), "a", "b");
+    session(found(1, 15, "lost-effect"), "b");
+
+    assertThat(names(Status.FAILED)).containsExactly("b");
+  }
+
+  @Test
+  void a_stall_that_no_experiment_repeats_still_fails_the_run() {
+    session(found(21, 25, "stalled-effect"), "a", "b");
+    session(Verdict.valid(), "b");
+
+    assertThat(names(Status.FAILED)).containsExactly(SEQUENCE);
+    assertThat(outcome()).isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void an_anomaly_of_the_baseline_is_blamed_on_no_fault() {
+    session(found(1, 5, "repeated-effect"));
+    session(found(11, 15, "repeated-effect"), "a");
+    session(found(11, 15, "repeated-effect", "lost-effect"), "b");
+
+    assertThat(names(Status.FAILED)).containsExactly(BASELINE, "b");
+    assertThat(names(Status.INCONCLUSIVE)).containsExactly("a");
+  }
+
+  @Test
+  void an_acceptance_covers_only_its_experiment_and_symptom() {
+    accept("a", "lost-effect in mails");
+    accept("b", "stalled-effect");
+    session(found(11, 15, "lost-effect in mails"), "a");
+    session(Verdict.valid(), "b");
+    assertThat(outcome()).isEqualTo(Validity.VALID);
+    assertThat(acceptances)
+        .map(judge()::use)
+        .containsExactly(ExperimentJudge.Use.OCCURRED, ExperimentJudge.Use.NO_LONGER_OCCURS);
+
+    session(found(11, 15, "lost-effect in mails", "lost-effect in charges"), "a");
+    session(found(11, 15, "stalled-effect", "lost-effect in mails"), "b");
+    assertThat(names(Status.FAILED)).containsExactly("a", "b");
+    assertThat(judge().verdict().counts()).containsOnlyKeys("lost-effect");
+  }
+
+  @Test
+  void an_accepted_stall_with_unchecked_data_is_inconclusive() {
+    accept("*", "stalled-effect");
+    session(Verdict.valid(), "a");
+    session(
+        found(11, 15, "stalled-effect")
+            .withEvidence(Evidence.missing(Cause.STILL_RECOVERING, "", "Stuck.")),
+        "b");
+
+    assertThat(names(Status.INCONCLUSIVE)).containsExactly("b");
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void a_list_is_valid_only_if_each_experiment_and_session_has_ended() {
+    session(Verdict.valid(), "a");
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+
+    session(Verdict.valid(), "b");
+    assertThat(outcome()).isEqualTo(Validity.VALID);
+
+    verdicts.remove(2);
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+    assertThat(names(Status.PASSED)).contains("b");
+  }
+
+  @Test
+  void another_session_can_exercise_a_check_but_cannot_refute_a_bypass() {
+    session(Verdict.unknown(Cause.NOTHING_TO_CHECK, "repeats", "None."), "a");
+    session(Verdict.valid(), "b");
+    assertThat(outcome()).isEqualTo(Validity.VALID);
+
+    session(
+        Verdict.valid().withEvidence(Evidence.missing(Cause.LINK_BYPASSED, "link b", "Direct.")),
+        "b");
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+    assertThat(names(Status.INCONCLUSIVE)).containsExactly("b");
+  }
+}

@@ -1,0 +1,133 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
+import dev.ordeal.checkers.internal.experiments.Shard;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DispatcherTest {
+  private record Planned(
+      String target,
+      String kind,
+      String form,
+      Duration length,
+      boolean isDiscovered,
+      boolean restartsApplication)
+      implements Experiment {
+    Planned(String target, String kind, int seconds) {
+      this(target, kind, kind, ofSeconds(seconds), false, kind.equals("kill"));
+    }
+
+    @Override
+    public String name() {
+      return kind + length.toSeconds();
+    }
+  }
+
+  private static final List<Planned> LIST =
+      List.of(
+          new Planned("link", "cut", 1),
+          new Planned("link", "cut", 65),
+          new Planned("link", "cut", 66),
+          new Planned("link", "cut", 2),
+          new Planned("link", "slow", 9),
+          new Planned("app", "kill", 1),
+          new Planned("app", "kill", 2));
+
+  private static Dispatcher dispatcher(
+      ExperimentOptions options, Optional<Shard> shard, Optional<Duration> cap) {
+    var dispatcher =
+        new Dispatcher(options, new Selection(Optional.empty(), shard, options.exclusions()), cap);
+    dispatcher.offer(LIST);
+    return dispatcher;
+  }
+
+  private static Dispatcher capped(int seconds) {
+    return dispatcher(ExperimentOptions.DEFAULT, Optional.empty(), Optional.of(ofSeconds(seconds)));
+  }
+
+  private static List<String> session(Dispatcher dispatcher, boolean mayHide) {
+    var taken = new ArrayList<Experiment>();
+    for (Optional<Experiment> next; (next = dispatcher.take(taken, mayHide, false)).isPresent(); ) {
+      taken.add(next.get());
+      dispatcher.spend(next.get().length());
+    }
+    return taken.stream().map(Experiment::name).toList();
+  }
+
+  @Test
+  void each_kind_runs_on_each_target_before_any_repeats() {
+    assertThat(session(capped(1000), false))
+        .containsExactly("cut1", "slow9", "kill1", "cut2", "kill2", "cut65", "cut66");
+    assertThat(session(capped(5), false)).containsExactly("cut1", "slow9", "kill1");
+  }
+
+  @Test
+  void each_target_is_tested_despite_the_time_and_the_rest_has_its_reason() {
+    Dispatcher dispatcher = capped(1);
+
+    assertThat(session(dispatcher, false)).containsExactly("cut1", "kill1");
+    dispatcher.close(true);
+    assertThat(dispatcher.entries(name -> "").stream().flatMap(one -> one.omission().stream()))
+        .hasSize(5)
+        .allMatch(one -> one.reason() == Reason.TIME);
+  }
+
+  @Test
+  void a_restart_that_could_hide_damage_waits_for_a_fresh_stack() {
+    Dispatcher dispatcher = capped(30);
+
+    assertThat(session(dispatcher, true)).containsExactly("kill1", "cut1", "slow9", "cut2");
+    assertThat(session(dispatcher, true)).containsExactly("kill2");
+  }
+
+  @Test
+  void experiments_with_an_acceptance_share_no_stack_with_others() {
+    var options =
+        ExperimentOptions.DEFAULT
+            .accepting("cut*", "hung-call", "known")
+            .excluding("cut6*", "slow");
+    Dispatcher dispatcher = dispatcher(options, Optional.empty(), Optional.empty());
+
+    assertThat(session(dispatcher, false)).containsExactly("slow9", "kill1", "kill2");
+    assertThat(session(dispatcher, false)).containsExactly("cut1", "cut2");
+  }
+
+  @Test
+  void shards_run_each_experiment_once_and_share_the_long_ones() {
+    var all = new ArrayList<String>();
+    for (String shard : List.of("1/2", "2/2")) {
+      var own =
+          session(
+              dispatcher(
+                  ExperimentOptions.DEFAULT, Optional.of(Shard.parse(shard)), Optional.empty()),
+              false);
+      assertThat(own).filteredOn(name -> name.startsWith("cut6")).hasSize(1);
+      all.addAll(own);
+    }
+    assertThat(all).containsExactlyInAnyOrderElementsOf(LIST.stream().map(Planned::name).toList());
+  }
+
+  @Test
+  void an_acceptance_needs_one_anomaly_and_a_reason() {
+    var options = ExperimentOptions.DEFAULT;
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> options.accepting("*", "*", "all"))
+        .withMessageContaining("one name");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> options.accepting("*", "hung-call", " "))
+        .withMessageContaining("reason");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> options.accepting("*", "link-untested:a->b", "idle"))
+        .withMessageContaining("waive");
+  }
+}

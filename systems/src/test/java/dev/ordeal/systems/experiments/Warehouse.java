@@ -1,0 +1,125 @@
+package dev.ordeal.systems.experiments;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * An application that stores each {@code POST /ID} in the {@link Books}, and ships it in the
+ * background.
+ */
+public final class Warehouse {
+  /** Independent bugs, each of which needs another fault. */
+  enum Bug {
+    /** Repeats an order without deduplication after the status 500. */
+    RETRIES,
+    /** The worker dies if a shipment gets the status 429. */
+    WORKER_DIES,
+    /** At SIGTERM, the worker abandons its batch, but commits the offset. */
+    COMMITS_UNFINISHED,
+    /** Acknowledges an order that got the status 429. */
+    IGNORES_REJECTION
+  }
+
+  private final String books;
+  private final List<Bug> bugs;
+  private volatile boolean isStopping;
+
+  record Response(int status, List<String> lines) {}
+
+  private Warehouse(String books, List<Bug> bugs) {
+    this.books = books;
+    this.bugs = bugs;
+  }
+
+  /** Takes its port, the address of the books, and its bugs. */
+  public static void main(String[] args) throws IOException {
+    var app = new Warehouse(args[1], Stream.of(args).skip(2).map(Bug::valueOf).toList());
+    var server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0])), 0);
+    server.setExecutor(Executors.newCachedThreadPool());
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            boolean isDone =
+                exchange.getRequestMethod().equals("GET")
+                    || app.order(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(isDone ? 204 : 503, -1);
+          }
+        });
+    Runtime.getRuntime().addShutdownHook(new Thread(app::stop));
+    new Thread(app::work, "shipping").start();
+    server.start();
+  }
+
+  private boolean order(String path) {
+    int status = post("/orders" + path);
+    if (status == 500 && bugs.contains(Bug.RETRIES)) {
+      status = post("/orders" + path + "?again");
+    }
+    return status == 200 || (status == 429 && bugs.contains(Bug.IGNORES_REJECTION));
+  }
+
+  private void stop() {
+    isStopping = true;
+    ship(List.of());
+  }
+
+  private void work() {
+    while (!isStopping) {
+      ship(call("GET", books, "/queue").lines());
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    }
+  }
+
+  /** The lock makes a shutdown wait for the batch. */
+  private synchronized void ship(List<String> batch) {
+    for (String id : batch) {
+      int status =
+          isStopping && bugs.contains(Bug.COMMITS_UNFINISHED) ? 200 : post("/shipments/" + id);
+      if (status == 429 && bugs.contains(Bug.WORKER_DIES)) {
+        throw new IllegalStateException("too many requests");
+      } else if (status != 200) {
+        return;
+      }
+    }
+    if (!batch.isEmpty()) {
+      post("/offsets/" + batch.get(batch.size() - 1));
+    }
+  }
+
+  private int post(String path) {
+    return call("POST", books, path).status();
+  }
+
+  /** Returns the status 0 if there was no response. */
+  static Response call(String method, String address, String path) {
+    try {
+      var http =
+          (HttpURLConnection) URI.create("http://" + address + path).toURL().openConnection();
+      http.setRequestMethod(method);
+      http.setConnectTimeout(4_000);
+      http.setReadTimeout(4_000);
+      if (http.getResponseCode() != 200) {
+        return new Response(http.getResponseCode(), List.of());
+      }
+      try (var body = http.getInputStream()) {
+        return new Response(200, new String(body.readAllBytes(), UTF_8).lines().toList());
+      }
+    } catch (IOException failure) {
+      return new Response(0, List.of());
+    }
+  }
+}
