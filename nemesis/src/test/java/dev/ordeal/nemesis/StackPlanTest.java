@@ -1,31 +1,22 @@
 package dev.ordeal.nemesis;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
-import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
-import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.generator.Generators;
-import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,37 +90,6 @@ class StackPlanTest {
     assertThat(names.get(0)).isEqualTo("app: kill n1");
     assertThat(names.subList(names.indexOf("db: kill"), names.size()))
         .noneMatch(name -> name.matches("app: (kill|stop|deploy|lose power|restart).*"));
-  }
-
-  /** A generator that lets its workload's final phase serve as a check. */
-  private record Repeatable(Generator all) implements Resumable {
-    @Override
-    public Next next(Context context) {
-      return all.next(context);
-    }
-  }
-
-  @Test
-  void with_complete_checks_the_most_productive_step_comes_first() throws IOException {
-    var workload =
-        new Workload(
-            "idle",
-            node -> op -> op.ok(),
-            new Repeatable(Generators.invoke("idle").repeat().stagger(ofMillis(20))),
-            new Repeatable(Generators.eachProcess(Generators.invoke("idle"))),
-            "none",
-            history -> Verdict.valid());
-    try (var testbed = new Testbed(folder.resolve("world"))) {
-      var directory = RunStore.at(folder).withoutReports().create("plan", Instant.now());
-      Run run =
-          Rehearsal.in(folder)
-              .trial(Plan.everything())
-              .workload(workload)
-              .time(ofSeconds(60))
-              .on(SimulatedServices.of(testbed, ofSeconds(3)), directory)
-              .run();
-      assertThat(names(run)).startsWith("app->db: lose responses at random");
-    }
   }
 
   @Test

@@ -4,6 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.ExperimentResult;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -30,6 +32,9 @@ class DefaultPlanTest {
         .filteredOn(one -> !one.anomalies().isEmpty())
         .extracting(ExperimentResult::name)
         .contains("app->ledger: reset the connection before any request");
+    assertThat(
+            Events.all(run.history(), RunEvent.Step.class).findFirst().orElseThrow().event().name())
+        .startsWith("app->ledger: lose the response");
     assertThat(run.history()).contains(run.verdict().anomalies().get(0).breaks());
     assertThat(run.directory().resolve("app.log")).exists();
   }

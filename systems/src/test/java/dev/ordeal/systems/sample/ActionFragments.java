@@ -2,7 +2,6 @@ package dev.ordeal.systems.sample;
 
 import static dev.ordeal.workloads.Effect.atLeastOnce;
 import static dev.ordeal.workloads.Effect.exactlyOnce;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
@@ -11,6 +10,7 @@ import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.HttpJson;
@@ -18,6 +18,9 @@ import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** Holds the code fragments of the manual's page on business invariants, so that they compile. */
 final class ActionFragments {
@@ -48,14 +51,20 @@ final class ActionFragments {
                 exactlyOnce(stub::charges), exactlyOnce(sql.ids("select id from shipments"))));
   }
 
-  static void defaultPlan(Trial trial, Stack stack, Actions orders) {
-    trial
-        .on(stack)
-        .workload(orders)
-        .faults(Plan.everything())
-        .time(ofMinutes(5))
-        .run()
-        .assertValid();
+  abstract static class DefaultPlan {
+    Stack stack;
+    Actions orders;
+
+    @TestFactory
+    Stream<DynamicTest> survives_faults(Trial trial) {
+      return Experiments.of(trial.on(stack).workload(orders));
+    }
+  }
+
+  static Trial accepting(Trial trial) {
+    return trial
+        .accept("app->db: silence *", "hung-call", "SHOP-17: no socket timeout yet")
+        .exclude("* for 65 s", "the nightly build runs these");
   }
 
   static Trial firstStart(Trial trial) {

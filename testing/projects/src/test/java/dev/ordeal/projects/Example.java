@@ -105,6 +105,8 @@ record Example(Path folder, BuildTool tool) {
             "-o",
             "-Dmaven.repo.local=" + TARGET.resolve("repository"),
             "-Daether.enhancedLocalRepository.trackingFilename=ignored",
+            // Wine starts processes too slowly for several stacks at once.
+            "-Dordeal.copies=1",
             "test");
     assertPass("Test", command, tool.reports(folder), Map.of());
     return Files.readString(folder.resolve("build.log"));

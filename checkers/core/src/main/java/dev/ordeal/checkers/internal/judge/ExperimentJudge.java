@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -313,8 +314,14 @@ public final class ExperimentJudge {
    * the statistics are those of the {@link #leadingSession}.
    */
   public Verdict verdict() {
-    var findings = new LinkedHashSet<Finding>();
-    evidence.all().forEach(session -> findings.addAll(evidence.findings(session)));
+    var codes = new HashSet<String>();
+    var findings = new ArrayList<Finding>();
+    for (Session session : log.sessions()) {
+      boolean isViolated = violations(session).findAny().isPresent();
+      verdict(session).map(evidence::findings).orElse(List.of()).stream()
+          .filter(one -> !(isViolated && one.gap().isOfRecovery()) && codes.add(one.gap().code()))
+          .forEach(findings::add);
+    }
     List<Anomaly> violations = violations();
     if (violations.isEmpty() && findings.isEmpty()) {
       incompleteness().ifPresent(gap -> findings.add(new Finding(gap, false)));

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Status;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,6 +77,12 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
     all.stream()
         .flatMap(session -> session.evidence().obligations().stream())
         .filter(one -> one.status() != Status.UNMET)
+        // The list itself shows which faults did not run.
+        .filter(
+            one ->
+                one.status() != Status.NOT_APPLICABLE
+                    || one.kind() != Obligation.Kind.FAULT
+                    || !FaultTraits.kinds().contains(one.subject()))
         .forEach(one -> table.merge(one.name(), one, BinaryOperator.maxBy(order)));
     return List.copyOf(table.values());
   }

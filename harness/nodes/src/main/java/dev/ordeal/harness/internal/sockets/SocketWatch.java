@@ -34,6 +34,12 @@ public final class SocketWatch implements LinkMonitor {
   /** The pause after a sample, as a multiple of the time that the sample took. */
   private static final int PAUSE_PER_SAMPLE = 30;
 
+  /**
+   * The shorter pause before a sample that a fault requests, because faults may come in quick
+   * succession.
+   */
+  private static final int LEAST_PAUSE_PER_SAMPLE = 8;
+
   private final ProxiedLinks links;
   private final Strays strays;
   private final TestCalls calls;
@@ -126,16 +132,19 @@ public final class SocketWatch implements LinkMonitor {
     long start = System.nanoTime();
     try {
       long next = start + SHORTEST_PAUSE;
+      long earliest = start;
       while (!closed.await(Strays.PAUSE, TimeUnit.NANOSECONDS)) {
         if (strays.isDue()) {
           strays.poll();
         }
         long before = System.nanoTime();
-        if (!isSampleDue.getAndSet(false) && before - next < 0) {
+        if (before - next < 0 && (before - earliest < 0 || !isSampleDue.get())) {
           continue;
         }
+        isSampleDue.set(false);
         sample();
         long now = System.nanoTime();
+        earliest = now + Math.min(SHORTEST_PAUSE, LEAST_PAUSE_PER_SAMPLE * (now - before));
         // The first pauses are short however slow the samples are, because the run may be short.
         long pause = Math.min(PAUSE_PER_SAMPLE * (now - before), (now - start) / 2);
         next = now + Math.max(SHORTEST_PAUSE, Math.min(LONGEST_PAUSE, pause));

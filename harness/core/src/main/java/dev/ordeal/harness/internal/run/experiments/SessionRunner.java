@@ -20,6 +20,7 @@ import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.ExperimentFolder;
+import dev.ordeal.results.RunFolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
             .crash()
             .map(Experiment::name)
             .orElse(number == 1 ? "starting the stack" : "starting a fresh stack"));
-    try (deadThreads) {
+    try {
       TrialSettings own = shared.settings.ofSession(folder.session(number));
       result =
           Optional.of(
@@ -99,7 +100,9 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
         .report()
         .filter(report -> assignment.crash().isPresent() && report.crashes().isEmpty())
         .ifPresent(report -> attempts.skip(report.omission()));
-    deadThreads.follow(start.cluster());
+    deadThreads.follow(
+        start.cluster(),
+        shared.settings.folder().map(RunFolder::logs).orElseGet(() -> site.get().logs()));
     show(attempts.last().experiment());
     var withQueue =
         new ForwardingCluster(start.cluster()) {
