@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The experiments that are still due, and their order. Each kind of fault comes once on each target
- * before any repeats. Then each form comes once, then its other events, and last the long faults.
- * Not thread-safe.
+ * before any repeats. The faults that end with their event follow, then each other form once, then
+ * its other events, and last the long faults. Not thread-safe.
  */
 public final class ExperimentBacklog {
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -31,6 +31,7 @@ public final class ExperimentBacklog {
   /** The parts of the list, in order. */
   public enum Round {
     KINDS,
+    INSTANT,
     FORMS,
     EVENTS,
     LONG
@@ -48,7 +49,11 @@ public final class ExperimentBacklog {
     }
     boolean isNewKind = groups.add(List.of(one.target(), one.kind()));
     boolean isNewForm = groups.add(List.of(one.target(), one.kind(), one.form()));
-    Round early = isNewKind ? Round.KINDS : isNewForm ? Round.FORMS : Round.EVENTS;
+    Round repeat =
+        one.length().isZero() && !one.restartsApplication()
+            ? Round.INSTANT
+            : isNewForm ? Round.FORMS : Round.EVENTS;
+    Round early = isNewKind ? Round.KINDS : repeat;
     rounds.put(one.name(), one.length().compareTo(LONG) >= 0 ? Round.LONG : early);
     return true;
   }
