@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Declares one bug: its report, the releases to run, the application, and how to recognise it. */
 public final class Case {
   /** The anomalies of an application that has stopped working. */
-  public static final Set<String> STUCK = Set.of("no-progress", "stalled-effect");
+  public static final Set<String> STUCK = Set.of("no-progress", "stalled-effect", "hung-call");
 
   /** The anomalies of effects that do not arrive, whether or not later ones do. */
   public static final Set<String> MISSING =

@@ -84,7 +84,7 @@ class HttpDependenciesTrial {
               .recovery(ofSeconds(50))
               .run();
 
-      finding(run, "connections-hung:app->pay");
+      assertThat(run.verdict().counts()).containsOnlyKeys("hung-call");
     }
   }
 

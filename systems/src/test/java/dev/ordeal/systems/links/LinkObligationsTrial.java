@@ -133,7 +133,7 @@ class LinkObligationsTrial {
   }
 
   @Test
-  void a_pool_in_which_some_connections_hang_is_inconclusive(Trial trial) {
+  void a_wait_in_an_unknown_protocol_is_inconclusive(Trial trial) {
     Run run =
         Forwarders.trial(trial, Trait.NO_TIMEOUT)
             .faults(Plan.parse("silence app->ledger, once for 1 s after 1 s"))

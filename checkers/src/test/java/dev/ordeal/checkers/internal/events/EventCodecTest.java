@@ -15,6 +15,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.Request;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
@@ -45,6 +46,8 @@ class EventCodecTest {
           "heal",
           CheckBegun.class,
           "recovery-check",
+          Released.class,
+          "release-hangs",
           PointListing.class,
           "points",
           FirstStart.class,

@@ -20,6 +20,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.Phase;
 import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
 import dev.ordeal.checkers.internal.events.RunEvent.Skip;
@@ -65,6 +67,8 @@ record RandomEvents(SplittableRandom random) {
         new CheckBegun(flag()),
         new Recovered(id()),
         new Unrecovered(id()),
+        new Release(flag(), some(this::stall), flag()),
+        new Released(some(this::endedCall), texts()),
         list,
         new PointListing(
             list,
@@ -80,6 +84,23 @@ record RandomEvents(SplittableRandom random) {
         new FirstStart(firstStart()),
         new ReportNodes(),
         nodeReport());
+  }
+
+  private Stall stall() {
+    return new Stall(text(), text(), some(() -> random.nextInt(200)), random.nextInt(200));
+  }
+
+  private EndedCall endedCall() {
+    var call =
+        new SilencedCall(
+            text(),
+            text(),
+            text(),
+            text(),
+            any(SilencedCall.Wait.values()),
+            Duration.ofMillis(random.nextInt(9999)),
+            flag());
+    return new EndedCall(call, flag(), flag(), maybe(text()));
   }
 
   private Impact impact() {

@@ -8,6 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection that forwards nothing any more, as after a failover or a NAT timeout. The client
@@ -32,7 +33,10 @@ final class SilentConnection implements Leftover {
   private final Moment firstRequest;
   private final Runnable whenUsed;
   private boolean isUsed;
-  private boolean dropsPackets;
+
+  /** The client, once its packets are dropped. */
+  private @Nullable ClientSocket dropped;
+
   private boolean isOver;
 
   /**
@@ -72,7 +76,7 @@ final class SilentConnection implements Leftover {
     } else if (socket.owesAcknowledgement() && loop.now() < deadline) {
       loop.at(loop.now() + ACK_POLL, () -> vanish(socket, deadline));
     } else if (socket.dropPackets()) {
-      dropsPackets = true;
+      dropped = socket;
       loop.at(loop.now() + POLL, () -> watch(socket));
     }
   }
@@ -97,7 +101,7 @@ final class SilentConnection implements Leftover {
    * Returns whether the client may wait for lost data, and only a timeout of its own can end that.
    */
   boolean isUndetectable() {
-    return !dropsPackets && (isUsed || firstRequest.last().isPresent());
+    return dropped == null && (isUsed || firstRequest.last().isPresent());
   }
 
   /** Records that data of this connection was discarded. */
@@ -117,9 +121,12 @@ final class SilentConnection implements Leftover {
 
   @Override
   public Optional<Pending> pending() {
+    if (dropped != null && dropped.report().hasSent()) {
+      requested();
+    }
     return firstRequest.last().isPresent() && expected.call().mayHang()
         ? Optional.of(
-            new Pending(expected.protocol(), expected.call(), firstRequest, !dropsPackets))
+            new Pending(expected.protocol(), expected.call(), firstRequest, dropped == null))
         : Optional.empty();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.workloads.internal.RowList;
@@ -31,6 +32,10 @@ class KafkaProcessIT {
   void a_local_broker_is_behind_the_link_of_its_sender() throws Exception {
     try (var cluster = Clusters.open(stack(Service.kafka("kafka")), folder)) {
       Clusters.assertKafkaIsBehindLink(cluster, "app");
+      assertThat(cluster.capability(LinkRequests.class).orElseThrow().seen())
+          .filteredOn(one -> one.link().from().equals("app") && one.hasResponse())
+          .extracting(one -> one.name() + " " + one.role())
+          .contains("ApiVersions HANDSHAKE", "Metadata UPKEEP", "Produce COMMIT");
 
       var broker = Clusters.node(cluster, "kafka");
       assertThat(cluster.capability(Probes.class).orElseThrow().node(broker).answer())

@@ -16,6 +16,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.Phase;
 import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
 import dev.ordeal.checkers.internal.events.RunEvent.Request;
@@ -63,6 +65,8 @@ public final class EventCodec {
           Map.entry(CheckBegun.class, "recovery-check"),
           Map.entry(Recovered.class, "recovered"),
           Map.entry(Unrecovered.class, "unrecovered"),
+          Map.entry(Release.class, "release-hangs"),
+          Map.entry(Released.class, "release-hangs"),
           Map.entry(ListPoints.class, "points"),
           Map.entry(PointListing.class, "points"),
           Map.entry(ReportFirstStart.class, "first-start"),

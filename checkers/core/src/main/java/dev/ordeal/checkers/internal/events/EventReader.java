@@ -19,6 +19,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.Phase;
 import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
 import dev.ordeal.checkers.internal.events.RunEvent.Skip;
@@ -83,6 +85,7 @@ final class EventReader {
           new RunEvent.Missed(id, in.text("fault"), in.text("link"), in.text("saw"));
       case "recovered" -> new Recovered(id);
       case "unrecovered" -> new Unrecovered(id);
+      case "release-hangs" -> isResult ? released(in) : release(in);
       case "points" -> isResult && in.has("found") ? listing(in) : listPoints(in);
       case "first-start" -> in.map().isEmpty() ? new ReportFirstStart() : firstStart(in);
       case "node-report" -> isResult ? nodeReport(in) : new ReportNodes();
@@ -165,6 +168,36 @@ final class EventReader {
         in.maybeTexts("auxiliary").orElse(slow),
         in.texts("exempt"),
         in.flag("open"));
+  }
+
+  private static Release release(PlainFields in) {
+    return new Release(
+        in.flag("passed"), in.objects("stalls", EventReader::stall, "anomaly"), in.flag("restart"));
+  }
+
+  private static Stall stall(PlainFields in) {
+    var witness =
+        in.texts("witness").stream().filter(at -> at.matches("\\d{1,9}")).map(Integer::valueOf);
+    return new Stall(in.text("anomaly"), in.text("because"), witness.toList(), in.count("breaks"));
+  }
+
+  private static Released released(PlainFields in) {
+    return new Released(
+        in.objects("calls", EventReader::endedCall, "from", "to"), in.texts("restarted"));
+  }
+
+  private static EndedCall endedCall(PlainFields in) {
+    var call =
+        new SilencedCall(
+            in.text("from"),
+            in.text("to"),
+            in.text("protocol"),
+            in.text("request"),
+            in.constant("wait", SilencedCall.Wait.UNKNOWN),
+            millis(in, "age-ms"),
+            in.flag("undetectable"));
+    return new EndedCall(
+        call, in.flag("read"), in.flag("dumped"), in.maybe("thread", PlainFields::text));
   }
 
   private static ListPoints listPoints(PlainFields in) {

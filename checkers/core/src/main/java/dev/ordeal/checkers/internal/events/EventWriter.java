@@ -20,6 +20,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.Phase;
 import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.Request;
 import dev.ordeal.checkers.internal.events.RunEvent.Skip;
 import dev.ordeal.checkers.internal.events.RunEvent.Step;
@@ -89,6 +91,8 @@ final class EventWriter {
       id(recovered.id());
     } else if (event instanceof Unrecovered unrecovered) {
       id(unrecovered.id());
+    } else if (event instanceof Release release) {
+      release(release);
     } else if (event instanceof ListPoints list) {
       putIf(list.isAtStarts(), "at-starts", true).putIf(list.isLast(), "ended", true).id(list.id());
     }
@@ -102,6 +106,9 @@ final class EventWriter {
       some("healed", rows(healed.probes(), EventWriter::lateProbe)).nodeReport(healed.nodes());
     } else if (event instanceof CheckBegun begun) {
       put("down", begun.isNodeDown());
+    } else if (event instanceof Released released) {
+      put("calls", rows(released.calls(), EventWriter::endedCall))
+          .some("restarted", released.restarted());
     } else if (event instanceof PointListing listing) {
       listing(listing);
     } else if (event instanceof FirstStart start) {
@@ -146,6 +153,28 @@ final class EventWriter {
       put("omitted", end.omitted()).put("missed", end.missed()).put("untested", end.untested());
     }
     putIf(end.mayOverrun(), "open", false);
+  }
+
+  private void release(Release release) {
+    put("passed", release.hasPassed()).putIf(release.restarts(), "restart", true);
+    some("stalls", rows(release.stalls(), EventWriter::stall));
+  }
+
+  private EventWriter stall(Stall stall) {
+    return put("anomaly", stall.name())
+        .put("because", stall.because())
+        .put("witness", stall.witness().stream().map(Long::valueOf).toList())
+        .put("breaks", (long) stall.breaks());
+  }
+
+  private EventWriter endedCall(EndedCall ended) {
+    SilencedCall call = ended.call();
+    put("from", call.from()).put("to", call.to()).put("request", call.request());
+    put("age-ms", call.age().toMillis()).put("protocol", call.protocol());
+    put("wait", word(call.waiting())).putIf(call.isUndetectable(), "undetectable", true);
+    return put("read", ended.wasRead())
+        .put("dumped", ended.areThreadsKnown())
+        .maybe("thread", ended.thread());
   }
 
   private void listing(PointListing listing) {

@@ -3,11 +3,13 @@ package dev.ordeal.checkers.internal.events;
 import dev.ordeal.checkers.internal.events.RunEvent.CheckBegun;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,6 +52,7 @@ public record FinalHeal(
       // A trigger that fires just before the heal is recorded after it.
       if (history.process(at) == Op.NEMESIS
           && !EventCodec.mayHold(history.f(at), NodeReport.class)
+          && !EventCodec.mayHold(history.f(at), Release.class)
           && !EventCodec.mayHold(history.f(at), RunEvent.Hit.class)) {
         boolean heals =
             history.type(at) == Op.Type.INFO
@@ -68,13 +71,30 @@ public record FinalHeal(
         && of(history.get(history.partner(at))).isPresent();
   }
 
-  /** Returns the reports on the nodes: that of the final heal, and any later one. */
+  /**
+   * Returns the reports on the nodes: that of the final heal, and any later one. A heal that was
+   * repeated after a {@link Release} adds only its crashes.
+   */
   public static List<Events.Recorded<NodeReport>> reports(History history) {
-    return Events.positions(history, position(history).orElse(history.size()))
+    int last = position(history).orElse(history.size());
+    var reports = new ArrayList<Events.Recorded<NodeReport>>();
+    Events.all(history, RunEvent.AllHealed.class)
+        .filter(
+            one ->
+                one.op().index() < last
+                    && Events.next(history, one.op().index(), Release.class) < last)
+        .forEach(
+            one -> reports.add(new Events.Recorded<>(crashesIn(one.event().nodes()), one.op())));
+    Events.positions(history, last)
         .mapToObj(history::get)
         .filter(op -> op.type().completes())
-        .map(op -> new Events.Recorded<>(EventCodec.allHealed(op.value()).nodes(), op))
-        .toList();
+        .forEach(
+            op -> reports.add(new Events.Recorded<>(EventCodec.allHealed(op.value()).nodes(), op)));
+    return reports;
+  }
+
+  private static NodeReport crashesIn(NodeReport report) {
+    return new NodeReport(List.of(), report.crashes(), List.of(), List.of(), Optional.empty());
   }
 
   /** Returns what the final heal recorded; empty for imported histories and older runs. */

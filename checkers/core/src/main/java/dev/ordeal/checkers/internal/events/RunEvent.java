@@ -182,6 +182,18 @@ public sealed interface RunEvent {
   record Unrecovered(InjectionId id) implements Request {}
 
   /**
+   * After a check, the harness ends the connections that faults have left. Its result is a {@link
+   * Released}. The check stays the final phase, unless another one follows.
+   *
+   * @param hasPassed whether the check had passed
+   * @param restarts whether the applications are restarted too, because a stall is accepted
+   */
+  record Release(boolean hasPassed, List<Stall> stalls, boolean restarts) implements Request {}
+
+  /** The overdue calls that a {@link Release} has ended, and the nodes that it has restarted. */
+  record Released(List<EndedCall> calls, List<String> restarted) implements RunEvent {}
+
+  /**
    * A sweep requests a {@link PointListing}.
    *
    * @param isAtStarts whether only the points of starting nodes are left

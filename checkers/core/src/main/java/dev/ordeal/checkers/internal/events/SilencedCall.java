@@ -25,4 +25,9 @@ public record SilencedCall(
     /** The request may have no response, or block on purpose. */
     UNKNOWN
   }
+
+  /** Returns the link as {@code from->to}. */
+  public String link() {
+    return from + "->" + to;
+  }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.internal.finalstate;
 
 import dev.ordeal.checkers.Verdict;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,10 @@ public final class OtherNames {
   /** Returns a copy of a verdict whose statistics list the names. */
   public static Verdict add(Verdict verdict, Set<String> names) {
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
-    stats.put(STAT, List.copyOf(names));
+    var all =
+        new LinkedHashSet<Object>(stats.get(STAT) instanceof List<?> known ? known : List.of());
+    all.addAll(names);
+    stats.put(STAT, List.copyOf(all));
     return names.isEmpty() ? verdict : verdict.withStats(stats);
   }
 

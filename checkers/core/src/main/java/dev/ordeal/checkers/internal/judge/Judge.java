@@ -63,7 +63,7 @@ public final class Judge {
       Verdict found = rule.apply(facts);
       verdict = NodeAnomalies.addedTo(verdict, found.anomalies()).withEvidence(found.evidence());
     }
-    verdict = SilenceRule.appliedTo(verdict, facts, waivers);
+    verdict = HangRule.appliedTo(SilenceRule.appliedTo(verdict, facts, waivers), facts, waivers);
     if (interruption.isPresent()) {
       verdict = interrupted(verdict, interruption.get());
     }

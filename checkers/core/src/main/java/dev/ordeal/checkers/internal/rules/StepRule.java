@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.ProbeReason;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Unrecovered;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
@@ -81,7 +82,14 @@ public final class StepRule {
 
   /** Returns whether the system failed a check of its recovery, which ended the load. */
   static boolean hasEndedEarly(History history) {
-    return FinalHeal.isTentative(history, FinalHeal.position(history).orElse(-1))
+    int check =
+        Events.all(history, RunEvent.RecoveryCheck.class)
+            .mapToInt(one -> one.op().index())
+            .max()
+            .orElse(history.size());
+    return (Events.next(history, check, Release.class) < history.size()
+            && Events.next(history, check, RunEvent.Recovered.class) == history.size())
+        || FinalHeal.isTentative(history, FinalHeal.position(history).orElse(-1))
         || Events.next(history, 0, Unrecovered.class) < history.size();
   }
 

@@ -24,9 +24,15 @@ public final class Thresholds {
 
   /**
    * Outlasts the common defaults of timeouts, leases and circuit breakers: 30 s or a minute. Can
-   * cause {@code lost-effect}, {@code connections-hung}.
+   * cause {@code lost-effect}, {@code hung-call}, {@code connections-hung}.
    */
   public static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(70);
+
+  /**
+   * A client that still reads a silent connection closes it this soon after its end. A busy machine
+   * gets longer. Can cause {@code connections-hung}.
+   */
+  public static final Duration REACTION_TIME = Duration.ofSeconds(2);
 
   /**
    * The state must stay complete for this part of the recovery time, so that a relapse is seen. Can

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /**
- * Writes the {@link DiagnosisFiles} of one run. It does nothing for a run that is not stored, or
- * whose nodes Ordeal did not start as processes or containers. It never affects the verdict.
+ * Writes the {@link DiagnosisFiles} of one run. It writes nothing for a run that is not stored, or
+ * whose nodes Ordeal did not start as processes or containers.
  */
 public final class Diagnostics implements AutoCloseable {
   private static final Duration LISTING = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ public final class Diagnostics implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int DUMP_BYTES = 8 << 20;
   private static final String FIRST_LINE = "Full thread dump";
-  private static final String LAST_LINE = "JNI global ref";
+  static final String LAST_LINE = "JNI global ref";
 
   /** The threads that the JDK ends when they are idle, and those that have no name. */
   private static final Pattern TRANSIENT =
@@ -44,27 +44,62 @@ public final class Diagnostics implements AutoCloseable {
 
   private final JvmThreads.Finder jvms;
   private final List<String> nodes;
-  private final Path directory;
+  private final Optional<Path> directory;
   private final Optional<LogIndex> index;
   private final Map<String, List<String>> atStart = new ConcurrentHashMap<>();
 
-  private Diagnostics(JvmThreads.Finder jvms, List<String> nodes, Path directory) {
+  private volatile Optional<Dumps> kept = Optional.empty();
+
+  /**
+   * The threads of the JVM nodes at one moment.
+   *
+   * @param ended the threads of each node that no longer exist, as plain data
+   */
+  public record Dumps(Map<String, String> texts, Map<String, Object> ended, List<String> problems) {
+    /** Returns the threads of a node, if they are known. */
+    public Optional<BlockedThreads> blocked(String node) {
+      return Optional.ofNullable(texts.get(node)).flatMap(BlockedThreads::in);
+    }
+  }
+
+  private Diagnostics(JvmThreads.Finder jvms, List<String> nodes, Optional<Path> directory) {
     this.jvms = jvms;
     this.nodes = nodes;
     this.directory = directory;
-    this.index = nodes.isEmpty() ? Optional.empty() : Optional.of(LogIndex.start(directory, nodes));
+    this.index = directory.map(folder -> LogIndex.start(folder, nodes));
   }
 
   /** Notes the names of the nodes' threads, without disturbing them, and starts to index logs. */
   public static Diagnostics begin(Cluster cluster, Optional<Path> directory) {
     Optional<JvmThreads.Finder> jvms = cluster.capability(JvmThreads.Finder.class);
-    if (jvms.isEmpty() || directory.isEmpty()) {
-      return new Diagnostics(node -> Optional.empty(), List.of(), Path.of(""));
+    if (jvms.isEmpty()) {
+      return new Diagnostics(node -> Optional.empty(), List.of(), Optional.empty());
     }
     var nodes = cluster.nodes().stream().map(Node::name).toList();
-    var begun = new Diagnostics(jvms.get(), nodes, directory.get());
-    begun.onEachJvm(LISTING, (node, jvm) -> begun.atStart.put(node, jvm.names()));
+    var begun = new Diagnostics(jvms.get(), nodes, directory);
+    if (directory.isPresent()) {
+      begun.onEachJvm(LISTING, (node, jvm) -> begun.atStart.put(node, jvm.names()));
+    }
     return begun;
+  }
+
+  /** Dumps the threads of each JVM node, without storing them. */
+  public Dumps takeDumps() {
+    var texts = new ConcurrentHashMap<String, String>();
+    var found = new ConcurrentHashMap<String, Object>();
+    List<String> problems =
+        onEachJvm(
+            DUMPING.plus(LISTING),
+            (node, jvm) -> {
+              found.put(node, Map.of(DiagnosisFiles.ENDED, ended(node, jvm)));
+              texts.put(node, Secrets.redact(dump(jvm)));
+            });
+    return new Dumps(texts, found, problems);
+  }
+
+  /** Makes {@link #dumpThreads} store the first such dumps, from before the system was freed. */
+  public void keep(Dumps dumps) {
+    kept = Optional.of(kept.orElse(dumps));
   }
 
   /**
@@ -73,21 +108,18 @@ public final class Diagnostics implements AutoCloseable {
    * @return the problems that prevented a dump
    */
   public List<String> dumpThreads() {
-    if (nodes.isEmpty()) {
+    if (directory.isEmpty()) {
       return List.of();
     }
-    var found = new ConcurrentHashMap<String, Object>();
-    List<String> problems =
-        onEachJvm(
-            DUMPING.plus(LISTING),
-            (node, jvm) -> {
-              found.put(node, Map.of(DiagnosisFiles.ENDED, ended(node, jvm)));
-              String dump = Secrets.redact(dump(jvm));
-              Files.writeString(directory.resolve(node + DiagnosisFiles.DUMP), dump);
-            });
+    Dumps dumps = kept.orElseGet(this::takeDumps);
+    var problems = new ArrayList<>(dumps.problems);
     try {
+      for (var dump : dumps.texts.entrySet()) {
+        Files.writeString(
+            directory.get().resolve(dump.getKey() + DiagnosisFiles.DUMP), dump.getValue());
+      }
       Files.writeString(
-          directory.resolve(DiagnosisFiles.THREADS), Json.print(new TreeMap<>(found)));
+          directory.get().resolve(DiagnosisFiles.THREADS), Json.print(new TreeMap<>(dumps.ended)));
     } catch (IOException unwritable) {
       problems.add(unwritable.toString());
     }

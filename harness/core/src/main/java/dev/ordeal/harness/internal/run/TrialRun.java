@@ -117,7 +117,8 @@ public final class TrialRun {
     FutureTask<Verdict> judged;
     try (var diagnostics = Diagnostics.begin(cluster, output.directory())) {
       execution =
-          new Executor(settings, cluster, output, problems).execute(nemesis, leftOut, start);
+          new Executor(settings, cluster, output, problems)
+              .execute(nemesis, leftOut, start, diagnostics);
       output.record(execution.facts());
       diagram = new FailureDiagram(cluster);
       // A failure of the checker is held back, so that its message has the problems of closing.

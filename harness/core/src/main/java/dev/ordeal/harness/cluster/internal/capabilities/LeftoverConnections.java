@@ -6,6 +6,24 @@ import java.util.List;
 
 /** The capability to find and end the connections that faults have left silent or read-only. */
 public interface LeftoverConnections {
+  /** For a cluster without proxies. */
+  LeftoverConnections NONE =
+      new LeftoverConnections() {
+        @Override
+        public State state() {
+          return new State(0, List.of());
+        }
+
+        @Override
+        public void hangUp(Collection<Pending> calls) {}
+
+        @Override
+        public void reset(Collection<Pending> calls) {}
+
+        @Override
+        public void resetIdle() {}
+      };
+
   /**
    * A silenced request whose connection or stream is still open.
    *

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.CheckBegun;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
@@ -24,6 +25,7 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.Tracing;
+import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
@@ -53,7 +55,11 @@ final class Driver {
   /** The events that the harness handles itself, one at a time. */
   private static final List<Class<? extends RunEvent>> EXCLUSIVE =
       List.of(
-          HealAll.class, ReportNodes.class, ReportFirstStart.class, RunEvent.RecoveryCheck.class);
+          HealAll.class,
+          ReportNodes.class,
+          ReportFirstStart.class,
+          RunEvent.RecoveryCheck.class,
+          Release.class);
 
   private final TrialSettings settings;
   private final RunOutput output;
@@ -63,6 +69,7 @@ final class Driver {
   private final List<String> problems = new ArrayList<>();
   private final MachineLoss machines;
   private final NodeWatch nodes;
+  private final Releases releases;
   private final BoundedThread injections = new BoundedThread();
   private volatile boolean isSettled;
   private volatile NodeReport lateReport = NodeReport.EMPTY;
@@ -73,7 +80,13 @@ final class Driver {
   private @Nullable HangGuard guard;
   private volatile Bounded.@Nullable Hang hang;
 
-  Driver(TrialSettings settings, Nemesis nemesis, RunOutput output, Cluster cluster) {
+  Driver(
+      TrialSettings settings,
+      Nemesis nemesis,
+      RunOutput output,
+      Cluster cluster,
+      Diagnostics diagnostics) {
+    this.releases = new Releases(settings, cluster, diagnostics);
     this.settings = settings;
     this.output = output;
     this.cluster = cluster;
@@ -156,7 +169,8 @@ final class Driver {
     FinalHeal heal = finalHeal();
     var checks =
         new StepChecks(settings, history, heal, nodes, cluster.capability(VirtualTime.class));
-    var main = new StepGate(new MainPhase(settings, cluster, history).generator(), checks);
+    var main =
+        new StepGate(new MainPhase(settings, cluster, history).generator(), checks, releases);
     // Heal before waiting for operations in flight: no fault may outlast the trial's time.
     Generator healing = Healing.awaited(new HealAll(Optional.of(heal)));
     interpreter.run(
@@ -172,17 +186,22 @@ final class Driver {
       interpreter.run(healing);
     }
     requireHealed();
-    if (main.finalPhase().isPresent()) {
-      return main.finalPhase().get();
-    }
-    var deadline = checks.deadline();
-    // Polls would only use up the recovery time if no node that serves clients can start.
-    if (!nodes.haveAllFailed(Roles.serving(cluster))) {
-      interpreter.run(
-          deadline.limit(settings.workload().finalGenerator()).onClients(),
-          () -> deadline.window().deadline());
-    }
-    return deadline.window();
+    var phases =
+        new FinalPhases(interpreter, checks, releases, () -> healAgain(interpreter, healing));
+    var window = main.finalPhase().isPresent() ? main.finalPhase().get() : phases.run(isServed());
+    return phases.pastAcceptedStall(window, nodes);
+  }
+
+  private boolean healAgain(Interpreter interpreter, Generator healing)
+      throws InterruptedException {
+    isSettled = false;
+    interpreter.run(healing);
+    requireHealed();
+    return isServed();
+  }
+
+  private boolean isServed() {
+    return !nodes.haveAllFailed(Roles.serving(cluster));
   }
 
   /**
@@ -300,7 +319,10 @@ final class Driver {
       Callable<@Nullable Object> work =
           event instanceof RunEvent.RecoveryCheck
               ? () -> new CheckBegun(!nodes.restoreNodes()).value()
-              : () -> nemesis.invoke(op, cluster);
+              : () ->
+                  event instanceof Release
+                      ? releases.execute().value()
+                      : nemesis.invoke(op, cluster);
       // Only a simulation has a guard, and only there do ops never overlap.
       try {
         Object result =

@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.start.FirstStart;
@@ -43,11 +44,12 @@ public final class Executor {
    *
    * @param omissions the parts of the plan that do not apply to the cluster
    */
-  public Execution execute(Nemesis nemesis, List<String> omissions, FirstStart start) {
+  public Execution execute(
+      Nemesis nemesis, List<String> omissions, FirstStart start, Diagnostics diagnostics) {
     if (!start.isUsable()) {
       return FailedFirstStart.record(start.report().orElseThrow(), output);
     }
-    var driver = new Driver(settings, nemesis, output, cluster);
+    var driver = new Driver(settings, nemesis, output, cluster, diagnostics);
     start.report().ifPresent(driver::recordFirst);
     var facts = RecordedFacts.NONE;
     Throwable failure = null;
@@ -80,7 +82,13 @@ public final class Executor {
   public static void runUnchecked(TrialSettings settings, Cluster cluster, Consumer<Op> listener)
       throws InterruptedException {
     var output = new NoOutput(settings, List.of());
-    new Driver(settings, settings.faults().nemesis(), output, cluster).drive(listener);
+    new Driver(
+            settings,
+            settings.faults().nemesis(),
+            output,
+            cluster,
+            Diagnostics.begin(cluster, Optional.empty()))
+        .drive(listener);
   }
 
   private static Execution ended(Driver driver, RecordedFacts facts, @Nullable Throwable failure) {
@@ -104,9 +112,7 @@ public final class Executor {
   private RecordedFacts measured(RecordedFacts facts, LinkAudit links) {
     try {
       return Bounded.interruptibly(
-          "the check of the links",
-          settings.stepTimeout().plus(links.timeLimit()),
-          () -> links.addedTo(facts));
+          "the check of the links", settings.stepTimeout(), () -> links.addedTo(facts));
     } catch (Throwable failure) {
       problems.add("could not check the links at the end of the run: " + failure);
       return facts;

@@ -9,7 +9,6 @@ import dev.ordeal.checkers.internal.facts.LinkProof.Method;
 import dev.ordeal.checkers.internal.facts.LinkUse;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.UndetectableSilences;
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Cluster;
@@ -19,23 +18,20 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.Addressing;
+import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Declares what a run must show about its links, and measures how the system uses them. */
 final class LinkAudit implements AutoCloseable {
-  private static final Duration POLL = Duration.ofMillis(200);
 
   private final TrialSettings settings;
   private final Cluster cluster;
@@ -91,11 +87,6 @@ final class LinkAudit implements AutoCloseable {
   /** Takes note of an event of the run. */
   void record(Op event) {
     monitor.record(event);
-  }
-
-  /** Returns how long a node may wait on a silenced connection, and so how long the audit waits. */
-  Duration timeLimit() {
-    return settings.hasDeadline() ? settings.recovery() : Thresholds.LONGEST_TIMEOUT;
   }
 
   /** Returns the facts with the measurements of a run that has reached its end. */
@@ -156,41 +147,24 @@ final class LinkAudit implements AutoCloseable {
     };
   }
 
-  /** Waits until the nodes have given up their silenced connections, or one has waited too long. */
-  private List<LinkFacts.Silenced> silenced(Traffic traffic) throws InterruptedException {
-    var first = pendingRequests(traffic);
-    var last = first;
-    long end = System.nanoTime() + timeLimit().toNanos();
-    while (!last.isEmpty()
-        && last.values().stream().allMatch(ages -> overdue(ages) == 0)
-        && System.nanoTime() - end < 0) {
-      TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
-      last = pendingRequests(traffic);
-    }
+  /**
+   * Returns the calls of nodes that no release has ended, because the final phase failed anyway.
+   */
+  private List<LinkFacts.Silenced> silenced(Traffic traffic) {
+    Duration limit = settings.hasDeadline() ? settings.recovery() : ClientTimeout.of(cluster);
     var silenced = new ArrayList<LinkFacts.Silenced>();
-    for (var link : first.entrySet()) {
-      var left = last.getOrDefault(link.getKey(), List.of());
-      var longest = Collections.max(overdue(left) > 0 ? left : link.getValue());
-      silenced.add(
-          new LinkFacts.Silenced(
-              link.getKey().from(),
-              link.getKey().to(),
-              link.getValue().size(),
-              overdue(left),
-              longest));
-    }
+    traffic
+        .unanswered()
+        .forEach(
+            (link, ages) -> {
+              if (!link.from().equals(Network.CLIENTS)) {
+                long overdue = ages.stream().filter(age -> age.compareTo(limit) >= 0).count();
+                silenced.add(
+                    new LinkFacts.Silenced(
+                        link.from(), link.to(), ages.size(), overdue, Collections.max(ages)));
+              }
+            });
     return silenced;
-  }
-
-  private long overdue(List<Duration> ages) {
-    return ages.stream().filter(age -> age.compareTo(timeLimit()) >= 0).count();
-  }
-
-  /** The timeouts of the test's own clients are not under test. */
-  private static Map<Link, List<Duration>> pendingRequests(Traffic traffic) {
-    var ofNodes = new HashMap<>(traffic.unanswered());
-    ofNodes.keySet().removeIf(link -> link.from().equals(Network.CLIENTS));
-    return ofNodes;
   }
 
   @Override

@@ -121,6 +121,12 @@ final class NodeWatch implements AutoCloseable {
     return supervision.map(Supervision::restoreNodes).orElse(true);
   }
 
+  /** Ends the final heal, so that later starts get their whole timeout. */
+  void reopen() {
+    unstartable.clear();
+    supervision.ifPresent(Supervision::endTrial);
+  }
+
   boolean hasDeadNode() {
     return supervision.filter(Supervision::hasDeadNode).isPresent();
   }

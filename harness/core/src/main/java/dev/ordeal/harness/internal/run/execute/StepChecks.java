@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Verdict.Validity;
@@ -9,7 +10,11 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
+import dev.ordeal.checkers.internal.facts.RunFacts;
+import dev.ordeal.checkers.internal.rules.RecoveryRule;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -17,10 +22,13 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the checks of a {@link StepGate}, and runs the checker on the history so far. */
 final class StepChecks {
@@ -50,7 +58,7 @@ final class StepChecks {
   }
 
   /** Returns the deadline of a final phase, tentative or not, that begins now. */
-  FinalDeadline deadline() {
+  private FinalDeadline deadline() {
     return new FinalDeadline(
         history.build(),
         heal,
@@ -80,8 +88,35 @@ final class StepChecks {
 
   RecoveryCheck begin(long now) {
     return pausesLoad()
-        ? new TentativeFinalPhase(deadline(), settings.workload().finalGenerator())
+        ? finalPhase()
         : new ServingCheck(history.build(), heal.nodes().size(), now + timeout().toNanos());
+  }
+
+  TentativeFinalPhase finalPhase() {
+    return new TentativeFinalPhase(deadline(), settings.workload().finalGenerator());
+  }
+
+  /** Returns the time of the latest event. */
+  long now() {
+    return history.build().time(history.size() - 1);
+  }
+
+  /** Returns what the checker and the recovery rule would find if the run ended with this phase. */
+  List<Anomaly> anomalies(FinalWindow window, List<String> serving) {
+    var report =
+        new RunEvent.NodeReport(List.of(), List.of(), List.of(), List.of(), window.extension());
+    History ended = followedBy(RunEvent.ReportNodes.class, report.value());
+    var facts =
+        new RunFacts(
+            FaultTimeline.of(ended, settings.faults().kinds()),
+            settings.workload().expected(),
+            serving,
+            settings.recovery(),
+            RecordedFacts.NONE);
+    var found = new CopyOnWriteArrayList<>(RecoveryRule.check(facts).anomalies());
+    bounded(
+        () -> found.addAll(Deadline.NONE.judge(settings.workload().checker(), ended).anomalies()));
+    return found;
   }
 
   boolean hasDeadNode() {
@@ -119,16 +154,16 @@ final class StepChecks {
   }
 
   private History aborted() {
-    History soFar = history.build();
+    return EndPhase.brokenOff(followedBy(HealAll.class, null));
+  }
+
+  private History followedBy(Class<? extends RunEvent.Request> event, @Nullable Object result) {
     var copy = History.builder();
-    soFar.forEach(copy::add);
-    long last = soFar.time(soFar.size() - 1);
-    for (Op.Type type : new Op.Type[] {Op.Type.INVOKE, Op.Type.INFO}) {
-      copy.add(
-          new Op(
-              copy.size(), last, Op.NEMESIS, type, EventCodec.function(HealAll.class), null, null));
-    }
-    return EndPhase.brokenOff(copy.build());
+    history.build().forEach(copy::add);
+    String f = EventCodec.function(event);
+    copy.add(new Op(copy.size(), now(), Op.NEMESIS, Op.Type.INVOKE, f, null, null));
+    copy.add(new Op(copy.size(), now(), Op.NEMESIS, Op.Type.INFO, f, result, null));
+    return copy.build();
   }
 
   /**

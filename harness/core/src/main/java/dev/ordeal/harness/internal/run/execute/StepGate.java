@@ -5,6 +5,8 @@ import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.CheckBegun;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.Unrecovered;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds back a plan's mark {@link Recovered}, and with it all further faults, until the system has
  * recovered. It ends the main phase if the system does not, or if the history already has a
- * violation. A later restart therefore cannot hide the damage of an earlier fault.
+ * violation. A later restart therefore cannot hide the damage of an earlier fault. If a fault has
+ * left connections behind, a {@link Release} ends them, and the check is repeated.
  *
  * <p>This generator is mutable, and must be the outermost one of the main phase.
  */
@@ -32,20 +35,25 @@ final class StepGate implements Generator {
     /** The op that begins the check is in flight. */
     BEGINNING,
     CHECKING,
+    /** A release is in flight. */
+    RELEASING,
     CLOSED
   }
 
   private final StepChecks checks;
+  private final Releases releases;
   private Generator work;
   private Stage stage = Stage.OPEN;
-  private @Nullable RecoveryCheck check;
+  private @Nullable WatchedCheck check;
+  private @Nullable CallWatch calls;
   private InjectionId step = InjectionId.NONE;
   private long timeout;
   private boolean hasFailed;
   private @Nullable String awaitedFault;
   private Optional<FinalWindow> finalPhase = Optional.empty();
 
-  StepGate(Generator work, StepChecks checks) {
+  StepGate(Generator work, StepChecks checks, Releases releases) {
+    this.releases = releases;
     this.work = work;
     this.checks = checks;
   }
@@ -60,7 +68,7 @@ final class StepGate implements Generator {
     return switch (stage) {
       case OPEN -> open(context);
       case DRAINING -> drain(context);
-      case BEGINNING -> new Pending(Long.MAX_VALUE, this);
+      case BEGINNING, RELEASING -> new Pending(Long.MAX_VALUE, this);
       case CHECKING -> hasFailed ? giveUp(context) : check(context);
       case CLOSED -> new Exhausted();
     };
@@ -73,6 +81,7 @@ final class StepGate implements Generator {
         && EventCodec.decode(emit.op()) instanceof Recovered recovered
         && !step.equals(recovered.id())) {
       step = recovered.id();
+      calls = null;
       awaitedFault = null;
       timeout = context.time() + checks.timeout().toNanos();
       FaultTimeline timeline = checks.timeline();
@@ -109,11 +118,16 @@ final class StepGate implements Generator {
   }
 
   private Next check(Context context) {
-    RecoveryCheck running = Objects.requireNonNull(check);
+    WatchedCheck running = Objects.requireNonNull(check);
     Next next = running.next(context);
     if (next instanceof Exhausted) {
-      return conclude(running, context);
-    } else if (next instanceof Pending pending && running.needsLoad()) {
+      return releases
+          .after(running, checks, false)
+          .map(release -> mark(release, Stage.RELEASING, context))
+          .orElseGet(() -> conclude(running.check(), context));
+    } else if (next instanceof Pending pending
+        && running.check().needsLoad()
+        && !running.isComplete()) {
       return advanced(
           work.next(freeing(context.free().clients(), context)), context, pending.wake());
     }
@@ -161,7 +175,7 @@ final class StepGate implements Generator {
 
   @Override
   public Generator update(Context context, Op event) {
-    work = work.update(check == null ? context : check.update(context, event), event);
+    work = work.update(check == null ? context : check.check().update(context, event), event);
     if (!event.isNemesis()) {
       return this;
     }
@@ -172,8 +186,13 @@ final class StepGate implements Generator {
       }
     } else if (decoded instanceof CheckBegun begun) {
       hasFailed = begun.isNodeDown() || EventCodec.failure(event).isPresent();
-      check = checks.begin(context.time());
+      calls = calls == null ? releases.watch(checks.timeout(), context.time()) : calls;
+      check = new WatchedCheck(checks.begin(context.time()), calls, true);
       stage = Stage.CHECKING;
+    } else if (decoded instanceof Released) {
+      check = null;
+      timeout = context.time() + checks.timeout().toNanos();
+      stage = releases.mayContinue() ? Stage.DRAINING : Stage.CLOSED;
     } else if (awaitedFault != null && awaitedFault.equals(faultOf(event))) {
       awaitedFault = null;
     }

@@ -22,7 +22,8 @@ final class TentativeFinalPhase implements RecoveryCheck {
   public Generator.Next next(Context context) {
     Generator.Next next = generator.next(context);
     if (next instanceof Generator.Emit emit) {
-      generator = emit.rest();
+      // The interpreter asks again for an op that is not due yet.
+      generator = emit.op().time() <= context.time() ? emit.rest() : generator;
     } else if (next instanceof Generator.Pending pending) {
       generator = pending.rest();
     }

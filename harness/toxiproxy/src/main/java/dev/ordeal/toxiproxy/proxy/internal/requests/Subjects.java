@@ -62,6 +62,6 @@ final class Subjects {
                     one < 128 && (Character.isLetterOrDigit(one) || one == '.')
                         ? (char) one
                         : '_'));
-    return SUFFIX.matcher(name).replaceFirst(ID);
+    return name.isEmpty() || name.charAt(0) == '.' ? "_" : SUFFIX.matcher(name).replaceFirst(ID);
   }
 }

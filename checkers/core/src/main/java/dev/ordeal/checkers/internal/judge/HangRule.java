@@ -1,0 +1,225 @@
+package dev.ordeal.checkers.internal.judge;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.NodeAnomalies;
+import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
+import dev.ordeal.checkers.internal.events.EndedCall;
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.FaultTargets;
+import dev.ordeal.checkers.internal.events.RunEvent.Release;
+import dev.ordeal.checkers.internal.events.RunEvent.Released;
+import dev.ordeal.checkers.internal.events.SilencedCall;
+import dev.ordeal.checkers.internal.events.Stall;
+import dev.ordeal.checkers.internal.facts.LinkFacts;
+import dev.ordeal.checkers.internal.facts.RunFacts;
+import dev.ordeal.checkers.internal.finalstate.OtherNames;
+import dev.ordeal.checkers.internal.rules.StepRule;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports what a system was stuck in before the harness freed it. A hung call explains the stalls
+ * of its check, and replaces them. The checker reports the damage that remained afterwards.
+ */
+public final class HangRule {
+  /** The name of the anomaly. */
+  public static final String HUNG_CALL = "hung-call";
+
+  private static final int MOST_NAMES = 3;
+
+  private final RunFacts facts;
+  private final Waivers waivers;
+  private final List<Anomaly> anomalies = new ArrayList<>();
+  private final Set<String> otherNames = new LinkedHashSet<>();
+  private final Set<Gap> gaps = new LinkedHashSet<>();
+
+  private HangRule(RunFacts facts, Waivers waivers) {
+    this.facts = facts;
+    this.waivers = waivers;
+  }
+
+  static Verdict appliedTo(Verdict verdict, RunFacts facts, Waivers waivers) {
+    var rule = new HangRule(facts, waivers);
+    Events.all(facts.history(), Release.class)
+        .forEach(
+            one ->
+                facts
+                    .history()
+                    .completion(one.op())
+                    .ifPresent(done -> rule.check(one.event(), done, verdict)));
+    Verdict all = verdict;
+    Collections.reverse(rule.anomalies);
+    for (var alike : grouped(rule.anomalies, Anomaly::name).values()) {
+      Collections.reverse(alike);
+      all = NodeAnomalies.addedTo(all, alike);
+    }
+    return OtherNames.add(
+        rule.gaps.isEmpty() ? all : all.withEvidence(Evidence.missing(List.copyOf(rule.gaps))),
+        rule.otherNames);
+  }
+
+  /** Returns whether an anomaly might end if the system is freed. */
+  public static boolean isStall(Anomaly anomaly) {
+    return VerdictPolicy.mayBeDueToHang(anomaly);
+  }
+
+  /** Returns whether a call on a link leads to neither an anomaly nor a finding. */
+  public static boolean isHarmless(EndedCall one, String link, Waivers waivers) {
+    return one.isAbandoned() || (!one.isHung() && waivers.cover(undecided(link, List.of(one))));
+  }
+
+  private static <T> Map<String, List<T>> grouped(List<T> all, Function<T, String> key) {
+    return all.stream()
+        .collect(
+            Collectors.groupingBy(
+                key, LinkedHashMap::new, Collectors.toCollection(ArrayList::new)));
+  }
+
+  private void check(Release release, Op done, Verdict later) {
+    Released result = EventCodec.decode(done, Released.class).orElseThrow();
+    EventCodec.failure(done)
+        .ifPresent(
+            why ->
+                gaps.add(
+                    new Gap(Cause.STILL_RECOVERING, "The hung calls could not be ended: " + why)));
+    var links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
+    Function<EndedCall, String> link = one -> links.subject(one.call().from(), one.call().to());
+    var hung = result.calls().stream().filter(EndedCall::isHung).toList();
+    if (!hung.isEmpty()) {
+      grouped(hung, link).forEach((name, calls) -> add(hungCall(name, calls, done), calls));
+      otherNames.add("no-progress");
+      release.stalls().forEach(stall -> otherNames.add(stall.name()));
+    } else if (release.stalls().isEmpty()) {
+      var doubtful =
+          result.calls().stream().filter(one -> !release.hasPassed() || !one.isAbandoned());
+      grouped(doubtful.toList(), link).forEach((name, calls) -> gaps.add(undecided(name, calls)));
+    } else {
+      release.stalls().forEach(stall -> add(anomaly(stall, done), result.calls()));
+    }
+    if (release.restarts() && result.restarted().isEmpty()) {
+      mayHideLoss("The applications could not be restarted and checked again");
+    } else if (release.restarts() && (isStuck(later) || isUnrecovered(later))) {
+      mayHideLoss(
+          "The system was still stuck after a restart of " + String.join(", ", result.restarted()));
+    } else if (!hung.isEmpty() && !isStuck(later) && isUnrecovered(later)) {
+      mayHideLoss("The system was not seen to recover after its hung calls were ended");
+    }
+  }
+
+  private static boolean isStuck(Verdict verdict) {
+    return verdict.anomalies().stream().map(Anomaly::name).anyMatch(AnomalyTrait.LIVENESS::isOf);
+  }
+
+  /** The finding about a step describes the time before the release. */
+  private boolean isUnrecovered(Verdict verdict) {
+    var ofSteps = StepRule.check(facts).causes();
+    return VerdictPolicy.findings(verdict).stream()
+        .anyMatch(gap -> gap.cause() == Cause.NODE_NOT_RECOVERED && !ofSteps.contains(gap));
+  }
+
+  private void mayHideLoss(String why) {
+    gaps.add(new Gap(Cause.STILL_RECOVERING, why + ", so the hang may hide lost data."));
+  }
+
+  private void add(Anomaly anomaly, List<EndedCall> causes) {
+    Gap doubt =
+        SilenceRule.finding(
+            anomaly, causes.stream().map(one -> one.call().link()).distinct().toList());
+    if (causes.isEmpty()
+        || waivers.cover(doubt)
+        || causes.stream().anyMatch(one -> !one.call().isUndetectable())) {
+      anomalies.add(anomaly);
+    } else {
+      gaps.add(doubt);
+    }
+  }
+
+  /** Positions outside a damaged history stand for the release. */
+  private Anomaly anomaly(Stall stall, Op done) {
+    Function<Integer, Op> op = at -> at >= 0 && at < done.index() ? facts.history().get(at) : done;
+    var witness =
+        Stream.concat(stall.witness().stream(), Stream.of(stall.breaks())).map(op).distinct();
+    return new Anomaly(
+        stall.name(), stall.because(), witness.toList(), List.of(), op.apply(stall.breaks()));
+  }
+
+  private Anomaly hungCall(String link, List<EndedCall> calls, Op done) {
+    var witness = new ArrayList<Op>();
+    SilencedCall first = calls.get(0).call();
+    facts.timeline().faults().stream()
+        .filter(fault -> fault.began().position() < done.index())
+        .filter(
+            fault ->
+                FaultTraits.has(
+                    fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
+        .filter(
+            fault ->
+                fault.targets().links().contains(new FaultTargets.Link(first.from(), first.to())))
+        .reduce((earlier, latest) -> latest)
+        .ifPresent(fault -> witness.add(facts.history().get(fault.began().position())));
+    witness.add(done);
+    String thread =
+        calls.get(0).thread().map(name -> ", and blocked the thread \"" + name + "\"").orElse("");
+    return new Anomaly(
+        HUNG_CALL,
+        "%s%s. Set %s, or raise the recovery time above it"
+            .formatted(described(link, calls), thread, setting(first.protocol())),
+        witness);
+  }
+
+  private static Gap undecided(String link, List<EndedCall> calls) {
+    return Gap.of(
+        Cause.CONNECTIONS_HUNG,
+        link,
+        "The client may hang, or may have given up without closing: "
+            + described(link, calls)
+            + ".");
+  }
+
+  private static String described(String link, List<EndedCall> calls) {
+    return "on %s, %s still had no response after %s on %s"
+        .formatted(
+            link,
+            calls.stream()
+                .map(one -> one.call().request())
+                .distinct()
+                .limit(MOST_NAMES)
+                .collect(Collectors.joining(", ")),
+            Notation.moment(
+                calls.stream().mapToLong(one -> one.call().age().toNanos()).max().orElseThrow()),
+            calls.size() == 1 ? "a silent connection" : calls.size() + " silent connections");
+  }
+
+  private static String setting(String protocol) {
+    return switch (protocol) {
+      case "postgresql" -> "a socket timeout (pgjdbc: socketTimeout, in seconds)";
+      case "mysql" -> "a socket timeout (Connector/J: socketTimeout, in milliseconds)";
+      case "redis" -> "a timeout (Jedis: socketTimeoutMillis; Lettuce: TimeoutOptions)";
+      case "mongodb" -> "a timeout (timeoutMS or socketTimeoutMS)";
+      case "http", "http2" ->
+          "a request timeout (JDK: HttpRequest.Builder.timeout, or setReadTimeout)";
+      case "grpc" -> "a deadline (grpc-java: withDeadlineAfter)";
+      case "kafka" -> "request.timeout.ms";
+      case "mqtt" -> "a keep-alive interval and a timeout (Paho: setTimeToWait)";
+      case "amqp" -> "a heartbeat (RabbitMQ: setRequestedHeartbeat)";
+      default -> "a timeout in the client";
+    };
+  }
+}

@@ -1,0 +1,87 @@
+package dev.ordeal.harness.internal.diagnosis;
+
+import dev.ordeal.checkers.internal.events.SilencedCall;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The threads of one JVM that wait in a call, and have not run between some thread dumps.
+ *
+ * @param stacks by the name, the number and the CPU time of each thread
+ */
+public record BlockedThreads(Map<String, String> stacks) {
+  private static final Pattern HEADER = Pattern.compile("\"(?!ordeal-agent).*\" #\\d+ .*cpu=\\S+");
+  private static final Pattern READ =
+      Pattern.compile("Socket(?:Impl|InputStream|ChannelImpl)\\.(?:read|socketRead|blockingRead)");
+  private static final Pattern RESULT =
+      Pattern.compile(
+          "(?:Future|Promise|Latch|Cell)\\w*\\.(?:get|join|await|sync)|\\.(?:waitAndDrain|takeHeaders|submitRequest|waitFor(?:Response|Confirms))");
+  private static final Pattern ON_PURPOSE =
+      Pattern.compile(
+          "(?i)\\.(?:b[lrz]m?(?:pop|move)|xread|getNotifications)|Jedis\\w*PubSub|\\.getTask\\(");
+
+  /** Reads a dump. It is empty if the dump is incomplete, or lacks CPU times or virtual threads. */
+  public static Optional<BlockedThreads> in(String dump) {
+    var stacks = new LinkedHashMap<String, String>();
+    String thread = "";
+    for (String line : dump.lines().toList()) {
+      if (line.startsWith("\"")) {
+        var header = HEADER.matcher(line);
+        thread = header.lookingAt() ? header.group() : "";
+      } else if (line.startsWith("\tat ") && !thread.isEmpty()) {
+        stacks.merge(thread, line, String::concat);
+      }
+    }
+    boolean isWhole =
+        !stacks.isEmpty()
+            && dump.contains(Diagnostics.LAST_LINE)
+            && !dump.contains("\"VirtualThread-");
+    stacks.values().removeIf(ON_PURPOSE.asPredicate());
+    return Optional.of(new BlockedThreads(stacks)).filter(any -> isWhole);
+  }
+
+  /** Returns those that had not run by the time of a later dump. */
+  public BlockedThreads stillIn(BlockedThreads later) {
+    return where(later.stacks::containsKey);
+  }
+
+  /** Returns those that had run or ended by the time of a later dump. */
+  public BlockedThreads goneIn(BlockedThreads later) {
+    return where(thread -> !later.stacks.containsKey(thread));
+  }
+
+  private BlockedThreads where(Predicate<String> thread) {
+    var some = new LinkedHashMap<>(stacks);
+    some.keySet().removeIf(thread.negate());
+    return new BlockedThreads(some);
+  }
+
+  /**
+   * Returns a thread that may have made a call. In an unknown protocol, any wait may be intended.
+   */
+  public Optional<String> caller(SilencedCall call) {
+    return reader(call)
+        .or(() -> first(RESULT).filter(any -> call.waiting() != SilencedCall.Wait.UNKNOWN));
+  }
+
+  /**
+   * Returns a caller that reads its socket itself. In other protocols, a background thread reads,
+   * whether or not a caller waits.
+   */
+  public Optional<String> reader(SilencedCall call) {
+    return first(READ)
+        .filter(
+            any ->
+                call.waiting() == SilencedCall.Wait.EXCLUSIVE || call.protocol().equals("redis"));
+  }
+
+  private Optional<String> first(Pattern frame) {
+    return stacks.entrySet().stream()
+        .filter(one -> frame.matcher(one.getValue()).find())
+        .map(one -> one.getKey().substring(1, one.getKey().lastIndexOf('"')))
+        .findFirst();
+  }
+}
