@@ -25,7 +25,7 @@ public final class Warehouse {
     RETRIES,
     /** The worker dies if a shipment gets the status 429. */
     WORKER_DIES,
-    /** At SIGTERM, the worker abandons its batch, but commits the offset. */
+    /** At SIGTERM, the worker commits the offset of a backlog that it has not shipped. */
     COMMITS_UNFINISHED,
     /** Acknowledges an order that got the status 429. */
     IGNORES_REJECTION
@@ -75,6 +75,9 @@ public final class Warehouse {
   private void stop() {
     isStopping = true;
     ship(List.of());
+    if (bugs.contains(Bug.COMMITS_UNFINISHED)) {
+      ship(call("GET", books, "/queue").lines());
+    }
   }
 
   private void work() {

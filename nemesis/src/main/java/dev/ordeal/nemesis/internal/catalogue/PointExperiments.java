@@ -45,7 +45,7 @@ record PointExperiments(ServiceExperiments application) {
     if (point.point().isAtStart()) {
       Fault kill = Fault.kill(Targets.named(point.point().node().name()));
       return application
-          .of(verb + " during a restart", point.point().name())
+          .of(verb, point.point().name() + ", during a restart")
           .underLoad(Duration.ZERO, Procedure.FEW)
           .support(kill)
           .then(new Arm(point, 0), new Heal(kill, false), new Await(SETTLING, 0, true))

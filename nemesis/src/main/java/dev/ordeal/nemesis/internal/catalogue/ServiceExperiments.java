@@ -29,6 +29,7 @@ record ServiceExperiments(
     Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
   private static final Duration MOMENT = ofSeconds(1);
   private static final Duration PAUSE = ofSeconds(5);
+  private static final int STEPS = 3;
 
   Targets all() {
     return nodes.equals(service.nodes())
@@ -148,8 +149,8 @@ record ServiceExperiments(
   }
 
   /**
-   * The first hold builds a backlog, so that the second catches a consumer within a batch. That
-   * work can continue shortly after the signal.
+   * The first hold builds a backlog, and the others take a consumer past its small batch into a
+   * large one. That work can continue shortly after the signal.
    */
   Stream<Procedure> stops() {
     var changes = changes(Fault::deploy);
@@ -161,9 +162,9 @@ record ServiceExperiments(
             one ->
                 holding("stop gracefully during", one, one.hold())
                     .lasting(MOMENT)
-                    .support(one.hold())
-                    .heal(one.hold())
-                    .upTo(one.hold(), 1)
+                    .times(
+                        STEPS,
+                        held -> held.support(one.hold()).heal(one.hold()).upTo(one.hold(), 1))
                     .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
                     .lasting(MOMENT));
   }
