@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ public final class ExperimentFolder {
     try {
       prepare();
       write(judge.log());
+      end = end.withSuppressed(Stream.concat(problems.stream(), stored.problems()).toList());
       concluded = stored.view(root.info(), judge, Optional.of(end));
       return stored.conclude(judge, end, root.writesReport());
     } catch (UncheckedIOException | CorruptRunException lost) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -88,6 +89,14 @@ public final class StoredExperiments {
           .ifPresent(verdict -> verdicts.put(one.number(), verdict));
     }
     return new ExperimentJudge(log, verdicts);
+  }
+
+  /** Returns the distinct problems that the sessions had besides their verdicts. */
+  Stream<String> problems() {
+    return log.sessions().stream()
+        .flatMap(one -> session(one.number()).flatMap(StoredRun::conclusion).stream())
+        .flatMap(end -> end.suppressed().stream())
+        .distinct();
   }
 
   /** Returns what has become of a file on which the verdict of the whole rests. */

@@ -36,6 +36,7 @@ abstract class ModuleRules {
           "harness.cluster.internal.capabilities",
           "harness.internal.json",
           "harness.internal.phases",
+          "harness.internal.time",
           "history.internal.fields",
           "history.internal.ids",
           "results.internal.contents",

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.jdbc;
 
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.environment.Daemons;
@@ -12,7 +13,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ final class Session implements Client {
 
   private boolean finishesInTime(Runnable task) {
     try {
-      THREADS.submit(task).get(settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+      RunClock.get(THREADS.submit(task), settings.timeout().toNanos());
       return true;
     } catch (TimeoutException late) {
       return false;

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A dedicated thread that executes the calls of one client. */
@@ -29,7 +29,7 @@ final class OwnThread {
   <T> T call(Callable<T> call, Duration limit) throws Exception {
     var result = thread.submit(call);
     try {
-      return result.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      return RunClock.get(result, limit.toNanos());
     } catch (InterruptedException givenUp) {
       result.cancel(true);
       throw givenUp;

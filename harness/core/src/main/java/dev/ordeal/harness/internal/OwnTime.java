@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal;
 
+import dev.ordeal.harness.internal.time.RunClock;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -18,7 +19,7 @@ public final class OwnTime {
 
   private final Thread thread;
   private final long look;
-  private long lastLook = System.nanoTime();
+  private long lastLook = RunClock.nanoTime();
   private long lastWork;
   private long sum;
 
@@ -40,14 +41,14 @@ public final class OwnTime {
 
   /** Restarts the measurement from zero. */
   public void reset() {
-    lastLook = System.nanoTime();
+    lastLook = RunClock.nanoTime();
     lastWork = work();
     sum = 0;
   }
 
   /** Takes a sample, and returns the total in nanoseconds. */
   public long look() {
-    long now = System.nanoTime();
+    long now = RunClock.nanoTime();
     long passed = now - lastLook;
     long work = work();
     sum +=

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal;
 
+import dev.ordeal.harness.internal.time.RunClock;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -36,6 +37,13 @@ public final class Waiting {
   public static <T extends @Nullable Object> T get(Future<T> task, long nanos)
       throws ExecutionException, TimeoutException {
     return Waiting.<T, ExecutionException, TimeoutException>retryOnInterrupt(nanos, task::get);
+  }
+
+  /** Like {@link RunClock#get}, but uninterruptible. */
+  public static <T extends @Nullable Object> T getByRunClock(Future<T> task, long nanos)
+      throws ExecutionException, TimeoutException {
+    return Waiting.<T, ExecutionException, TimeoutException>retryOnInterrupt(
+        nanos, (time, unit) -> RunClock.get(task, unit.toNanos(time)));
   }
 
   /** Sleeps uninterruptibly. */

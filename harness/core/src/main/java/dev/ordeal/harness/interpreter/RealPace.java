@@ -1,5 +1,6 @@
 package dev.ordeal.harness.interpreter;
 
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.Collection;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs an interpreter in real time, with worker threads that may block in clients. */
 final class RealPace implements Pace {
-  private final long origin = System.nanoTime();
+  private final long origin = RunClock.nanoTime();
   private final Workers workers = new Workers();
   private final Queue<Call.Completion> completions = new ConcurrentLinkedQueue<>();
   private final Queue<Op> signals = new ConcurrentLinkedQueue<>();
@@ -22,13 +23,14 @@ final class RealPace implements Pace {
 
   @Override
   public long now() {
-    return System.nanoTime() - origin;
+    return RunClock.nanoTime() - origin;
   }
 
   @Override
   public void begin(Call call) {
     workers.submit(
         () -> {
+          RunClock.awaitRunning();
           complete(call.perform());
           // A late interrupt was meant for this call, not for the next task of this thread.
           Thread.interrupted();
@@ -77,6 +79,7 @@ final class RealPace implements Pace {
         LockSupport.parkNanos(this, left);
       }
       waiting.set(null);
+      RunClock.awaitRunning();
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while operations were in flight");
       }

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.evidence;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.internal.time.RunClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,19 +13,19 @@ import java.util.Set;
  */
 public final class DisturbedLinks {
   private final List<Claim> active = new ArrayList<>();
-  private volatile long startedAt = System.nanoTime();
+  private volatile long startedAt = RunClock.nanoTime();
 
   /** Creates a record in which no link is disturbed. */
   public DisturbedLinks() {}
 
   /** Records that the workload starts now. */
   public void runStarts() {
-    startedAt = System.nanoTime();
+    startedAt = RunClock.nanoTime();
   }
 
   /** Returns the real time since the workload started. */
   public Duration sinceStart() {
-    return Duration.ofNanos(System.nanoTime() - startedAt);
+    return Duration.ofNanos(RunClock.nanoTime() - startedAt);
   }
 
   /** Records that the caller is about to disturb these links. */

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import dev.ordeal.nemesis.internal.time.BoundedWait;
 import java.time.Duration;
@@ -70,7 +71,7 @@ public final class LinkObserver {
   }
 
   private long now() {
-    return virtual.map(VirtualTime::now).orElseGet(System::nanoTime);
+    return virtual.map(VirtualTime::now).orElseGet(RunClock::nanoTime);
   }
 
   /** Starts to observe, and waits at most this long for the first probe. */
@@ -132,9 +133,9 @@ public final class LinkObserver {
   }
 
   private synchronized State stateAfterCheck() {
-    long deadline = System.nanoTime() + CHECK_LIMIT.toNanos();
+    long deadline = RunClock.nanoTime() + CHECK_LIMIT.toNanos();
     try {
-      for (long left; isChecking && (left = deadline - System.nanoTime()) > 0; ) {
+      for (long left; isChecking && (left = deadline - RunClock.nanoTime()) > 0; ) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException early) {

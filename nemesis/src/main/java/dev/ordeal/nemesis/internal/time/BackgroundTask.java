@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.time;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,9 +67,9 @@ public final class BackgroundTask {
 
   /** Waits, and returns whether the time passed without the task being stopped. */
   private synchronized boolean waited(Duration pause) {
-    long deadline = System.nanoTime() + pause.toNanos();
+    long deadline = RunClock.nanoTime() + pause.toNanos();
     try {
-      for (long left; !stopped && (left = deadline - System.nanoTime()) > 0; ) {
+      for (long left; !stopped && (left = deadline - RunClock.nanoTime()) > 0; ) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException end) {

@@ -2,11 +2,11 @@ package dev.ordeal.nemesis.internal.time;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs a task for the nemesis, and waits only a limited time for the task to finish. */
@@ -28,7 +28,7 @@ public final class BoundedWait {
     var running = new FutureTask<>(task, true);
     Daemons.start("ordeal-" + name, running);
     try {
-      running.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      RunClock.get(running, limit.toNanos());
     } catch (TimeoutException late) {
       // The task continues in the background.
     } catch (ExecutionException failed) {

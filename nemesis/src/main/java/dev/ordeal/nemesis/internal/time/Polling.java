@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.time;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.time.RunClock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -46,7 +47,7 @@ public final class Polling {
   }
 
   private static long now(@Nullable VirtualTime virtual) {
-    return virtual == null ? System.nanoTime() : virtual.now();
+    return virtual == null ? RunClock.nanoTime() : virtual.now();
   }
 
   /**

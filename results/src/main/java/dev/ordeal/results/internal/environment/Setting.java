@@ -64,6 +64,12 @@ public enum Setting {
   WAIVE,
   /** The number of the one invocation of a parameterized or repeated test to run. Default: all. */
   INVOCATION,
+  /**
+   * The service or node whose JVMs accept a debugger. The run stands still at a breakpoint, and
+   * uses one copy of the stack. Default: none.
+   */
+  DEBUG,
+
   /** The directory in which runs are stored. Default: {@code results/runs}. */
   RESULTS,
   /**

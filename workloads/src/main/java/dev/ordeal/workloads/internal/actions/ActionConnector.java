@@ -6,6 +6,7 @@ import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -70,7 +70,7 @@ public record ActionConnector(
     var task = new FutureTask<>(() -> op.ok(ObserverResults.plain(source.read(node), declared)));
     Daemons.start("ordeal-observer", task);
     try {
-      return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return RunClock.get(task, timeout.toNanos());
     } catch (TimeoutException late) {
       return op.fail(
           FailureCause.NO_RESPONSE,

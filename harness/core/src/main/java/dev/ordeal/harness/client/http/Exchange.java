@@ -3,6 +3,7 @@ package dev.ordeal.harness.client.http;
 import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.client.ThrownText;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.Op;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,9 @@ record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
             });
     try {
       // The JDK's own timeout ends when the headers of the response have arrived.
-      var response = pending.get(2 * settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+      var response =
+          RunClock.get(
+              pending, (request.timeout().isPresent() ? 2 : 1) * settings.timeout().toNanos());
       int status = response.statusCode();
       var reply = new HttpAnswer(status, response.headers(), response.body());
       return new Attempt(statuses.of(status), Optional.of(reply), status, reply.toString());

@@ -2,6 +2,7 @@ package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.client.RpcException;
 import dev.ordeal.harness.internal.json.PlainJson;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.net.URI;
@@ -51,7 +52,11 @@ public final class HttpCall {
     this.settings = settings;
     this.method = method;
     this.uri = uri;
-    this.request = HttpRequest.newBuilder(uri).timeout(settings.timeout());
+    this.request = HttpRequest.newBuilder(uri);
+    // The JDK's timeout would expire at a breakpoint.
+    if (!RunClock.isDebugging()) {
+      request.timeout(settings.timeout());
+    }
     this.statuses = settings.statuses();
     this.readOnly = SAFE.contains(method);
     settings.headers().forEach(request::setHeader);

@@ -1,15 +1,18 @@
 package dev.ordeal.harness.internal.time;
 
 import dev.ordeal.results.internal.environment.Daemons;
+import dev.ordeal.results.internal.environment.Setting;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +44,6 @@ public final class RunClock {
     }
   }
 
-  /** A timed wait that returns whether its condition was met. */
-  public interface Wait {
-    /** Waits once. */
-    boolean await(long time, TimeUnit unit) throws InterruptedException;
-  }
-
   private RunClock() {}
 
   /** Returns the time in nanoseconds. It must not be compared with {@link System#nanoTime}. */
@@ -54,16 +51,41 @@ public final class RunClock {
     return canStop ? read() : System.nanoTime();
   }
 
-  /** Waits for a condition, and returns whether it was met within a time of this clock. */
-  public static boolean await(long nanos, Wait wait) throws InterruptedException {
-    long deadline = nanoTime() + nanos;
-    for (long left = nanos; !wait.await(left, TimeUnit.NANOSECONDS); ) {
-      left = remaining(deadline);
-      if (left == 0) {
-        return false;
+  /** Returns whether a debugger may stop this clock. */
+  public static boolean isDebugging() {
+    return IS_DEBUGGED || Setting.DEBUG.find().isPresent();
+  }
+
+  /**
+   * Returns a measurement during which this clock did not stop. One during which it did is
+   * repeated.
+   */
+  public static <T> T measure(Supplier<T> measurement) {
+    while (true) {
+      awaitRunning();
+      Duration before = stopped();
+      T result = measurement.get();
+      // A debugger also suspends threads for a moment when classes load.
+      if (stopped().minus(before).compareTo(POLL.multipliedBy(2)) < 0
+          || Thread.currentThread().isInterrupted()) {
+        return result;
       }
     }
-    return true;
+  }
+
+  /** Runs a task when a time of this clock has passed. */
+  public static void after(long nanos, Runnable task) {
+    long deadline = nanoTime() + nanos;
+    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+        .execute(
+            () -> {
+              long left = remaining(deadline);
+              if (left == 0) {
+                task.run();
+              } else {
+                after(left, task);
+              }
+            });
   }
 
   /** Returns the result of a task as {@link Future#get(long, TimeUnit)} does, by this clock. */
@@ -83,7 +105,7 @@ public final class RunClock {
   }
 
   /** Returns the nanoseconds that are still to wait after a wait for a deadline has timed out. */
-  public static long remaining(long deadline) {
+  private static long remaining(long deadline) {
     long left = canStop ? Math.max(0, deadline - read()) : 0;
     return left == 0 || HOLDERS.isEmpty() ? left : Math.max(left, POLL.toNanos());
   }

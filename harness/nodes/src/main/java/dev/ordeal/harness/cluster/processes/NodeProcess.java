@@ -1,16 +1,19 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure.Pressed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import dev.ordeal.harness.internal.reaper.SharedMemory;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +110,27 @@ final class NodeProcess {
               + commandText(),
           failure);
     }
+  }
+
+  /** Starts a JVM whose JDWP agent listens at an address; see {@link Debugging#spawned}. */
+  synchronized void spawnDebugged(
+      NodePlace place,
+      List<String> command,
+      Map<String, String> environment,
+      HostPort address,
+      boolean isFirst) {
+    if (!TempFolders.isJava(command)) {
+      throw new SetupFailure(
+          "-Dordeal.debug needs a command that begins with java, but "
+              + place.name()
+              + " runs "
+              + command.get(0)
+              + ": use Service.java");
+    }
+    var words = new ArrayList<>(command);
+    words.add(1, Debugging.option(address));
+    spawn(place, words, environment);
+    Debugging.spawned(place.name(), isFirst, address, Objects.requireNonNull(process)::isAlive);
   }
 
   synchronized boolean alive() {
@@ -198,7 +223,7 @@ final class NodeProcess {
   private static Waiting.Wait ends(CompletableFuture<?> end) {
     return (time, unit) -> {
       try {
-        end.get(Math.max(0, time), unit);
+        RunClock.get(end, unit.toNanos(Math.max(0, time)));
         return true;
       } catch (TimeoutException | ExecutionException no) {
         return false;

@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.internal.agent.Agents;
+import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.DataFolders;
@@ -175,7 +176,16 @@ final class ProcessHost extends StartingHost {
     var command = new ArrayList<String>();
     homes.network().ifPresent(own -> command.addAll(own.enter(name)));
     command.addAll(temporary.command(name, program));
-    return () -> process(node).spawn(place, command, environment);
+    return Debugging.selects(spec().name(), name)
+        ? () ->
+            process(node)
+                .spawnDebugged(
+                    place,
+                    command,
+                    environment,
+                    parts().ports().take(),
+                    name.equals(spec().nodeNames().get(0)))
+        : () -> process(node).spawn(place, command, environment);
   }
 
   @Override

@@ -7,11 +7,11 @@ import dev.ordeal.agent.Protocol.Failure;
 import dev.ordeal.checkers.internal.events.IoMeasure;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.internal.time.RunClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
@@ -268,8 +268,7 @@ final class AgentPoints implements JvmPoints {
     }
 
     void expireLater() {
-      CompletableFuture.delayedExecutor(HOLD_SECONDS, TimeUnit.SECONDS, Runnable::run)
-          .execute(this::expire);
+      RunClock.after(TimeUnit.SECONDS.toNanos(HOLD_SECONDS), this::expire);
     }
 
     private synchronized void expire() {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.links;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.time.Duration;
@@ -54,13 +55,13 @@ final class ControlApi implements AutoCloseable {
    * @throws IllegalStateException if a call fails or the timeout expires
    */
   <T> List<T> all(String what, List<? extends Callable<T>> calls) {
-    long deadline = System.nanoTime() + bound.toNanos();
+    long deadline = RunClock.nanoTime() + bound.toNanos();
     var running = new ArrayList<Future<T>>();
     calls.forEach(call -> running.add(callers.submit(call)));
     try {
       var results = new ArrayList<T>();
       for (Future<T> call : running) {
-        results.add(Waiting.get(call, deadline - System.nanoTime()));
+        results.add(Waiting.getByRunClock(call, deadline - RunClock.nanoTime()));
       }
       return results;
     } catch (TimeoutException hangs) {

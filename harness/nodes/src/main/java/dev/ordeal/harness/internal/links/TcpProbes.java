@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,6 +119,10 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Map<Link, Reply> links(Collection<Link> probed, int bytes, Duration timeout) {
+    return RunClock.measure(() -> probeOnce(probed, bytes, timeout));
+  }
+
+  private Map<Link, Reply> probeOnce(Collection<Link> probed, int bytes, Duration timeout) {
     var sockets = new LinkedHashMap<Link, Socket>();
     probed.stream()
         .filter(link -> links.apply(link).isPresent())
@@ -203,8 +208,8 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Reply node(Node node) {
-    return sendProbe(
-        new Socket(), new Destination(node.name(), nodes.apply(node), false), 0, PATIENCE);
+    var to = new Destination(node.name(), nodes.apply(node), false);
+    return RunClock.measure(() -> sendProbe(new Socket(), to, 0, PATIENCE));
   }
 
   /** The node that a probe is for, the address that leads to it, and whether to skip a greeting. */

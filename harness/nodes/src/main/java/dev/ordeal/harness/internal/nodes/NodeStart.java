@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.nodes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class NodeStart {
   private final Launcher launcher;
   private final StartTimer timer;
   private final BooleanSupplier allAreStuck;
-  private final long began = System.nanoTime();
+  private final long began = RunClock.nanoTime();
   private final CompletableFuture<Optional<StartFailure>> result = new CompletableFuture<>();
   private final CompletableFuture<Long> ended = result.thenApply(any -> System.nanoTime());
   private volatile @Nullable ReadyQuestion question;
@@ -152,7 +153,7 @@ final class NodeStart {
     int relocations = 0;
     boolean hasWaited = false;
     for (; isLaunched || launch(); isLaunched = false) {
-      long launched = isLaunched ? began : System.nanoTime();
+      long launched = isLaunched ? began : RunClock.nanoTime();
       var exit = awaitReady(launched);
       if (exit.isEmpty() || !unlessCancelled(() -> launcher.exited(node))) {
         return;
@@ -179,8 +180,8 @@ final class NodeStart {
    */
   private void awaitEndOfHoldup() {
     lastExit = null;
-    long from = System.nanoTime();
-    while (isPending() && System.nanoTime() - from < LONGEST_HOLDUP && launcher.isHeldUp(node)) {
+    long from = RunClock.nanoTime();
+    while (isPending() && RunClock.nanoTime() - from < LONGEST_HOLDUP && launcher.isHeldUp(node)) {
       Waiting.pause(Duration.ofNanos(FIRST_BACKOFF));
     }
   }
@@ -249,8 +250,8 @@ final class NodeStart {
 
   /** Completes the start of a node that is ready; returns how it exited, if it did instead. */
   private Optional<String> confirm() {
-    long ready = System.nanoTime();
-    while (mode == Mode.REVIVAL && isPending() && System.nanoTime() - ready < PROBATION) {
+    long ready = RunClock.nanoTime();
+    while (mode == Mode.REVIVAL && isPending() && RunClock.nanoTime() - ready < PROBATION) {
       Waiting.pause(POLL);
       var end = launcher.end(node);
       if (end.isPresent()) {
@@ -268,8 +269,8 @@ final class NodeStart {
   }
 
   private void backOff(long nanos) {
-    long from = System.nanoTime();
-    while (isPending() && System.nanoTime() - from < nanos) {
+    long from = RunClock.nanoTime();
+    while (isPending() && RunClock.nanoTime() - from < nanos) {
       if (mayGiveUp()) {
         decisiveExit().ifPresent(this::fail);
       }

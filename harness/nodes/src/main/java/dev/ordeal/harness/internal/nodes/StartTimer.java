@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.harness.internal.time.RunClock;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -8,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * Measures the time that counts towards the start timeout of a cluster's nodes, which this class
  * calls <em>quiet</em> time. A starting node may depend on the network and on other nodes. Time
  * during a fault therefore does not count, and the measurement restarts when the last fault is
- * healed or when another node becomes ready. Instants are those of {@link System#nanoTime}.
+ * healed or when another node becomes ready. Instants are those of {@link RunClock#nanoTime}.
  */
 final class StartTimer {
 
-  private long changed = System.nanoTime();
+  private long changed = RunClock.nanoTime();
   private boolean hasFaults;
   private @Nullable Duration recovery;
   private UnaryOperator<Duration> stretch = UnaryOperator.identity();
 
   synchronized void reset() {
-    changed = System.nanoTime();
+    changed = RunClock.nanoTime();
   }
 
   synchronized void faultsActive(boolean active) {
@@ -84,7 +85,7 @@ final class StartTimer {
   }
 
   private synchronized Duration quiet(long since) {
-    long now = System.nanoTime();
+    long now = RunClock.nanoTime();
     return Duration.ofNanos(hasFaults ? 0 : Math.min(now - since, now - changed));
   }
 }

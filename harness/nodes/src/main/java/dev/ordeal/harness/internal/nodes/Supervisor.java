@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.nodes.NodeStart.Mode;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
 import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import dev.ordeal.harness.internal.supervision.Supervision;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.time.Duration;
@@ -72,14 +73,14 @@ public final class Supervisor implements Supervision {
    */
   public boolean awaitFirstStart(List<Node> launched, FirstStartHook hook) {
     var all = new ArrayList<>(launched.stream().map(node -> register(node, Mode.FIRST)).toList());
-    long began = System.nanoTime();
+    long began = RunClock.nanoTime();
     all.forEach(NodeStart::begin);
     var limit = hook.timeoutAfterCrash(launched, false);
     while (!areDone(all) && failures(all, NodeStart::failure).isEmpty()) {
       var crashed = hook.crash(launched);
       if (crashed.isPresent()) {
         all.set(launched.indexOf(crashed.get()), begin(crashed.get(), Mode.AFTER_FIRST_CRASH));
-        began = System.nanoTime();
+        began = RunClock.nanoTime();
         limit = hook.timeoutAfterCrash(launched, false);
       } else if (timer.isTimedOut(began, limit.orElse(timeout(all)))) {
         limit = hook.timeoutAfterCrash(launched, true);
@@ -372,7 +373,7 @@ public final class Supervisor implements Supervision {
 
   /** Waits for starts, and returns their failures. In the final heal, they end by themselves. */
   private List<StartFailure> await(List<NodeStart> all) {
-    long began = System.nanoTime();
+    long began = RunClock.nanoTime();
     Duration stretched = null;
     while (!areDone(all)) {
       if (timer.isFinalHeal()) {
@@ -385,7 +386,7 @@ public final class Supervisor implements Supervision {
         }
       }
       // A nemesis that runs one op at a time cannot heal its faults while it waits here.
-      if (timer.hasFaults() && System.nanoTime() - began > timeout(all).toNanos()) {
+      if (timer.hasFaults() && RunClock.nanoTime() - began > timeout(all).toNanos()) {
         break;
       }
     }

@@ -27,7 +27,9 @@ import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.Capabilities;
+import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Launcher;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.supervision.Addressing;
@@ -116,6 +118,16 @@ public final class ServiceCluster implements Cluster {
       var resolved =
           services.stream().map(spec -> spec.runner().resolve(spec)).map(LinkTls::resolve).toList();
       requirePorts(resolved);
+      Debugging.requireAmong(
+          resolved.stream()
+              .filter(
+                  one ->
+                      one.kind() == Runner.Kind.PROCESSES
+                          && !one.nodes().options().contains(NodeSettings.Option.PACKETS))
+              .flatMap(one -> Stream.concat(Stream.of(one.name()), one.nodeNames().stream()))
+              .filter(name -> !name.isEmpty())
+              .distinct()
+              .toList());
       return new ServiceCluster(new Topology(resolved), site).opened();
     } catch (IllegalStateException | UncheckedIOException failure) {
       throw new SetupFailure(String.valueOf(failure.getMessage()), failure);

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
@@ -70,7 +71,12 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
     var nodes = new TreeMap<String, NodeSockets>();
     parts.hosts().forEach(host -> nodes.putAll(host.sockets(local)));
     return new SocketSample(
-        local, nodes, port -> ListenPorts.contains(port) || parts.agents().listenOn(port));
+        local,
+        nodes,
+        port ->
+            ListenPorts.contains(port)
+                || parts.agents().listenOn(port)
+                || Debugging.connectsFrom(port));
   }
 
   @Override

@@ -96,7 +96,8 @@ public record ExperimentOptions(
   /** Returns a copy in which the settings override the trial. */
   public ExperimentOptions configured() {
     return failingFast(Overrides.flag(Setting.FAIL_FAST).orElse(failsFast))
-        .withCopies(Overrides.count(Setting.COPIES).orElse(copies));
+        .withCopies(
+            Setting.DEBUG.find().isPresent() ? 1 : Overrides.count(Setting.COPIES).orElse(copies));
   }
 
   /** Returns the symptoms that any experiment may have. */

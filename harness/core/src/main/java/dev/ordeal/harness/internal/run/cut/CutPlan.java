@@ -16,6 +16,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.CpuShare;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.Supervision;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +105,7 @@ final class CutPlan implements FaultPlan, Nemesis {
     private final Cluster cluster;
     private final String subject;
     private final Set<Link> links;
-    private final long start = System.nanoTime();
+    private final long start = RunClock.nanoTime();
     private long nextLine;
 
     RealBench(Cluster cluster, String subject, Set<Link> links) {
@@ -126,7 +127,7 @@ final class CutPlan implements FaultPlan, Nemesis {
 
     @Override
     public long advance() throws Exception {
-      long began = System.nanoTime();
+      long began = RunClock.nanoTime();
       long seconds = TimeUnit.NANOSECONDS.toSeconds(began - start);
       if (seconds >= nextLine && !settings.isQuiet()) {
         System.out.printf(
@@ -141,7 +142,7 @@ final class CutPlan implements FaultPlan, Nemesis {
           work.addResult(effect, work.now(), client.invoke(effect.invocation()));
         }
       }
-      return System.nanoTime() - began;
+      return RunClock.nanoTime() - began;
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Journal;
 import dev.ordeal.results.NoSuchRunException;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +43,7 @@ public final class StoredOutput implements RunOutput {
   private final RunFolder folder;
   private @Nullable RunInfo info;
   private @Nullable RecordedFacts facts;
+  private Optional<Duration> stoppedBefore = Optional.empty();
 
   private record Stored(Path directory, String text, Supplier<String> detailed) implements Report {
     @Override
@@ -134,6 +137,7 @@ public final class StoredOutput implements RunOutput {
 
   @Override
   public void markStart() {
+    stoppedBefore = Optional.of(RunClock.stopped());
     if (info != null) {
       info = info.began(Instant.now());
       try {
@@ -168,6 +172,16 @@ public final class StoredOutput implements RunOutput {
 
   @Override
   public Report finish(Conclusion conclusion, History history, Consumer<Report> observer) {
+    stoppedBefore
+        .map(RunClock.stopped()::minus)
+        .filter(time -> time.toSeconds() > 0)
+        .ifPresent(
+            time ->
+                problems.add(
+                    ("a debugger stopped the run for %d s, which the history omits. The system's"
+                         + " own timeouts and leases kept running, so confirm the result without a"
+                         + " debugger")
+                        .formatted(time.toSeconds())));
     Report report = conclude(conclusion, history);
     Report reported =
         tryNotify(() -> observer.accept(report)) ? report : conclude(conclusion, history);
