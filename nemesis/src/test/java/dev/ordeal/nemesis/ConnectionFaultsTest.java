@@ -15,6 +15,7 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.testing.Resets;
 import dev.ordeal.toxiproxy.internal.gateway.Router;
@@ -231,5 +232,48 @@ class ConnectionFaultsTest {
     assertThatThrownBy(() -> backwards.requireSupport(cluster))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("name the side that opens the connections first");
+  }
+
+  @Test
+  void a_fault_selects_requests_by_name_and_number_and_a_wrong_name_is_explained()
+      throws Exception {
+    Fault fault = Fault.httpErrorBefore(LINK, 503, 1).atMost(2).atRequest("GET /");
+    Fault wrong = Fault.holdRequests(LINK).atRequest("GET /other");
+    var nemesis = RealFaults.nemesis(fault);
+    var other = RealFaults.nemesis(wrong);
+    Testbed.inject(nemesis, fault, 0, cluster);
+    Testbed.inject(other, wrong, 0, cluster);
+    var link = new Link("clients", "n1");
+    cluster.capability(Probes.class).orElseThrow().links(List.of(link), 1, ofSeconds(20));
+    try (var one = connect();
+        var two = connect();
+        var three = connect()) {
+      assertThat(List.of(request(one), request(two), request(three)))
+          .containsExactly("503", "503", "204");
+    }
+
+    var requests = cluster.capability(LinkRequests.class).orElseThrow();
+    assertThat(requests.seen())
+        .containsExactly(new LinkRequests.Request(link, "GET /", LinkRequests.Role.READ, true, 3));
+    assertThat(requests.mostConnections(link)).isEqualTo(3);
+    assertThat(Testbed.takeBack(other, wrong, cluster))
+        .asString()
+        .contains("bit=false", "the links have carried: GET /");
+  }
+
+  @Test
+  void a_selection_is_plan_text_and_is_validated() {
+    for (Fault fault :
+        List.of(
+            Fault.disconnect(LINK).atMost(1),
+            Fault.holdResponses(LINK).atRequest("HSET order:N").atMost(2))) {
+      assertThat(Plan.parse(fault.words()).faults()).containsExactly(fault);
+    }
+    assertThatThrownBy(() -> Fault.disconnect(LINK).atRequest("INSERT *"))
+        .hasMessageContaining("wildcards");
+    assertThatThrownBy(() -> Fault.disconnect(LINK).atMost(0))
+        .hasMessageContaining("count must be");
+    assertThatThrownBy(() -> Fault.silence(LINK).atMost(1))
+        .hasMessageContaining("the fault was silence");
   }
 }

@@ -38,6 +38,8 @@ final class ExampleFaults {
           Map.entry("type", "*"),
           Map.entry("mean", "20 ms"),
           Map.entry("count", "3"),
+          Map.entry("request", "HSET order:N"),
+          Map.entry("held", "responses"),
           Map.entry("grace", "5 s"),
           Map.entry("old", "gone"),
           Map.entry("rate", "1.5"));

@@ -176,11 +176,16 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     LINK_UNPLANNED(Category.UNEXERCISED, Kind.LINK, ""),
     /** The nodes keep no data on the disks that lost power. */
     DISKS_BYPASSED(Category.MISWIRED, Kind.FAULT, "keep the nodes' data in place.data()"),
-    /** Connections still waited for a response that a fault had dropped. */
+    /** A silenced request was still pending, and its caller may or may not have given up. */
     CONNECTIONS_HUNG(
         Category.NOT_RECOVERED,
         Kind.LINK,
         "set a socket timeout in the client; if it has a long one, raise .recovery(...) above it"),
+    /** A stuck system could not be freed, so its hang may hide lost data. */
+    STILL_STUCK(
+        Category.NOT_RECOVERED,
+        Kind.RECOVERY,
+        "fix the hang, let Ordeal restart the application, or exclude the experiment"),
     /** A hang may be due to a silence that TCP keep-alive could not detect. */
     SILENCE_UNDETECTABLE(
         Category.NOT_RECOVERED,

@@ -67,6 +67,7 @@ record RandomEvents(SplittableRandom random) {
         new CheckBegun(flag()),
         new Recovered(id()),
         new Unrecovered(id()),
+        new RunEvent.Missed(id(), text(), text(), text()),
         new Release(flag(), some(this::stall), flag()),
         new Released(some(this::endedCall), texts()),
         list,

@@ -96,8 +96,8 @@ class HangRuleTest {
   @CsvSource({
     "app, '', stalled-effect",
     "app, lost-effect, lost-effect stalled-effect",
-    "app, stalled-effect, stalled-effect still-recovering",
-    "'', '', stalled-effect still-recovering"
+    "app, stalled-effect, stalled-effect still-stuck",
+    "'', '', stalled-effect still-stuck"
   })
   void a_stall_survives_the_restart_that_ends_it(String restarted, String later, String codes) {
     Verdict verdict = judged("restart true, STALLS", "restarted [" + restarted + "]", later, "");

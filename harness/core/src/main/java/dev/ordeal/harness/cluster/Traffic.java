@@ -121,8 +121,9 @@ public interface Traffic {
   }
 
   /**
-   * Returns the silenced connections that carried a request and that their clients have not closed.
-   * Each is given as the time for which its client has waited. The default is an empty map.
+   * Returns the silenced connections that may await a prompt response, and that their clients have
+   * not closed. Each is given as the time for which its client has waited. The default is an empty
+   * map.
    */
   default Map<Link, List<Duration>> unanswered() {
     return Map.of();

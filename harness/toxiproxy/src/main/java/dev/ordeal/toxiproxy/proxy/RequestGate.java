@@ -23,7 +23,11 @@ final class RequestGate implements Outlet {
   private final Outlet client;
   private final HoldQueue requests;
   private final HoldQueue responses;
-  private Call.Wait usualWait = Call.Wait.UNKNOWN;
+  private Call.Wait lastWait = Call.Wait.UNKNOWN;
+
+  /** The wait of the last request that did work and expected a prompt response. */
+  private Optional<Call.Wait> promptWait = Optional.empty();
+
   private Optional<Call> lost = Optional.empty();
 
   RequestGate(Exchanges.Parts parts) {
@@ -38,9 +42,7 @@ final class RequestGate implements Outlet {
     List<Boundary> found = conversation.fromClient(bytes);
     for (Boundary one : found) {
       faults.calls().add(one.call());
-      if (one.call().role() != Call.Role.UPKEEP || usualWait == Call.Wait.UNKNOWN) {
-        usualWait = one.call().waiting();
-      }
+      remember(one.call());
     }
     pass(bytes, found, true, server);
   }
@@ -103,13 +105,25 @@ final class RequestGate implements Outlet {
     return responses;
   }
 
+  private void remember(Call call) {
+    if (call.role() != Call.Role.UPKEEP || lastWait == Call.Wait.UNKNOWN) {
+      lastWait = call.waiting();
+    }
+    if (call.role().compareTo(Call.Role.UPKEEP) > 0 && call.mayHang()) {
+      promptWait = Optional.of(call.waiting());
+    }
+  }
+
   /** Returns what the client would wait for if the connection went silent now. */
   Expectation expectation() {
-    boolean mayBlock = usualWait == Call.Wait.SHARED && faults.calls().hasBlockingCalls();
-    return new Expectation(
-        conversation.protocol(),
-        lost.or(conversation::pending),
-        mayBlock ? Call.Wait.UNKNOWN : usualWait);
+    Call.Wait usual =
+        switch (lastWait) {
+          case NONE -> promptWait.orElse(lastWait);
+          case BLOCKING -> promptWait.isPresent() ? Call.Wait.UNKNOWN : lastWait;
+          case SHARED -> faults.calls().hasBlockingCalls() ? Call.Wait.UNKNOWN : lastWait;
+          case EXCLUSIVE, UNKNOWN -> lastWait;
+        };
+    return new Expectation(conversation.protocol(), lost.or(conversation::pending), usual);
   }
 
   @Override

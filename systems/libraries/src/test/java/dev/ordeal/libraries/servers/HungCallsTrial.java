@@ -103,9 +103,7 @@ class HungCallsTrial {
             on(trial, app("STALLS").exemptFromFaults()).accept("*", "stalled-effect", "known"));
 
     assertThatThrownBy(run::assertValid).hasMessageContaining("may hide lost data");
-    assertThat(run.verdict().evidence().causes())
-        .extracting(Gap::code)
-        .contains("still-recovering");
+    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).contains("still-stuck");
   }
 
   @Test

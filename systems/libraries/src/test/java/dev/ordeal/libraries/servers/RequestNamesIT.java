@@ -89,7 +89,7 @@ class RequestNamesIT {
       writer.setAutoCommit(false);
       var insert = writer.prepareStatement("insert into orders values (?)");
       for (int row = 0; row < 8; row++) {
-        insert.setString(1, "'; commit; ".repeat(row * 5000));
+        insert.setString(1, "'; commit; ".repeat(row * 800));
         insert.execute();
       }
       assertThatThrownBy(writer::commit).isInstanceOf(SQLException.class);

@@ -19,6 +19,15 @@ public final class EventDetails {
 
   /** Returns the fields of an op, except those about its probe and its scheduling. */
   public static List<Detail> of(Op op) {
+    var calls =
+        EventCodec.decode(op, RunEvent.Released.class).stream()
+            .flatMap(one -> one.calls().stream())
+            .map(one -> one.call().link() + ": " + one.call().request())
+            .distinct()
+            .toList();
+    if (!calls.isEmpty()) {
+      return List.of(new Detail("", String.join(", ", calls)));
+    }
     var in = PlainFields.lenient(op.value());
     return in.map().keySet().stream()
         .map(String::valueOf)

@@ -97,8 +97,7 @@ public final class HangRule {
     EventCodec.failure(done)
         .ifPresent(
             why ->
-                gaps.add(
-                    new Gap(Cause.STILL_RECOVERING, "The hung calls could not be ended: " + why)));
+                gaps.add(new Gap(Cause.STILL_STUCK, "The hung calls could not be ended: " + why)));
     var links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
     Function<EndedCall, String> link = one -> links.subject(one.call().from(), one.call().to());
     var hung = result.calls().stream().filter(EndedCall::isHung).toList();
@@ -135,7 +134,7 @@ public final class HangRule {
   }
 
   private void mayHideLoss(String why) {
-    gaps.add(new Gap(Cause.STILL_RECOVERING, why + ", so the hang may hide lost data."));
+    gaps.add(new Gap(Cause.STILL_STUCK, why + ", so the hang may hide lost data."));
   }
 
   private void add(Anomaly anomaly, List<EndedCall> causes) {
