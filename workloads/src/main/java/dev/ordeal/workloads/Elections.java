@@ -49,6 +49,9 @@ import java.time.Duration;
  *   <li>there are fewer clients than nodes;
  *   <li>faults were injected, but no leader lost its leadership while it was stopped or isolated. A
  *       milder fault on the leader also counts, if no election began without one;
+ *   <li>faults were injected, but no running leader was cut off from its peers or its store until
+ *       another node led. On a cluster, {@code Plan.everything()} begins with such a partition.
+ *       This does not apply to {@link #terms};
  *   <li>a network fault deposed a leader that then did not respond for half a second after its
  *       successor led, and no leader deposed in this way was seen to step down. This does not apply
  *       to {@link #terms};
@@ -59,7 +62,8 @@ import java.time.Duration;
  *       second, or do not agree at the end.
  * </ul>
  *
- * <p>Clients poll every 50 ms and see only responses, so a brief split brain can go unseen.
+ * <p>Clients poll every 50 ms and see only responses, so a brief split brain can go unseen. The
+ * verdict states the shortest overlap that the run could see.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);

@@ -288,7 +288,7 @@ class ElectionCheckersTest {
         2.101s p0 ok leader node %s
         """;
     var verdict =
-        ElectionCheckers.exclusive(Duration.ofSeconds(1))
+        ElectionCheckers.terms(Duration.ofSeconds(1))
             .check(History.parse(history.formatted(nodes, response)));
     assertThat(verdict.evidence().causes())
         .extracting(Gap::cause)
@@ -314,7 +314,10 @@ class ElectionCheckersTest {
     var verdict =
         Checkers.named(EXCLUSIVE).orElseThrow().check(History.parse(history.formatted(meanwhile)));
     assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
-    assertThat(verdict.evidence().gaps()).isEmpty();
+    assertThat(verdict.evidence().gaps())
+        .singleElement()
+        .asString()
+        .startsWith("No running leader was isolated");
   }
 
   @Test

@@ -6,9 +6,11 @@ import static dev.ordeal.checkers.elections.ElectionCheckersTest.check;
 import static dev.ordeal.checkers.elections.ElectionCheckersTest.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -81,8 +83,7 @@ class ElectionFaultsTest {
   }
 
   /** Checks a history in which n1 leads first, and a fault lasts from 1 s to 2 s. */
-  private static List<Gap.Cause> gaps(
-      String checker, String fault, String targets, String responses) {
+  private static Evidence evidence(String checker, String fault, String targets, String responses) {
     var lines = new TreeMap<Double, String>();
     put(lines, "1000", "nemesis invoke " + fault + " id a");
     put(lines, "1001", "nemesis info " + fault + " " + targets + " bit true");
@@ -97,6 +98,37 @@ class ElectionFaultsTest {
           ms,
           "p0 ok leader node %s leader %s term %s".formatted(parts[1], parts[2], parts[3]));
     }
-    return check(checker, lines).evidence().causes().stream().map(Gap::cause).toList();
+    return check(checker, lines).evidence();
+  }
+
+  private static List<Gap.Cause> gaps(
+      String checker, String fault, String targets, String responses) {
+    return evidence(checker, fault, targets, responses).causes().stream().map(Gap::cause).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "partition, grudge {n1 [n2 n3]}, 1.4 n1:nil/1; 1.5 n3:n3/2, true",
+    "partition, grudge {n1 [db]}, 1.4 n1:nil/1; 1.5 n3:n3/2, true",
+    "kill, nodes [n1], 1.5 n3:n3/2; 2.1 n1:n3/2, false",
+    "pause, nodes [n1], 1.5 n3:n3/2; 2.1 n1:n3/2, false",
+    "slow, grudge {n1 [n2 n3]}, 1.4 n1:nil/1; 1.5 n3:n3/2, false",
+    "partition, grudge {n1 [clients]}, 1.4 n1:nil/1; 1.5 n3:n3/2, false",
+    // The partition is over before the successor leads.
+    "partition, grudge {n1 [n2 n3]}, 1.9 n1:nil/1; 2.3 n3:n3/2, false"
+  })
+  void exclusive_leadership_needs_an_isolated_leader(
+      String fault, String targets, String responses, boolean isShown) {
+    assertThat(gaps(EXCLUSIVE, fault, targets, responses))
+        .filteredOn(Gap.Cause.FAULT_TOO_WEAK::equals)
+        .hasSize(isShown ? 0 : 1);
+  }
+
+  @Test
+  void the_verdict_states_the_shortest_overlap_that_it_could_see() {
+    String responses = "1.3 n1:nil/1; 1.4 n3:nil/1; 1.5 n3:n3/2; 1.75 n1:nil/1";
+    assertThat(evidence(EXCLUSIVE, "partition", "grudge {n1 [n2 n3]}", responses).obligations())
+        .asString()
+        .contains("an overlap of 350 ms or more");
   }
 }

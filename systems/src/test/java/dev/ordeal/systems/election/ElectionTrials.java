@@ -40,16 +40,26 @@ public final class ElectionTrials {
         .time(ofMillis(4500));
   }
 
-  /** For terms and leases: kills, pauses and partitions leaders, with overlapping faults. */
+  /**
+   * For terms and leases: isolates each node in turn, and then kills, pauses and partitions
+   * leaders, with overlapping faults.
+   */
   public static Trial terms(Trial trial) {
     return trial
         .workload(Elections.exclusiveTerms(Clusters.CLIENT, WITHIN))
         .faults(
-            Plan.together(
-                pause(leader()).every(ofMillis(4000)).lasting(ofMillis(1200)),
-                partition(Shape.RANDOM_HALVES).every(ofMillis(5000)).lasting(ofMillis(2000)),
-                kill(leader()).every(ofMillis(6000)).lasting(ofMillis(2000))))
-        .time(ofSeconds(20));
+            Plan.rolling(partition(Shape.ISOLATE_ONE))
+                .every(ofMillis(1600))
+                .lasting(ofMillis(1500))
+                .during(ofSeconds(8))
+                .then(
+                    Plan.together(
+                        pause(leader()).every(ofMillis(4000)).lasting(ofMillis(1200)),
+                        partition(Shape.RANDOM_HALVES)
+                            .every(ofMillis(5000))
+                            .lasting(ofMillis(2000)),
+                        kill(leader()).every(ofMillis(6000)).lasting(ofMillis(2000)))))
+        .time(ofSeconds(28));
   }
 
   /**

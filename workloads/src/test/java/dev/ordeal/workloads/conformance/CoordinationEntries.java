@@ -118,10 +118,12 @@ final class CoordinationEntries {
     var twoInOneTerm = "two-leaders-in-one-term";
     return Stream.of(
         election("exclusive", Elections::exclusive, true, false)
+            .bug(Electorate.Bug.LEADS_IN_ISOLATION, "split-brain")
             .bug(Electorate.Bug.STEPS_DOWN_LATE, "split-brain"),
         election("terms", Elections::terms, false, true)
             .bug(Electorate.Bug.REUSES_TERM, twoInOneTerm),
         election("exclusiveTerms", Elections::exclusiveTerms, true, true)
+            .bug(Electorate.Bug.LEADS_IN_ISOLATION, "split-brain")
             .bug(Electorate.Bug.STEPS_DOWN_LATE, "split-brain")
             .bug(Electorate.Bug.REUSES_TERM, twoInOneTerm));
   }
@@ -141,7 +143,7 @@ final class CoordinationEntries {
             })
         .onNodes(3, 5)
         .adjusting(
-            (testbed, trial) -> trial.faults(running.remove(testbed).outage()).time(ofSeconds(4)))
+            (testbed, trial) -> trial.faults(running.remove(testbed).faults()).time(ofSeconds(4)))
         .bug(Electorate.Bug.NEVER_ELECTS_AGAIN, "no-leader")
         .bug(Electorate.Bug.NEVER_LEARNS, "divergent-leaders");
   }

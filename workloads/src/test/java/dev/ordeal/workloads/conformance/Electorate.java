@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.conformance;
 
+import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Clients;
@@ -10,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The conformance suite's reference leader election. Node n1 leads until the outage. After that,
- * leadership changes about twice a second until the final heal, always just after the leader has
- * served a request.
+ * The conformance suite's reference leader election. Node n1 leads until the outage, except while
+ * it is isolated. After that, leadership changes about twice a second until the final heal, always
+ * just after the leader has served a request.
  */
 final class Electorate {
   private static final long TENURE = Duration.ofMillis(600).toNanos();
@@ -27,6 +28,7 @@ final class Electorate {
 
   enum Bug {
     STEPS_DOWN_LATE,
+    LEADS_IN_ISOLATION,
     REUSES_TERM,
     NEVER_ELECTS_AGAIN,
     NEVER_LEARNS
@@ -58,10 +60,17 @@ final class Electorate {
         });
   }
 
-  /** Returns an outage that hits the leader. */
-  Outage outage() {
-    return new Outage(
-        testbed, victims, Duration.ofSeconds(1), Duration.ofSeconds(testbed.chance(0.5) ? 1 : 9));
+  /** Returns an isolation and an outage that hit the leader. */
+  FaultPlan faults() {
+    var length = Duration.ofSeconds(testbed.chance(0.5) ? 1 : 9);
+    return new IsolationFirst(
+        new Outage(testbed, victims, Duration.ofSeconds(1), length), this::isolate);
+  }
+
+  private void isolate(boolean isIsolated) {
+    current = new Leadership(isIsolated ? "n2" : "n1", current.term() + 1);
+    boolean leadsOn = isIsolated && testbed.has(Bug.LEADS_IN_ISOLATION);
+    testbed.nodes().stream().skip(leadsOn ? 1 : 0).forEach(node -> views.put(node, current));
   }
 
   /**
@@ -98,8 +107,15 @@ final class Electorate {
     Leadership view = views.get(node);
     boolean leads = node.equals(view.leader());
     boolean isDeposed = current.leader() != null && !node.equals(current.leader());
-    breachIf(leads && isDeposed && testbed.has(Bug.STEPS_DOWN_LATE));
-    breachIf(leads && !node.equals("n1") && testbed.has(Bug.REUSES_TERM));
+    breachIf(
+        leads
+            && isDeposed
+            && (testbed.has(Bug.STEPS_DOWN_LATE) || testbed.has(Bug.LEADS_IN_ISOLATION)));
+    breachIf(
+        leads
+            && nextElection < Long.MAX_VALUE
+            && !node.equals("n1")
+            && testbed.has(Bug.REUSES_TERM));
     breachIf(testbed.isHealed() && testbed.has(Bug.NEVER_ELECTS_AGAIN));
     breachIf(testbed.isHealed() && testbed.has(Bug.NEVER_LEARNS) && isMistaken(view));
     boolean isDue = current.leader() == null || (leads && !isDeposed && !testbed.isHealed());

@@ -45,7 +45,8 @@ final class Trend {
       }
       oldest = oldest.after(items);
     }
-    return continues(times, end);
+    // Without newer items behind them, the size of the backlog shows any progress.
+    return oldest.items().size() < observer.counts(observer.last()).size() && continues(times, end);
   }
 
   /** Returns whether improvements at these times had not yet stopped at the deadline. */

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.elections;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
@@ -11,6 +12,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,9 +50,90 @@ final class ElectionEvidence {
           "No fault on a leader forced an election: kill the leader, or pause or isolate it for"
               + " longer than its election timeout.");
     }
-    return isExclusive
-        ? evidence.unobserved(faults).map(ElectionEvidence::undecided).orElse(Evidence.none())
-        : Evidence.none();
+    return isExclusive ? evidence.ofExclusion(results, faults) : Evidence.none();
+  }
+
+  private Evidence ofExclusion(List<PollResult> results, List<AppliedFault> faults) {
+    var unobserved = unobserved(faults);
+    var isolated = elections.stream().filter(this::followsIsolation).toList();
+    if (unobserved.isPresent()) {
+      return undecided(unobserved.get());
+    } else if (!faults.isEmpty() && isolated.isEmpty()) {
+      return Evidence.missing(
+          Gap.Cause.FAULT_TOO_WEAK,
+          "leader",
+          "No running leader was isolated until another node led, so nothing shows that it steps"
+              + " down: partition each node from the rest in turn, for longer than an election"
+              + " takes.");
+    }
+    long shortest =
+        isolated.stream()
+            .flatMapToLong(one -> resolution(one, results).stream())
+            .min()
+            .orElseGet(() -> usualResolution(results));
+    String limit =
+        "the polls could only see an overlap of %d ms or more"
+            .formatted((long) Math.ceil(shortest / 1e6));
+    return Evidence.of(
+        List.of(
+            Obligation.open(Obligation.Kind.CHECK, "for a brief split brain")
+                .notApplicable(limit)));
+  }
+
+  /**
+   * Returns whether the deposed leader was running, but cut off from its peers or from a store,
+   * until its successor led. A shorter partition may only have coincided with a resignation.
+   */
+  private boolean followsIsolation(Election election) {
+    String deposed = election.deposed();
+    return !election.winner().node().equals(deposed)
+        && election.faults().stream()
+            .noneMatch(fault -> stops(fault) && fault.targets().mayAffect(deposed))
+        && election.faults().stream()
+            .filter(fault -> fault.has(FaultTrait.CUTS_LINKS) && !fault.isIneffective())
+            .filter(fault -> fault.healing().time() >= election.winner().begin())
+            .anyMatch(fault -> isolates(fault, deposed));
+  }
+
+  /** A custom fault may not report its targets. */
+  private boolean isolates(AppliedFault fault, String node) {
+    var links = fault.targets().links();
+    return hits(fault, node)
+        || (links.isEmpty() && fault.targets().mayAffect(node))
+        || links.stream()
+            .anyMatch(
+                link ->
+                    (link.from().equals(node) && isStore(link.to()))
+                        || (link.to().equals(node) && isStore(link.from())));
+  }
+
+  private boolean isStore(String end) {
+    return !nodes.contains(end) && !end.equals("clients");
+  }
+
+  /**
+   * Returns the shortest overlap that an election would certainly have shown: from the winner's
+   * last poll before its claim to the deposed leader's first poll after it.
+   */
+  private static OptionalLong resolution(Election election, List<PollResult> results) {
+    Budget.spend(results.size());
+    PollResult claim = election.winner();
+    long from =
+        results.stream()
+            .filter(one -> one.node().equals(claim.node()) && one.end() < claim.end())
+            .mapToLong(PollResult::begin)
+            .max()
+            .orElse(election.lastClaim());
+    return results.stream()
+        .filter(one -> one.node().equals(election.deposed()) && one.begin() > claim.end())
+        .mapToLong(one -> one.end() - from)
+        .min();
+  }
+
+  /** Returns two average polling intervals of a node. */
+  private long usualResolution(List<PollResult> results) {
+    long length = results.get(results.size() - 1).end() - results.get(0).begin();
+    return length / results.size() * nodes.size() * 2;
   }
 
   private static Evidence undecided(Election election) {

@@ -232,7 +232,13 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
       wanted.add(JvmPoints.WhereHarmless.class);
       firstStarts.add((backend, time) -> FirstStarts.of(everything, backend, time));
       return scope ->
-          paced(plan, scope.isReal() ? EverythingRounds::real : EverythingRounds::simulated, scope);
+          LeaderIsolation.before(
+              paced(
+                  plan,
+                  scope.isReal() ? EverythingRounds::real : EverythingRounds::simulated,
+                  scope),
+              plan,
+              scope);
     }
     return scope ->
         plan instanceof Turnover turnover && scope.isReal()
