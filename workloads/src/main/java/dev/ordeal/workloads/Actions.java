@@ -535,11 +535,12 @@ public final class Actions implements Workload.Builder {
    *
    * <p>Required effects, views, events and jobs are sampled throughout the load, at least 2 s apart
    * once their period is known. If the newest action lacks an effect, the default final phase waits
-   * for two periods, or for 150 s if the load did not show the period. If new actions get an effect
-   * that an old one lacks, the workload sends twice as many actions as the load had, up to 128. If
-   * some of those in the second half lack it too, a part of the consumers has stalled, such as that
-   * of one partition. A share that is missing from the start is a loss. The <em>second half</em> is
-   * half a recovery time before the final deadline.
+   * for two periods, or for 150 s if the load did not show the period. After a passed check between
+   * faults, twice the length of the first check replaces both. If new actions get an effect that an
+   * old one lacks, the workload sends twice as many actions as the load had, up to 128. If some of
+   * those in the second half lack it too, a part of the consumers has stalled, such as that of one
+   * partition. A share that is missing from the start is a loss. The <em>second half</em> is half a
+   * recovery time before the final deadline.
    *
    * <p>A mismatch is an anomaly only if it has lasted long enough:
    *
@@ -547,7 +548,8 @@ public final class Actions implements Workload.Builder {
    *   <li>For the second half: {@code lost-effect}, {@code partial-effect}, {@code stalled-effect},
    *       {@code excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and
    *       {@code no-progress}, from which a standby is exempt. {@code stalled-job} also needs two
-   *       periods.
+   *       periods, and an invariant one and the same item. An action of the final phase gets as
+   *       much time as those of the load, if need be beyond the deadline.
    *   <li>For the stability period, or with a compensation for the second half: {@code
    *       repeated-effect}, {@code aborted-effect}, {@code unrequested-effect}, {@code
    *       surplus-effect} and {@code conflicting-steps}. Two ids for one action are a {@code
@@ -558,15 +560,16 @@ public final class Actions implements Workload.Builder {
    *   <li>No time: {@code duplicate-id}, and {@code conflicting-steps} if both were acknowledged.
    * </ul>
    *
-   * <p>A violation that nothing can repair, such as a duplicate, ends the extension of the recovery
-   * time. Effects that are only missing are then not reported.
+   * <p>A certain violation ends the phase: a duplicate without a compensation, and the anomalies of
+   * the last two items. Any other surplus ends it after the recovery time. Effects that are only
+   * missing are then not reported, unless the trial accepts an anomaly of that experiment.
    *
    * <p>The run is inconclusive in these cases:
    *
    * <ul>
    *   <li>A mismatch has not lasted long enough, or the application was still working off a backlog
    *       at the end.
-   *   <li>An action of the final phase still lacks an effect after half of the recovery time.
+   *   <li>An action of the final phase still lacks an effect, but has not had all its time.
    *   <li>The recovery time ended before the {@link #quietPeriod} that was set.
    *   <li>A kind of action never succeeded, or was only rejected after the final heal.
    *   <li>An observer stopped working before the end, or an {@code always} observer failed in half

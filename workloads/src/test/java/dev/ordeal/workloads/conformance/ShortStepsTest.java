@@ -424,4 +424,18 @@ class ShortStepsTest {
     assertThat(run.verdict().anomalies().get(0).witness().get(0).index())
         .isGreaterThan(PassedCheck.in(run.history()).get(2).ended());
   }
+
+  @Test
+  void a_check_waits_for_the_invariant_that_a_late_probe_has_disturbed() {
+    var stale = new ArrayList<Long>();
+    var orders =
+        orders(
+            () -> kills == 0 || seconds() > 9,
+            (node, id) -> {
+              mail(node, id);
+              stale.add(id);
+              testbed.after(ofSeconds(4L * kills).toNanos(), () -> stale.remove(id));
+            });
+    trial(orders.eventually("cache", () -> stale), 2, 10).run().assertValid();
+  }
 }

@@ -153,7 +153,7 @@ record FinalActions(
           && tracing.left > 0
           && tracing.due <= now
           && probes.succeeded().contains(kind)
-          && tracing.isNeeded(ledger.lag(effect, window.stability() / 2))) {
+          && tracing.isNeeded(ledger.lag(effect, window.stability()))) {
         long pause =
             window.recovery() / 8 / Thresholds.DECISIVE_TRACERS / (1 + inputs.flows().depth(kind));
         int sent = inputs.take(kind).op().f().equals(kind) ? 1 : 0;

@@ -232,7 +232,7 @@ final class Ledger {
   }
 
   /** Returns the acknowledged actions, except those that only prepared a step. */
-  Stream<Action> acknowledged() {
+  private Stream<Action> acknowledged() {
     return entities().actions().stream()
         .filter(one -> one.outcome() == Op.Type.OK)
         .filter(one -> !preparations.contains(one.last().index()));
@@ -240,6 +240,11 @@ final class Ledger {
 
   private Stream<Action> acknowledged(Declaration effect) {
     return acknowledged().filter(one -> one.kind().equals(effect.subject()));
+  }
+
+  /** Returns when the latest action was acknowledged, or 0. */
+  long lastAcknowledged() {
+    return acknowledged().mapToLong(one -> one.last().time()).max().orElse(0);
   }
 
   private boolean isOfLoad(Action action) {

@@ -153,7 +153,7 @@ public record Settling(
   public long stuckAt(FinalWindow window) {
     long half = window.recovery() / 2;
     long least = isConsistent(ledger) || mode == Mode.IN_FULL ? quiet(window) + half : half;
-    long stuck = ledger.acknowledged().mapToLong(one -> one.last().time()).max().orElse(0) + least;
+    long stuck = ledger.lastAcknowledged() + least;
     if (mode == Mode.IN_FULL && consistentSince != NEVER) {
       // A late duplicate restarts the quiet period, but endless ones must not.
       stuck =
@@ -200,7 +200,13 @@ public record Settling(
     if (isConfirming || polls.stream().anyMatch(poll -> poll.ended() < window.closing())) {
       return latest;
     }
-    return Math.min(latest, Math.max(window.deadline(), waitingSince(window) + window.recovery()));
+    // Nothing shows which action an offending item belongs to, so it may be the last.
+    boolean awaitsLast =
+        actions.probes().isDone()
+            && ledger.waitingSince() == 0
+            && (mode == Mode.CHECK || !isConsistent(ledger));
+    long since = awaitsLast ? ledger.lastAcknowledged() : waitingSince(window);
+    return Math.min(latest, Math.max(window.deadline(), since + window.recovery()));
   }
 
   @Override
