@@ -6,7 +6,6 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.run.Outcome;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +25,17 @@ class DetectionTable {
           Bug.IGNORED_KEY, "^repeated-effect");
 
   @Test
-  void finds_each_bug_and_passes_the_correct_service() throws IOException {
+  void finds_each_bug_and_passes_the_correct_service() {
     var failed = new ArrayList<Bug>();
     for (Bug bug : bugs()) {
       var seeds = Seeds.configured(bug == Bug.NONE ? 10 : 5).list();
       int expected = 0;
       for (long seed : seeds) {
-        Run run = BookingIT.run(Trial.named("booking-" + bug).seed(seed).quiet(), bug);
+        Run run =
+            BookingIT.of(Trial.named("booking-" + bug).seed(seed).quiet(), bug)
+                .allExperiments()
+                .failFast()
+                .run();
         expected += isExpected(run, bug) ? 1 : 0;
         var anomalies = run.verdict().counts().keySet();
         System.out.printf(

@@ -3,23 +3,28 @@ package booking;
 import booking.payments.ChargeRequest;
 import booking.payments.ChargeResponse;
 import booking.payments.PaymentsGrpc;
-import io.grpc.Server;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The payment provider. It honours idempotency keys, and records the charged bookings. */
-final class PaymentStub extends PaymentsGrpc.PaymentsImplBase implements AutoCloseable {
+/** The payment provider. It honours idempotency keys, and lists the charged bookings over HTTP. */
+public final class PaymentStub extends PaymentsGrpc.PaymentsImplBase {
   private final Map<String, Long> charges = new ConcurrentHashMap<>();
-  private final Server server;
 
-  PaymentStub() throws IOException {
-    var loopback = new InetSocketAddress("127.0.0.1", 0);
-    server = NettyServerBuilder.forAddress(loopback).addService(this).build().start();
+  public static void main(String[] arguments) throws IOException {
+    var stub = new PaymentStub();
+    var admin =
+        HttpServer.create(new InetSocketAddress(arguments[0], Integer.parseInt(arguments[2])), 0);
+    admin.createContext("/charges", stub::list);
+    admin.start();
+    var address = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
+    NettyServerBuilder.forAddress(address).addService(stub).build().start();
   }
 
   @Override
@@ -29,21 +34,11 @@ final class PaymentStub extends PaymentsGrpc.PaymentsImplBase implements AutoClo
     response.onCompleted();
   }
 
-  String address() {
-    return "127.0.0.1:" + server.getPort();
-  }
-
-  List<Long> charges() {
-    return List.copyOf(charges.values());
-  }
-
-  /** Forgets the charges, because a fresh database generates the same ids again. */
-  void reset() {
-    charges.clear();
-  }
-
-  @Override
-  public void close() {
-    server.shutdownNow();
+  private void list(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var rows = charges.values().stream().map(id -> "{\"booking\": " + id + "}").toList();
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(rows.toString().getBytes(StandardCharsets.UTF_8));
+    }
   }
 }

@@ -50,7 +50,7 @@ class ExperimentsTest {
             " each ",
             "silence",
             "burst",
-            "delay",
+            "reset",
             "latency",
             "restart",
             "/offsets",

@@ -31,7 +31,7 @@ class DefaultPlanTest {
     assertThat(run.experiments())
         .filteredOn(one -> !one.anomalies().isEmpty())
         .extracting(ExperimentResult::name)
-        .contains("app->ledger: reset the connection before any request");
+        .contains("app->ledger: reset connections before any request");
     assertThat(
             Events.all(run.history(), RunEvent.Step.class).findFirst().orElseThrow().event().name())
         .startsWith("app->ledger: lose the response");

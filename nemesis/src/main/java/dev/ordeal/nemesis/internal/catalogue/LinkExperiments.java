@@ -91,18 +91,13 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
                 .upTo(many, beyondPools())));
   }
 
-  /** A read that is lost before the server differs in nothing from one whose response is. */
+  /** Any other request that is lost before the server is like one whose response is lost. */
   Stream<Procedure> resets() {
-    Fault reset = Fault.disconnect(link());
-    return Stream.of(
-            work()
-                .filter(one -> one.isDurable() || !one.hasResponse())
-                .map(one -> once("reset the connection before", one, reset)),
-            work()
-                .filter(one -> one.role() != Role.READ)
-                .map(one -> repeated("reset the connection before each", one, reset)),
-            Stream.of(flapping()))
-        .flatMap(some -> some);
+    return Stream.concat(
+        work()
+            .filter(one -> one.isDurable() || !one.hasResponse())
+            .map(one -> repeated("reset connections before", one, Fault.disconnect(link()))),
+        Stream.of(flapping()));
   }
 
   /** A reconnection takes only milliseconds, so it needs many tries to interrupt each phase. */
@@ -160,22 +155,19 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   }
 
   /**
-   * In a burst, every client has made its check before any makes its change. A single delay lets
-   * later changes overtake an earlier one.
+   * A single delay lets later changes overtake an earlier one. In the burst that follows, every
+   * client has made its check before any makes its change.
    */
   Stream<Procedure> races() {
-    return Stream.concat(
-        work()
-            .filter(one -> one.role() != Role.READ)
-            .map(
-                one ->
-                    of("release a burst of", one)
-                        .inject(one.hold())
-                        .until(one.hold(), one)
-                        .lasting(ofSeconds(1))),
-        work()
-            .filter(SeenRequest::isDurable)
-            .map(one -> once("delay one", one, Fault.holdRequests(link())).lasting(ofSeconds(1))));
+    return work()
+        .filter(one -> one.role() != Role.READ)
+        .map(
+            one ->
+                once("delay and then burst", one, Fault.holdRequests(link()))
+                    .lasting(ofSeconds(1))
+                    .inject(one.hold())
+                    .heal(one.hold().atMost(1))
+                    .lasting(ofSeconds(1)));
   }
 
   /**

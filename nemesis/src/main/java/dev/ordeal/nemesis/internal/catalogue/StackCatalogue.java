@@ -117,13 +117,13 @@ final class StackCatalogue {
     all.addAll(all(services, ServiceExperiments::killOfAll));
     all.addAll(all(applications, one -> one.disturbedRestart(linksOf(one))));
     applications.forEach(one -> all.addAll(new PointExperiments(one).all().toList()));
-    for (Duration length : List.of(MEDIUM, LONG)) {
-      all.addAll(
-          all(
-              links,
-              one -> Stream.of(one.outage(Cut.REFUSE, length), one.outage(Cut.BLACKHOLE, length))));
-      all.addAll(all(replicated, one -> one.partitions(length)));
-    }
+    all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
+    all.addAll(all(replicated, one -> one.partitions(MEDIUM)));
+    all.addAll(
+        all(
+            links,
+            one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
+    all.addAll(all(replicated, one -> one.partitions(LONG)));
     return all.isEmpty() ? ofClients() : all;
   }
 

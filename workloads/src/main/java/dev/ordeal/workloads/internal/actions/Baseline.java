@@ -9,6 +9,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.harness.internal.phases.Resumable;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.HashSet;
@@ -36,6 +37,9 @@ public record Baseline(
   private static final long PAUSE = Duration.ofMillis(200).toNanos();
   private static final long RETRY_TIME = Duration.ofSeconds(3).toNanos();
   private static final int ATTEMPTS = 3;
+
+  /** The first calls of an observer load its classes, which takes long on a busy machine. */
+  private static final int TIMEOUTS = 10;
 
   /** Returns the generator for the main phase. */
   public static Generator before(List<ActionKind> kinds, List<Declaration> observers) {
@@ -81,7 +85,8 @@ public record Baseline(
       return new Baseline(kinds, observers, existing, done + 1, 0, 0, 0);
     }
     long first = failures == 0 ? event.time() : since;
-    if (failures + 1 >= ATTEMPTS && event.time() - first >= RETRY_TIME) {
+    int attempts = event.cause() == FailureCause.NO_RESPONSE ? TIMEOUTS : ATTEMPTS;
+    if (failures + 1 >= attempts && event.time() - first >= RETRY_TIME) {
       throw new CannotDecide(
           Gap.Cause.OBSERVER_MISMATCH, observer.neverSucceeded(String.valueOf(event.error())));
     }

@@ -16,14 +16,15 @@ final class CrashChoice {
   private CrashChoice() {}
 
   /**
-   * Returns the positions that get a start of their own: the middle one, then the first of each
-   * other call stack, and then others. The last change is left out.
+   * Returns the positions that get a start of their own: the middle one, the last but one, after
+   * which a script runs again from its beginning, and the first of each other call stack.
    */
   static List<Integer> distinct(List<Step> steps) {
-    var all = IntStream.range(1, steps.size()).boxed().toList();
     var byStack = new LinkedHashMap<List<String>, Integer>();
-    all.forEach(at -> byStack.putIfAbsent(steps.get(at - 1).stack(), at));
-    return Stream.of(List.of(steps.size() / 2), spaced(List.copyOf(byStack.values())), spaced(all))
+    var fixed = List.of(steps.size() / 2, steps.size() - 1);
+    Stream.concat(fixed.stream(), IntStream.range(1, steps.size()).boxed())
+        .forEach(at -> byStack.putIfAbsent(steps.get(at - 1).stack(), at));
+    return Stream.of(fixed, spaced(List.copyOf(byStack.values())))
         .flatMap(List::stream)
         .distinct()
         .limit(MOST_STARTS)
