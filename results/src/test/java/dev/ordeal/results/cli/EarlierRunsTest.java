@@ -139,7 +139,8 @@ class EarlierRunsTest {
     "6, bypassed, 2, Direct connections bypassed the link",
     "7, orders, 0, quiet",
     "7, lossy-orders, 1, stalled-effect",
-    "9, everything, 1, lost-effect"
+    "9, everything, 1, lost-effect",
+    "12, orders, 1, partial-effect"
   })
   void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)
       throws IOException {
@@ -176,6 +177,19 @@ class EarlierRunsTest {
 
     Files.delete(run.resolve("facts.json"));
     assertThat(ordeal("recheck", run.toString())).isEqualTo(1);
+  }
+
+  @Test
+  void each_experiment_of_format_12_keeps_its_result() throws IOException {
+    copy(STORED.resolveSibling("format-12"));
+    String run = store.resolve("orders").toFile().listFiles()[0].toString();
+    for (String command : List.of("show", "recheck")) {
+      assertThat(ordeal(command, run)).isEqualTo(1);
+      assertThat(out.toString())
+          .contains(
+              "1 passed, 4 failed, 36 not run", "lose the response to COMMIT after INSERT orders")
+          .doesNotContain("DIFFER");
+    }
   }
 
   @Test

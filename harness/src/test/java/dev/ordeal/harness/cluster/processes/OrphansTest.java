@@ -12,6 +12,7 @@ import dev.ordeal.harness.internal.reaper.Reaper;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -90,7 +91,10 @@ class OrphansTest {
     assertGone(children);
     var data = folder.resolve("data");
     assertThat(data).isNotEmptyDirectory();
+    var ofSession = Files.createDirectories(folder.resolve("sessions/2/data"));
+    Files.copy(data.resolve(".owner"), ofSession.resolve(".owner"));
     AbandonedData.sweep(List.of(data));
+    assertThat(ofSession).doesNotExist();
     assertThat(data).doesNotExist();
     assertThat(OrphanSweep.sweep()).doesNotContainAnyElementsOf(children);
   }

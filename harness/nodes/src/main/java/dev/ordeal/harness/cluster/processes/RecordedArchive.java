@@ -78,7 +78,9 @@ final class RecordedArchive implements LaunchSteps {
     try {
       Path folder = folder();
       if (Files.exists(folder.resolve(ARCHIVE))) {
-        words.add(1, "-XX:SharedArchiveFile=" + folder.resolve(ARCHIVE));
+        // With an agent, newer JVMs log it as an error that they use only a part of the archive.
+        words.addAll(
+            1, List.of("-XX:SharedArchiveFile=" + folder.resolve(ARCHIVE), "-Xlog:cds=off"));
       } else if (!TRIED.contains(folder)) {
         words.add(
             1,
