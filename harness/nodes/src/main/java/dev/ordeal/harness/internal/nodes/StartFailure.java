@@ -37,4 +37,9 @@ record StartFailure(
   String message() {
     return Secrets.redact(node + " " + reason + explanation);
   }
+
+  /** Returns the failures for which the harness or the machine is to blame. */
+  static List<StartFailure> ofHarness(List<StartFailure> failures) {
+    return failures.stream().filter(failure -> failure.kind() == Kind.HARNESS).toList();
+  }
 }

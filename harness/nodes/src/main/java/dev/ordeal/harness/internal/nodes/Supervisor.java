@@ -92,7 +92,7 @@ public final class Supervisor implements Supervision {
     var waited = limit;
     var failures = failures(all, start -> start.failureAfter(waited));
     all.forEach(NodeStart::cancel);
-    raise(limit.isPresent() ? ofHarness(failures) : failures, SetupFailure::new);
+    raise(limit.isPresent() ? StartFailure.ofHarness(failures) : failures, SetupFailure::new);
     if (isClosed()) {
       throw new SetupFailure("the cluster was closed before its nodes were ready");
     } else if (failures.isEmpty()) {
@@ -114,7 +114,7 @@ public final class Supervisor implements Supervision {
     boolean isFinalHeal = timer.isFinalHeal();
     var all = wanted.stream().map(this::ensureStarted).toList();
     var failures = await(all);
-    raise(isFinalHeal ? ofHarness(failures) : failures, IllegalStateException::new);
+    raise(isFinalHeal ? StartFailure.ofHarness(failures) : failures, IllegalStateException::new);
   }
 
   /** Returns whether a node was starting at any moment since a {@link System#nanoTime}. */
@@ -260,7 +260,7 @@ public final class Supervisor implements Supervision {
   }
 
   private List<FailedStart> failedStarts(List<StartFailure> failures, List<Node> launched) {
-    raise(ofHarness(failures), IllegalStateException::new);
+    raise(StartFailure.ofHarness(failures), IllegalStateException::new);
     var failed = failures.stream().map(StartFailure::node).toList();
     var alsoDown =
         launched.stream()
@@ -419,10 +419,6 @@ public final class Supervisor implements Supervision {
         .flatMap(start -> failure.apply(start).stream())
         .sorted(Comparator.comparing(StartFailure::kind).thenComparing(StartFailure::node))
         .toList();
-  }
-
-  private static List<StartFailure> ofHarness(List<StartFailure> failures) {
-    return failures.stream().filter(failure -> failure.kind() == Kind.HARNESS).toList();
   }
 
   /** Throws the first failure, if there is one, with the others attached. */
