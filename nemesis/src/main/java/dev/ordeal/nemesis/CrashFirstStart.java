@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * <p>A node that is not ready within three times its normal start plus the trial's recovery time is
  * a {@code failed-restart}. The first part grows if the machine has become busier since. The run
- * then ends without load. The default plan instead continues on a fresh cluster, so that this
+ * then ends without load. The default plan instead gives each crash a fresh stack, so that this
  * failure hides no other.
  *
  * @param nodes all nodes that are JVMs, or named nodes, services or roles

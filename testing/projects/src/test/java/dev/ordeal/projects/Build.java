@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Runs a build tool in a project's directory and writes its output to {@code build.log} there. */
 final class Build {
-  private static final int MINUTES_MAX = 15;
+  private static final int MINUTES_MAX = 45;
   private static final int LINES_SHOWN = 40;
 
   private final Path folder;

@@ -18,6 +18,10 @@ record Example(Path folder, BuildTool tool) {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 
   private static final int ATTEMPTS = 3;
+
+  /** Finds the names of the tests of single experiments. */
+  private static final Pattern EXPERIMENT = Pattern.compile("baseline|: (?!all experiments)");
+
   private static final Pattern MISSED_RACE =
       Pattern.compile("expected the anomaly .*, but found none");
 
@@ -132,8 +136,16 @@ record Example(Path folder, BuildTool tool) {
       System.out.printf("%s, attempt %d, after %s%n", folder.getFileName(), attempt, failures);
       failures = build.run(command);
     }
-    long tests = Pattern.compile("@Test\\b").matcher(sources(suffix)).results().count();
-    assertThat(failures).as(build.output()).isNotEmpty().hasSize((int) tests);
+    long tests = Pattern.compile("@Test(Factory)?\\b").matcher(sources(suffix)).results().count();
+    assertThat(failures.keySet())
+        .as(build.output())
+        .filteredOn(EXPERIMENT.asPredicate().negate())
+        .isNotEmpty()
+        .hasSize((int) tests);
+    if (sources(suffix).contains("@TestFactory")) {
+      assertThat(failures.keySet())
+          .anyMatch(name -> name.contains("app->db: lose the response to COMMIT"));
+    }
     assertThat(failures).allSatisfy((test, failure) -> assertThat(failure).as(test).isEmpty());
     assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
   }

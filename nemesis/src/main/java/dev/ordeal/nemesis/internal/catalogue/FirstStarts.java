@@ -20,7 +20,10 @@ public final class FirstStarts {
   /** Stands for these crashes among the faults that a named plan leaves out. */
   public static final Fault FAULT = new Fault(FirstStartReport.FAULT, "restart", Map.of());
 
-  /** The inverse of the share of the trial's time that the default plan adds for this. */
+  /**
+   * The inverse of the share of the trial's time that the default plan adds for this, if it is a
+   * part of another plan.
+   */
   private static final int SHARE = 20;
 
   private FirstStarts() {}

@@ -186,7 +186,7 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
     } else if (plan instanceof Sweep sweep) {
       sweeps.add(sweep);
       swept.add(PointTable.SUBJECT);
-      return unnamed(plan, scope -> SweepSchedule.of(sweep, Long.MAX_VALUE, scope));
+      return unnamed(plan, scope -> SweepSchedule.of(sweep, scope));
     } else if (plan instanceof CrashFirstStart crashes) {
       firstStarts.add((backend, time) -> Optional.of(FirstStarts.of(crashes)));
       swept.add(FirstStartReport.SUBJECT);

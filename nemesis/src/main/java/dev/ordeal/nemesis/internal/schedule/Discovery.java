@@ -112,14 +112,18 @@ final class Discovery {
     return found;
   }
 
-  /** Ends a round of the baseline, and returns whether it has found nothing new. */
+  /**
+   * Ends a round of the baseline, and returns whether it has found nothing new, and each request
+   * has recurred.
+   */
   boolean endRound(long now) {
     recurring = requests(2, now);
     var points = plan.events().points();
     points.forEach(one -> earlyPoints.add(one.point().name()));
     int known = kinds;
-    kinds = requests(1, now).size() + (int) points.stream().filter(PointFault::isLocal).count();
-    return kinds == known;
+    int sent = requests(1, now).size();
+    kinds = sent + (int) points.stream().filter(PointFault::isLocal).count();
+    return kinds == known && sent == recurring.size();
   }
 
   Discoveries soFar(long now) {

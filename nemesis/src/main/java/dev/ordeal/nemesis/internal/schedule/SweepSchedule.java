@@ -67,9 +67,8 @@ record SweepSchedule(
    *
    * @param faults the faults by their kind, with the target {@code it}
    * @param timeout how long to wait for a point, in nanoseconds
-   * @param end the time after which the sweep waits for no further point
    */
-  record Settings(String text, Map<String, Fault> faults, long timeout, long end, Place place) {}
+  record Settings(String text, Map<String, Fault> faults, long timeout, Place place) {}
 
   enum Stage {
     BEGIN,
@@ -85,12 +84,10 @@ record SweepSchedule(
     ENDED
   }
 
-  /** Returns the schedule of a sweep that waits for no point after the time {@code end}. */
-  static Generator of(Sweep sweep, long end, Scope scope) {
+  static Generator of(Sweep sweep, Scope scope) {
     var faults = sweep.faults().stream().collect(Collectors.toMap(Fault::inject, fault -> fault));
-    // A sweep that must end early has no time to wait for rare points.
-    long timeout = Math.max(TIMEOUT, end == Long.MAX_VALUE ? scope.time().toNanos() / 10 : 0);
-    var settings = new Settings(sweep.text(), faults, timeout, end, scope.place());
+    long timeout = Math.max(TIMEOUT, scope.time().toNanos() / 10);
+    var settings = new Settings(sweep.text(), faults, timeout, scope.place());
     return new SweepSchedule(settings, Stage.BEGIN, 0, 0, List.of(), Set.of(), false);
   }
 
@@ -137,10 +134,7 @@ record SweepSchedule(
                   new Recovered(settings.place.id("check", round)),
                   in(Stage.RECOVERED, 0),
                   context);
-      case RECOVERED ->
-          now >= settings.end
-              ? in(Stage.LAST_LIST, 0).advance(context)
-              : emit(list(isAtStarts), in(Stage.LISTING, 0), context);
+      case RECOVERED -> emit(list(isAtStarts), in(Stage.LISTING, 0), context);
       case LISTING -> new Pending(Long.MAX_VALUE, this);
       // Even if no known point is left, the crashes may have kept periodic work from running.
       case WATCH ->
@@ -156,7 +150,7 @@ record SweepSchedule(
 
   private Next restartOrEnd(Context context) {
     var crash = CRASHES.stream().filter(settings.faults::containsKey).findFirst();
-    if (unrestarted.isEmpty() || crash.isEmpty() || context.time() >= settings.end) {
+    if (unrestarted.isEmpty() || crash.isEmpty()) {
       return in(Stage.UNWATCH, 0).advance(context);
     }
     var others = new TreeSet<>(unrestarted);

@@ -18,6 +18,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +26,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** The phase in which the load and the faults run together. */
 record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history) {
+  /**
+   * A list of experiments keeps its own time once an operation has succeeded, and waits this long
+   * for that.
+   */
+  private static final Duration FIRST_SUCCESS = Duration.ofSeconds(20);
+
   Generator generator() {
+    boolean isList = cluster.capability(ExperimentQueue.class).isPresent();
     var load = settings.load().applyTo(settings.workload().generator()).onClients();
-    var deadline = new LoadDeadline(settings.time(), this::review);
+    var deadline =
+        new LoadDeadline(
+            isList ? Collections.max(List.of(settings.time(), FIRST_SUCCESS)) : settings.time(),
+            this::review);
     var faults =
         new IgnoringObservers(deadline.watch(settings.faults().schedule(cluster, settings.time())))
             .onNemesisHearingAll();
@@ -36,8 +47,7 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
             ? new UntilFaultsEnd(faults, load, false)
             : Generators.any(load, faults);
     boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
-    return (isReal && !settings.faults().kinds().isEmpty())
-            || cluster.capability(ExperimentQueue.class).isPresent()
+    return (isReal && !settings.faults().kinds().isEmpty()) || isList
         ? deadline.limit(work)
         : work.timeLimit(settings.time());
   }
