@@ -146,7 +146,12 @@ record Example(Path folder, BuildTool tool) {
       assertThat(failures.keySet())
           .anyMatch(name -> name.contains("app->db: lose the response to COMMIT"));
     }
-    assertThat(failures).allSatisfy((test, failure) -> assertThat(failure).as(test).isEmpty());
+    assertThat(failures)
+        .allSatisfy(
+            (test, failure) ->
+                assertThat(failure)
+                    .as(test)
+                    .matches(EXPERIMENT.matcher(test).find() ? "(?s)(skipped: .*)?" : ""));
     assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
   }
 

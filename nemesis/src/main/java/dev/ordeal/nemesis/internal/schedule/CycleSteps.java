@@ -140,8 +140,7 @@ record CycleSteps(CycleTurns turns, Place place, @Nullable Turn turn, InjectionI
     var elapsed = Duration.ofNanos(now);
     var following = following(turn, context);
     if (turn.stage() == Stage.INJECTING) {
-      Duration retries = place.attempts() > 1 ? turns.during() : Duration.ZERO;
-      return with(turn.injected(event, elapsed, following, retries));
+      return with(turn.injected(event, elapsed, following, turns.during()));
     }
     long next = turn.number() + 1;
     return turn.stage() != Stage.HEALING

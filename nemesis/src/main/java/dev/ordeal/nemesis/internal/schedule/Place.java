@@ -37,11 +37,6 @@ record Place(List<String> path, int attempts) {
     return new Place(path, Math.min(attempts, AWAITED));
   }
 
-  /** Returns this position, for a part that injects each fault only once. */
-  Place withoutRetries() {
-    return new Place(path, 1);
-  }
-
   /** Returns the id of an injection. */
   InjectionId id(String words, long turn) {
     return id(words, turn, 0);
