@@ -1,135 +1,29 @@
 package dev.ordeal.workloads.conformance;
 
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
-import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.internal.run.TrialRun;
-import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.harness.internal.run.store.NoOutput;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.results.RunStore;
-import dev.ordeal.workloads.Actions;
-import dev.ordeal.workloads.Effect;
-import dev.ordeal.workloads.Observer;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests what a check concludes from a short baseline and steps of a few actions, in virtual time.
- */
+/** Tests how a check distinguishes a stall, a loss and a backlog. */
 @Tag("ci")
-class ShortStepsTest {
-  @TempDir private Path store;
-  private final Testbed testbed = new Testbed(new SplittableRandom(1), 2, Set.of());
-  private final List<Long> rows = new ArrayList<>();
-  private final List<Long> mails = new ArrayList<>();
-  private int kills;
-
-  ShortStepsTest() {
-    testbed.onKill(any -> kills++);
-  }
-
-  /** Each order has a row at once, and is passed to a worker. */
-  private Actions orders(BiConsumer<String, Long> worker) {
-    return orders(() -> true, worker);
-  }
-
-  private Actions orders(BooleanSupplier isUp, BiConsumer<String, Long> worker) {
-    Client.Connector clients =
-        node ->
-            op -> {
-              if (!isUp.getAsBoolean()) {
-                return op.fail(FailureCause.ERROR, "circuit open");
-              }
-              rows.add((Long) op.value());
-              worker.accept(node.name(), (Long) op.value());
-              return op.ok();
-            };
-    return Actions.of("order", testbed.inVirtualTime(clients))
-        .eventually(
-            Effect.exactlyOnce("rows", () -> rows), Effect.exactlyOnce("mails", () -> mails));
-  }
-
-  private void mail(String node, long id) {
-    mailIf(true, id);
-  }
-
-  private void mailIf(boolean works, long id) {
-    if (works) {
-      testbed.after(ofMillis(20).toNanos(), () -> mails.add(id));
-    }
-  }
-
-  /** No action runs between a fault and its check. A recovery time of 0 stands for the default. */
-  private Trial trial(Actions actions, int steps, int recovery) {
-    var outage = new Outage(testbed, List.of("n2"), ofMillis(60), Duration.ZERO);
-    Trial trial =
-        Trial.named("steps")
-            .on(testbed.cluster)
-            .workload(actions.workload())
-            .faults(new OutageSteps(outage, steps, false, Duration.ZERO))
-            .waive("fault-without-load")
-            .time(ofMinutes(10))
-            .seed(1)
-            .store(RunStore.at(store).withoutReports())
-            .quiet();
-    return recovery == 0 ? trial : trial.recovery(ofSeconds(recovery));
-  }
-
-  private void atKill(int number, Runnable damage) {
-    testbed.onKill(
-        any -> {
-          if (kills == number) {
-            damage.run();
-          }
-        });
-  }
-
-  private double seconds() {
-    return testbed.now() / 1e9;
-  }
-
-  private void assertEnd(Run run, int step, String... symptoms) {
-    assertThat(run.verdict().anomalies())
-        .as(run.text())
-        .extracting(one -> Symptom.of(one).text())
-        .containsOnly(symptoms);
-    assertThat(run.verdict().evidence().causes())
-        .as(run.text())
-        .extracting(Gap::cause)
-        .doesNotContain(
-            Gap.Cause.STILL_RECOVERING, Gap.Cause.OBSERVER_FAILED, Gap.Cause.OBSERVER_MISMATCH);
-    assertThat(kills).isEqualTo(step);
-  }
-
+class ShortStepsTest extends ShortSteps {
   @ParameterizedTest
   @ValueSource(ints = {1, 150})
   void a_healthy_system_passes_each_check_at_once(int steps) {
@@ -266,80 +160,6 @@ class ShortStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "invariant-violation in stock, true",
-    "invariant-violation in stock, false",
-    "reordered-events in log, true",
-    "overlapping-runs in job, true",
-    "repeated-effect in rows, true",
-    "repeated-effect in rows, false"
-  })
-  void a_certain_violation_ends_its_own_check_without_a_wait(String symptom, boolean recovers) {
-    int step = 23;
-    var began = new AtomicLong();
-    atKill(step, () -> began.set(testbed.now()));
-    Actions orders = orders(() -> recovers || kills < step, this::mail);
-    switch (Symptom.parse(symptom).observer()) {
-      case "stock" ->
-          orders = orders.always("stock", () -> kills == step ? List.of("sku") : List.of());
-      case "log" ->
-          orders =
-              orders.inOrder(
-                  Observer.named(
-                      "log",
-                      node -> kills < step ? List.of() : List.of(List.of(1, 2), List.of(1, 1))));
-      case "job" ->
-          orders =
-              orders.recurring(
-                  Observer.named(
-                      "job",
-                      node ->
-                          LongStream.range(0, (long) (20 * seconds()))
-                              .mapToObj(at -> List.of(at, at + (kills < step ? 1 : 2)))
-                              .toList()),
-                  ofMillis(50));
-      default -> atKill(step, () -> rows.add(rows.get(0)));
-    }
-    assertEnd(trial(orders, 30, 0).run(), step, symptom);
-    assertThat(testbed.now() - began.get()).isLessThan(ofSeconds(5).toNanos());
-  }
-
-  @Test
-  void a_duplicate_id_ends_its_own_check() {
-    var ids = new AtomicLong();
-    atKill(23, ids::decrementAndGet);
-    var orders =
-        Actions.of("order", node -> op -> op.ok(ids.incrementAndGet()))
-            .generatesId()
-            .always("stock", () -> List.of());
-    assertEnd(trial(orders, 30, 0).run(), 23, "duplicate-id");
-  }
-
-  @Test
-  void a_brief_duplicate_and_a_slow_rollback_are_no_violations() {
-    atKill(
-        1,
-        () -> {
-          rows.add(0, rows.get(0));
-          testbed.after(ofSeconds(1).toNanos(), () -> rows.remove(0));
-        });
-    Client.Connector clients =
-        node ->
-            op -> {
-              Long id = (Long) op.value();
-              rows.add(id);
-              if (id % 9 > 0) {
-                return op.ok();
-              }
-              testbed.after(ofSeconds(8).toNanos(), () -> rows.remove(id));
-              return op.fail("sold out");
-            };
-    trial(Actions.of("order", clients).eventually(Effect.exactlyOnce("rows", () -> rows)), 2, 0)
-        .run()
-        .assertValid();
-  }
-
-  @ParameterizedTest
   @CsvSource({"1, 0", "40, 0", "1, 20", "40, 20"})
   void a_backlog_of_constant_size_whose_items_change_is_not_stuck(int page, int recovery) {
     var orders =
@@ -368,53 +188,6 @@ class ShortStepsTest {
         orders(this::mail)
             .eventually("unsent", () -> kills == 0 ? List.of() : List.of("poison", testbed.now()));
     assertEnd(trial(orders, 2, 0).run(), 1, "invariant-not-restored in unsent");
-  }
-
-  /** Runs a trial as a session in which the user accepts duplicates. */
-  private static Verdict accepting(Trial trial) throws ReflectiveOperationException {
-    var read = Trial.class.getDeclaredMethod("settings");
-    read.setAccessible(true);
-    Object plain = read.invoke(trial);
-    var values = new ArrayList<Object>();
-    for (var part : TrialSettings.class.getRecordComponents()) {
-      values.add(
-          part.getName().equals("accepted")
-              ? Set.of(Symptom.parse("repeated-effect"))
-              : part.getAccessor().invoke(plain));
-    }
-    var settings =
-        (TrialSettings) TrialSettings.class.getConstructors()[0].newInstance(values.toArray());
-    return new TrialRun(settings, problems -> new NoOutput(settings, problems))
-        .run(any -> {})
-        .verdict();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "nothing, repeated-effect in rows, 40",
-    "delay, repeated-effect in rows, 90",
-    "loss, lost-effect in mails, 75",
-    "late duplicate, repeated-effect in mails, 65"
-  })
-  void an_accepted_duplicate_hides_nothing(String other, String symptom, double most)
-      throws ReflectiveOperationException {
-    atKill(
-        1,
-        () -> {
-          rows.addAll(List.copyOf(rows));
-          long id = other.equals("loss") || other.equals("delay") ? mails.remove(0) : mails.get(0);
-          if (other.equals("delay") || other.equals("late duplicate")) {
-            testbed.after(ofSeconds(25).toNanos(), () -> mails.add(id));
-          }
-        });
-    Verdict verdict = accepting(trial(orders(this::mail).quietPeriod(ofSeconds(30)), 3, 0));
-    assertThat(verdict.anomalies())
-        .extracting(one -> Symptom.of(one).text())
-        .containsOnly("repeated-effect in rows", symptom);
-    assertThat(verdict.evidence().causes())
-        .noneMatch(gap -> gap.isOfRecovery() || gap.cause() == Gap.Cause.FINAL_STATE_UNKNOWN);
-    assertThat(kills).isEqualTo(1);
-    assertThat(seconds()).isBetween(30.0, most);
   }
 
   @Test

@@ -5,7 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Rule;
-import dev.ordeal.checkers.internal.IncrementalChecker;
+import dev.ordeal.checkers.internal.judge.IncrementalChecker;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;

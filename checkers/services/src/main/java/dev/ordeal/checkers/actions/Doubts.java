@@ -25,7 +25,7 @@ final class Doubts {
     var all = List.copyOf(byCode.values());
     Verdict verdict =
         findings.isEmpty() && !all.isEmpty()
-            ? Verdict.unknown(all.get(0).text())
+            ? Verdict.unknown(all.get(0).cause(), all.get(0).subject(), all.get(0).text())
             : findings.verdict();
     return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), List.of(), all));
   }

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.internal;
+package dev.ordeal.checkers.internal.judge;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.history.History;
