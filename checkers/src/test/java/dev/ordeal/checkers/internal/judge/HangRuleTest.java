@@ -68,6 +68,8 @@ class HangRuleTest {
       delimiter = '|',
       value = {
         "passed true | wait exclusive, read true | hung-call",
+        "passed true | protocol postgresql, wait exclusive, dumped true, thread t | hung-call",
+        "passed true | protocol http, wait exclusive, dumped true, thread t | connections-hung",
         "STALLS | wait shared, read true, dumped true, thread t | hung-call",
         "passed true | wait exclusive, read false | ''",
         "passed true | wait shared, read true, dumped true | ''",

@@ -14,9 +14,14 @@ import java.util.Optional;
 public record EndedCall(
     SilencedCall call, boolean wasRead, boolean areThreadsKnown, Optional<String> thread) {
 
-  /** Returns whether a caller was still waiting. */
+  /**
+   * Returns whether a caller was still waiting. An SQL driver's thread is known by its frames, and
+   * counts even if the driver then leaks the socket.
+   */
   public boolean isHung() {
-    return wasRead && (areThreadsKnown ? thread.isPresent() : call.waiting() == Wait.EXCLUSIVE);
+    return areThreadsKnown
+        ? thread.isPresent() && (wasRead || call.isSql())
+        : wasRead && call.waiting() == Wait.EXCLUSIVE;
   }
 
   /**

@@ -30,4 +30,8 @@ public record SilencedCall(
   public String link() {
     return from + "->" + to;
   }
+
+  public boolean isSql() {
+    return protocol.equals("postgresql") || protocol.equals("mysql");
+  }
 }

@@ -19,6 +19,7 @@ public record BlockedThreads(Map<String, String> stacks) {
   private static final Pattern RESULT =
       Pattern.compile(
           "(?:Future|Promise|Latch|Cell)\\w*\\.(?:get|join|await|sync)|\\.(?:waitAndDrain|takeHeaders|submitRequest|waitFor(?:Response|Confirms))");
+  private static final Pattern SQL = Pattern.compile("sql|jdbc|r2dbc");
   private static final Pattern ON_PURPOSE =
       Pattern.compile(
           "(?i)\\.(?:b[lrz]m?(?:pop|move)|xread|getNotifications)|Jedis\\w*PubSub|\\.getTask\\(");
@@ -64,7 +65,7 @@ public record BlockedThreads(Map<String, String> stacks) {
    */
   public Optional<String> caller(SilencedCall call) {
     return reader(call)
-        .or(() -> first(RESULT).filter(any -> call.waiting() != SilencedCall.Wait.UNKNOWN));
+        .or(() -> first(RESULT, call).filter(any -> call.waiting() != SilencedCall.Wait.UNKNOWN));
   }
 
   /**
@@ -72,15 +73,16 @@ public record BlockedThreads(Map<String, String> stacks) {
    * whether or not a caller waits.
    */
   public Optional<String> reader(SilencedCall call) {
-    return first(READ)
+    return first(READ, call)
         .filter(
             any ->
                 call.waiting() == SilencedCall.Wait.EXCLUSIVE || call.protocol().equals("redis"));
   }
 
-  private Optional<String> first(Pattern frame) {
+  private Optional<String> first(Pattern frame, SilencedCall call) {
     return stacks.entrySet().stream()
         .filter(one -> frame.matcher(one.getValue()).find())
+        .filter(one -> !call.isSql() || SQL.matcher(one.getValue()).find())
         .map(one -> one.getKey().substring(1, one.getKey().lastIndexOf('"')))
         .findFirst();
   }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections.Pend
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.diagnosis.BlockedThreads;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,15 +142,15 @@ final class CallWatch {
   /** Ends the overdue calls, and returns how their senders reacted. */
   List<EndedCall> end(Overdue late) {
     connections.hangUp(late.calls);
-    long deadline = System.nanoTime() + CpuShare.stretched(Thresholds.REACTION_TIME).toNanos();
-    while (!stillOpen(late).isEmpty() && System.nanoTime() - deadline < 0) {
+    long deadline = RunClock.nanoTime() + CpuShare.stretched(Thresholds.REACTION_TIME).toNanos();
+    while (!stillOpen(late).isEmpty() && RunClock.nanoTime() - deadline < 0) {
       Waiting.pause(POLL);
     }
     var ended = reactions(late);
     if (late.mayBeHung()
         && ended.stream().noneMatch(EndedCall::isHung)
-        && System.nanoTime() - deadline < 0) {
-      Waiting.pause(Duration.ofNanos(deadline - System.nanoTime()));
+        && RunClock.nanoTime() - deadline < 0) {
+      Waiting.pause(Duration.ofNanos(deadline - RunClock.nanoTime()));
       ended = reactions(late);
     }
     connections.reset(late.calls);
