@@ -189,6 +189,22 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * That needs no root, but the kernel module {@code tcp_diag}, and JNA, which Testcontainers
    * brings. JDK 24 and later warn once about JNA's native access, unless the test's JVM has {@code
    * --enable-native-access=ALL-UNNAMED}.
+   *
+   * <p>If a silenced request outlasts the recovery time, Ordeal ends its connection, and compares
+   * thread dumps from before and after:
+   *
+   * <ul>
+   *   <li>It is a {@code hung-call} if a thread that was blocked in a call continues, and was in an
+   *       SQL driver or closes the connection. If the threads are unknown, it suffices that the
+   *       client closes a connection of SQL, MongoDB or HTTP/1.1.
+   *   <li>It is no hang if the client does not react. Nor is it one if no thread waited, and the
+   *       protocol lets a client time out and keep its connection, as Redis and HTTP/2 do. Only its
+   *       missing effects then reveal an asynchronous call without a timeout.
+   *   <li>Anything else is the finding {@code connections-hung}.
+   * </ul>
+   *
+   * <p>Threads are known for a JVM of version 11 or later that Ordeal starts on Linux, unless it
+   * uses virtual threads.
    */
   public static Fault silence(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word());
@@ -260,6 +276,11 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a copy of this fault that affects only the requests with a name. A {@link #disconnect}
    * then resets the connection, or the HTTP/2 stream, instead of delivering such a request.
+   *
+   * <p>A segment of a key or path that is a plain word stays in the name, until more than 12
+   * different ones have occurred in its place, or 48 for tables and at the start of a key. {@code
+   * X} then stands for the rest. The name {@code any request} matches all requests but handshakes,
+   * in every protocol.
    *
    * @param name such as {@code COMMIT after INSERT orders}, {@code HSET order:N} or {@code POST
    *     /charges/N}; a fault whose name matches nothing reports the names on its links

@@ -117,7 +117,7 @@ class HungCallsTrial {
         .singleElement()
         .extracting(Anomaly::because)
         .asString()
-        .contains("app->db", "RPUSH queue", "2 silent connections", "socketTimeoutMillis");
+        .contains("RPUSH queue and 1 more on app->db", "socketTimeoutMillis");
     assertThat(run.directory().resolve("app" + DiagnosisFiles.DUMP))
         .content()
         .contains("QueueApp.enqueue");

@@ -48,11 +48,12 @@ class RequestNamesIT {
       for (String url : urls) {
         surroundCommit(cluster, url.formatted(cluster.nodes().get(0).hostPort()));
       }
+      // Connector/J also creates its database, and rolls back when it closes.
       assertThat(cluster.capability(LinkRequests.class).orElseThrow().seen())
           .filteredOn(
               one ->
                   one.role().compareTo(LinkRequests.Role.UPKEEP) > 0
-                      && !one.name().equals("CREATE"))
+                      && !one.name().matches("CREATE|ROLLBACK"))
           .extracting(
               one -> one.name() + ": " + one.role() + " " + (double) one.count() / urls.length)
           .containsExactly(

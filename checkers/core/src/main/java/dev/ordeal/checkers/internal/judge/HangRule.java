@@ -18,6 +18,7 @@ import dev.ordeal.checkers.internal.events.Stall;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
+import dev.ordeal.checkers.internal.progress.Liveness;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
@@ -25,6 +26,7 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,8 +43,6 @@ import java.util.stream.Stream;
 public final class HangRule {
   /** The name of the anomaly. */
   public static final String HUNG_CALL = "hung-call";
-
-  private static final int MOST_NAMES = 3;
 
   private final RunFacts facts;
   private final Waivers waivers;
@@ -103,7 +103,7 @@ public final class HangRule {
     var hung = result.calls().stream().filter(EndedCall::isHung).toList();
     if (!hung.isEmpty()) {
       grouped(hung, link).forEach((name, calls) -> add(hungCall(name, calls, done), calls));
-      otherNames.add("no-progress");
+      otherNames.add(Liveness.NO_PROGRESS);
       release.stalls().forEach(stall -> otherNames.add(stall.name()));
     } else if (release.stalls().isEmpty()) {
       var doubtful =
@@ -171,7 +171,7 @@ public final class HangRule {
         .filter(
             fault ->
                 fault.targets().links().contains(new FaultTargets.Link(first.from(), first.to())))
-        .reduce((earlier, latest) -> latest)
+        .reduce((earlier, later) -> later.isConfirmed() || !earlier.isConfirmed() ? later : earlier)
         .ifPresent(fault -> witness.add(facts.history().get(fault.began().position())));
     witness.add(done);
     String thread =
@@ -192,18 +192,19 @@ public final class HangRule {
             + ".");
   }
 
+  /** Names in capitals sort before those of unseen requests. */
   private static String described(String link, List<EndedCall> calls) {
-    return "on %s, %s still had no response after %s on %s"
+    SilencedCall shown =
+        calls.stream()
+            .map(EndedCall::call)
+            .min(Comparator.comparing(SilencedCall::request))
+            .orElseThrow();
+    return "%s%s on %s still had no response after %s"
         .formatted(
+            shown.request(),
+            calls.size() == 1 ? "" : " and " + (calls.size() - 1) + " more",
             link,
-            calls.stream()
-                .map(one -> one.call().request())
-                .distinct()
-                .limit(MOST_NAMES)
-                .collect(Collectors.joining(", ")),
-            Notation.moment(
-                calls.stream().mapToLong(one -> one.call().age().toNanos()).max().orElseThrow()),
-            calls.size() == 1 ? "a silent connection" : calls.size() + " silent connections");
+            Notation.moment(shown.age().toNanos()));
   }
 
   private static String setting(String protocol) {

@@ -31,6 +31,9 @@ import java.util.stream.IntStream;
  * @param window empty for an imported history, which states no recovery time that must be covered
  */
 public record Liveness(Requests wholeRun, Legal legal, int since, Optional<FinalWindow> window) {
+  /** The name of the anomaly. */
+  public static final String NO_PROGRESS = "no-progress";
+
   /** The failures that a correct system may keep returning, as the workload's checker declares. */
   public enum Legal {
     /** Requests must succeed. */
@@ -160,6 +163,6 @@ public record Liveness(Requests wholeRun, Legal legal, int since, Optional<Final
             ? ""
             : ". No client of its node has succeeded since "
                 + Notation.moment(illegal(unserved.peers()).began());
-    return new Anomaly("no-progress", failure + ", in " + stuck.summary() + peers, witness);
+    return new Anomaly(NO_PROGRESS, failure + ", in " + stuck.summary() + peers, witness);
   }
 }

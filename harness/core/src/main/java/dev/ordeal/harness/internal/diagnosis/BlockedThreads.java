@@ -18,7 +18,8 @@ public record BlockedThreads(Map<String, String> stacks) {
       Pattern.compile("Socket(?:Impl|InputStream|ChannelImpl)\\.(?:read|socketRead|blockingRead)");
   private static final Pattern RESULT =
       Pattern.compile(
-          "(?:Future|Promise|Latch|Cell)\\w*\\.(?:get|join|await|sync)|\\.(?:waitAndDrain|takeHeaders|submitRequest|waitFor(?:Response|Confirms))");
+          "(?:Future|Promise|Latch|Cell)\\w*\\.(?:get|join|await|sync)"
+              + "|\\.(?:waitAndDrain|takeHeaders|submitRequest|waitFor(?:Response|Confirms))");
   private static final Pattern SQL = Pattern.compile("sql|jdbc|r2dbc");
   private static final Pattern ON_PURPOSE =
       Pattern.compile(

@@ -10,16 +10,13 @@ import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Deaths;
-import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
-import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
@@ -28,7 +25,6 @@ import dev.ordeal.harness.internal.Tracing;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.RunOutput;
-import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
 import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
@@ -166,7 +162,7 @@ final class Driver {
 
   /** Runs the main phase, the final heal and the final phase, and returns the last one's window. */
   private FinalWindow loadAndRecover(Interpreter interpreter) throws InterruptedException {
-    FinalHeal heal = finalHeal();
+    FinalHeal heal = FinalPhases.settings(settings, cluster);
     var checks =
         new StepChecks(settings, history, heal, nodes, cluster.capability(VirtualTime.class));
     var main =
@@ -267,31 +263,6 @@ final class Driver {
   private Client.Connector connector() {
     var connector = settings.workload().connector();
     return connector instanceof RunConnector shared ? shared.forRun() : connector;
-  }
-
-  private FinalHeal finalHeal() {
-    var names = Roles.serving(cluster).stream().map(Node::name).toList();
-    var standbys =
-        settings
-            .standbys()
-            .map(
-                all ->
-                    all.stream()
-                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
-                        .toList());
-    if (!names.containsAll(standbys.orElse(List.of()))) {
-      throw new SetupFailure(
-          "standbys must be among the nodes that serve clients, %s, but were %s"
-              .formatted(names, standbys.orElseThrow()));
-    }
-    var timeout = ClientTimeout.of(cluster);
-    var cap = Thresholds.DEFAULT_CAP.plus(timeout).minus(Thresholds.LONGEST_TIMEOUT);
-    return new FinalHeal(
-        settings.concurrency() < names.size() ? List.of() : names,
-        settings.recovery(),
-        settings.hasDeadline() ? settings.recovery() : cap,
-        timeout,
-        standbys);
   }
 
   private void checkProgress() {

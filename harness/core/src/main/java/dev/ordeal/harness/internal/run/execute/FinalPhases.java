@@ -1,7 +1,17 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
+import java.util.List;
 
 /** Runs the final phase, and repeats it after each release that may have changed its result. */
 record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases, Heal heal) {
@@ -9,6 +19,32 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
   interface Heal {
     /** Returns whether a node that serves clients has started. */
     boolean run() throws InterruptedException;
+  }
+
+  /** Returns what a final heal records about its phase. */
+  static FinalHeal settings(TrialSettings settings, Cluster cluster) {
+    var names = Roles.serving(cluster).stream().map(Node::name).toList();
+    var standbys =
+        settings
+            .standbys()
+            .map(
+                all ->
+                    all.stream()
+                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
+                        .toList());
+    if (!names.containsAll(standbys.orElse(List.of()))) {
+      throw new SetupFailure(
+          "standbys must be among the nodes that serve clients, %s, but were %s"
+              .formatted(names, standbys.orElseThrow()));
+    }
+    var timeout = ClientTimeout.of(cluster);
+    var cap = Thresholds.DEFAULT_CAP.plus(timeout).minus(Thresholds.LONGEST_TIMEOUT);
+    return new FinalHeal(
+        settings.concurrency() < names.size() ? List.of() : names,
+        settings.recovery(),
+        settings.hasDeadline() ? settings.recovery() : cap,
+        timeout,
+        standbys);
   }
 
   /** Runs the phase that follows a final heal, and returns the window of the last one. */

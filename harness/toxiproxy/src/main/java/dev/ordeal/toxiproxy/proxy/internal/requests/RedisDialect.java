@@ -29,17 +29,7 @@ final class RedisDialect extends FramedDialect {
           "script",
           "function");
   private static final Set<String> UPKEEP =
-      Set.of(
-          "ping",
-          "echo",
-          "info",
-          "role",
-          "time",
-          "cluster",
-          "sentinel",
-          "quit",
-          "reset",
-          "unwatch");
+      Set.of("ping", "echo", "info", "role", "time", "cluster", "sentinel", "quit", "reset");
   private static final Set<String> OTHER_WRITES =
       Set.of("eval", "evalsha", "fcall", "publish", "spublish");
   private static final Pattern BLOCKING = Pattern.compile("b[lrz]m?(?:pop|move).*|wait.*|monitor");
@@ -47,7 +37,8 @@ final class RedisDialect extends FramedDialect {
   /** The reads that begin with a key. The argument of an unknown command may be a secret. */
   private static final Pattern KEYED_READ =
       Pattern.compile(
-          "m?get.*|[hlzx].*|geo.*|exists|p?ttl|type|watch|strlen|s(?:members|m?ismember|card|scan)|.*\\..*");
+          "m?get.*|[hlzx].*|geo.*|exists|p?ttl|type|watch|strlen"
+              + "|s(?:members|m?ismember|card|scan)|.*\\..*");
 
   private final List<String> arguments = new ArrayList<>();
   private long argumentsLeft;

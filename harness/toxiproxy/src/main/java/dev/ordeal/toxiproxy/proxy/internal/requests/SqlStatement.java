@@ -34,7 +34,8 @@ record SqlStatement(String verb, String table, Role role, boolean blocks) {
       Set.of("pg_advisory_lock", "pg_advisory_lock_shared", "get_lock", "pg_sleep", "sleep");
   private static final Pattern STATUS_FUNCTION =
       Pattern.compile(
-          "version|now|database|user|current_\\w+|pg_is_in_recovery|pg_backend_pid|connection_id|set_config|cast");
+          "version|now|database|user|current_\\w+|pg_is_in_recovery"
+              + "|pg_backend_pid|connection_id|set_config|cast");
   private static final Pattern READING_FUNCTION =
       Pattern.compile(
           "(?:next|curr|last)val|last_insert_id|\\w*(?:lock|sleep|timestamp)(?:_\\w+)?");

@@ -11,7 +11,8 @@ final class Subjects {
   private static final int MOST_CAPITALS = 3;
   private static final Pattern COMPOUND_ID =
       Pattern.compile(
-          "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<![^/:])[^/:@%]++(?:@|%40)[^/:]*");
+          "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
+              + "|(?<![^/:])[^/:@%]++(?:@|%40)[^/:]*");
   private static final Pattern WORD = Pattern.compile("(?![a-fA-F]{7,}$)[A-Za-z_-]*|v\\d");
   private static final Pattern NUMBERED = Pattern.compile("([a-z][a-z_-]{2,24}[_-])\\d[\\d_-]*");
   private static final Pattern SUFFIX = Pattern.compile("(?<=_)[a-f]*\\d\\w*|\\d{3}\\w*");
