@@ -58,6 +58,7 @@ public final class PageData {
   private final FaultSummary summary;
   private final List<AppliedFault> faults;
   private PagePart part = PagePart.BEST;
+  private boolean hasTest = true;
   private Function<Anomaly, Optional<Suspect>> suspects;
 
   public PageData(RunInfo info, History history, Optional<Conclusion> conclusion) {
@@ -85,6 +86,15 @@ public final class PageData {
                 .filter(one -> Symptom.of(one.anomalies().get(0)).equals(Symptom.of(anomaly)))
                 .findFirst()
                 .map(one -> Suspect.of(one, summary.timeline()));
+    return this;
+  }
+
+  /**
+   * Sets whether the history is shrunk to a JUnit test, which takes many checks. Returns this
+   * object.
+   */
+  PageData withTest(boolean isWanted) {
+    hasTest = isWanted;
     return this;
   }
 
@@ -145,7 +155,7 @@ public final class PageData {
     data.put("logs", PageLogs.of(dir, info.cluster().nodes(), info.began(), moments(end), roles));
     data.put("roles", roles.plain());
     data.put("diagram", PageDiagram.of(dir, anomalies));
-    data.put("test", test());
+    data.put("test", hasTest ? test() : null);
     return data;
   }
 

@@ -36,10 +36,12 @@ public final class PageExperiments {
   private static final int WITNESS_LINES = 20;
 
   private final ExperimentRun run;
+  private final int leadingSession;
   private final Map<String, Map<String, Object>> evidence = new HashMap<>();
 
   public PageExperiments(ExperimentRun run) {
     this.run = run;
+    this.leadingSession = run.judge().leadingSession();
   }
 
   /** Returns the data of a session's report, which lists the results that rest on that session. */
@@ -51,6 +53,7 @@ public final class PageExperiments {
         new PageData(session.info(), session.history(), session.conclusion())
             .of(part)
             .blaming(blames)
+            .withTest(number == leadingSession)
             .plain(text, session.directory());
     read(session);
     data.put("experiments", list(number, rowsOf(number), false));
@@ -68,7 +71,7 @@ public final class PageExperiments {
     var whole = new PageData(run.info(), History.of(List.of()), run.conclusion());
     data.put("facts", whole.facts());
     data.put("obligations", whole.obligations());
-    data.put("experiments", list(run.judge().leadingSession(), run.judge().rows(), true));
+    data.put("experiments", list(leadingSession, run.judge().rows(), true));
     return data;
   }
 
