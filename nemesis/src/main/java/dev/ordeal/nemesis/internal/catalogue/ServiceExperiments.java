@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -264,18 +263,21 @@ record ServiceExperiments(
                 loaded("remove the member " + node).inject(Fault.leave(one(node))).lasting(MOMENT));
   }
 
-  /** Cuts each replica off from the others in turn, so that one of them is the leader. */
-  Stream<Procedure> partitions(Duration length) {
+  /**
+   * Cuts each replica off from some services, or else from the others, in turn, so that one is the
+   * leader.
+   */
+  Stream<Procedure> partitions(Duration length, List<String> services) {
     return nodes.stream()
         .filter(any -> nodes.size() > 1)
         .map(
             alone -> {
-              String others =
-                  nodes.stream()
-                      .filter(node -> !node.equals(alone))
-                      .collect(Collectors.joining("+"));
+              var others =
+                  services.isEmpty()
+                      ? nodes.stream().filter(node -> !node.equals(alone)).toList()
+                      : services;
               return loaded("isolate " + alone + " for " + TimeText.of(length))
-                  .inject(Fault.partition(Shape.pair(alone, others)))
+                  .inject(Fault.partition(Shape.pair(alone, String.join("+", others))))
                   .lasting(length);
             });
   }

@@ -105,7 +105,7 @@ final class StackCatalogue {
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
     // One experiment is enough to report that a link is not in use.
     all.addAll(all(idleLinks, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
-    all.addAll(all(replicated, one -> one.partitions(SHORT)));
+    all.addAll(all(replicated, one -> one.partitions(SHORT, List.of())));
     all.addAll(all(links, one -> fit.isExcluded(one.slow()) ? Stream.of() : one.races()));
     all.addAll(all(services, ServiceExperiments::stops));
     all.addAll(optional());
@@ -115,23 +115,34 @@ final class StackCatalogue {
     all.addAll(all(applications, one -> one.deployment(versions(one))));
     all.addAll(failovers(Failover.GONE));
     all.addAll(all(services, ServiceExperiments::killOfAll));
-    all.addAll(all(applications, one -> one.disturbedRestart(linksOf(one))));
+    all.addAll(
+        all(
+            applications,
+            one -> one.disturbedRestart(linksOf(one).map(LinkExperiments::link).toList())));
     applications.forEach(one -> all.addAll(new PointExperiments(one).all().toList()));
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
-    all.addAll(all(replicated, one -> one.partitions(MEDIUM)));
+    all.addAll(all(replicated, one -> one.partitions(MEDIUM, List.of())));
+    all.addAll(all(applications, this::isolations));
     all.addAll(
         all(
             links,
             one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
-    all.addAll(all(replicated, one -> one.partitions(LONG)));
+    all.addAll(all(replicated, one -> one.partitions(LONG, List.of())));
     return all.isEmpty() ? ofClients() : all;
   }
 
-  private List<Shape> linksOf(ServiceExperiments application) {
-    return links.stream()
-        .filter(one -> one.from().equals(application.service()))
-        .map(LinkExperiments::link)
-        .toList();
+  private Stream<LinkExperiments> linksOf(ServiceExperiments application) {
+    return links.stream().filter(one -> one.from().equals(application.service()));
+  }
+
+  /** A replica that cannot reach its dependencies loses its leases, but keeps running. */
+  private Stream<Procedure> isolations(ServiceExperiments application) {
+    var cut =
+        linksOf(application)
+            .filter(one -> fit.offers(Fault.partition(one.link())))
+            .map(one -> one.to().name())
+            .toList();
+    return cut.isEmpty() ? Stream.of() : application.partitions(MEDIUM, cut);
   }
 
   /** Only the links of its clients can be disturbed if a lone service runs elsewhere. */
