@@ -9,16 +9,23 @@ import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
 import dev.ordeal.harness.internal.run.judge.RecoveryClaims;
 import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The result of one execution of a {@link Trial}: the history and the verdict. Both are also stored
@@ -69,6 +76,27 @@ public final class Run {
     this.history = result.execution().history();
     this.verdict = result.verdict();
     this.outcome = Outcome.of(verdict);
+  }
+
+  /**
+   * Runs and stores a trial. Its observer and the caller get the same run, unless the observer
+   * throws.
+   */
+  static Run of(Trial trial, TrialSettings settings) {
+    var run =
+        new TrialRun(settings, problems -> new StoredOutput(settings, Instant.now(), problems));
+    return observed(trial, observer -> run.run(one -> observer.accept(new Run(trial, one))));
+  }
+
+  static Run of(Trial trial, ExperimentRunner list) {
+    return observed(
+        trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
+  }
+
+  private static Run observed(Trial trial, Function<Consumer<Run>, TrialRun.Result> execution) {
+    var observed = new AtomicReference<Run>();
+    var result = execution.apply(run -> trial.observer().ended(observed.updateAndGet(none -> run)));
+    return Objects.requireNonNull(observed.get()).withReport(result.report());
   }
 
   /** Returns a copy with another verdict text. Asserting either run counts for both. */

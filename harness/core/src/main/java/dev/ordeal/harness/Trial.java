@@ -7,29 +7,20 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
-import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.internal.run.configure.Overrides;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
-import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.internal.environment.Setting;
-import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.StringJoiner;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -101,9 +92,10 @@ public final class Trial {
   private Optional<Duration> recovery = Optional.empty();
   private Duration stepTimeout = Duration.ofMinutes(10);
   private Optional<Duration> checkerLimit = Optional.empty();
-  private long seed = seedFromProperty().orElseGet(() -> freshSeed());
+  private long seed = RunProperties.seed();
   private RunStore store = RunStore.standard();
-  private Function<Map<String, String>, String> again = settings -> withProperties("", settings);
+  private Function<Map<String, String>, String> again =
+      settings -> RunProperties.appended("", settings);
   private boolean quiet;
   private boolean isDerived;
   private Observer observer = Observer.NONE;
@@ -428,7 +420,7 @@ public final class Trial {
    * JUnit extension sets a command automatically.
    */
   public Trial again(String command) {
-    return again(settings -> withProperties(command, settings));
+    return again(settings -> RunProperties.appended(command, settings));
   }
 
   /**
@@ -469,25 +461,14 @@ public final class Trial {
    */
   public Run run() {
     TrialSettings settings = settings();
-    var observed = new AtomicReference<Run>();
     if (ExperimentRunner.applies(settings)) {
       var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
-      var list =
-          new ExperimentRunner(settings, experiments.configured(), cap, this::againOnly)
-              .run(stored -> observer.ended(observed.updateAndGet(none -> new Run(this, stored))));
-      return Objects.requireNonNull(observed.get()).withReport(list.whole().report());
-    } else if (replay.isEmpty() && !experiments.equals(ExperimentOptions.DEFAULT)) {
-      throw new IllegalStateException(
-          ("trial %s has no list of experiments, which allExperiments, accept, exclude, failFast"
-                  + " and copies need: run it .on(Stack.of(...)) with allExperiments(), and with no"
-                  + " plan other than Plan.everything()")
-              .formatted(name));
+      return Run.of(
+          this, new ExperimentRunner(settings, experiments.configured(), cap, this::againOnly));
+    } else if (configured.isEmpty()) {
+      experiments.requireUnset(name);
     }
-    var run =
-        new TrialRun(settings, problems -> new StoredOutput(settings, Instant.now(), problems));
-    var result =
-        run.run(stored -> observer.ended(observed.updateAndGet(none -> new Run(this, stored))));
-    return Objects.requireNonNull(observed.get()).withReport(result.report());
+    return Run.of(this, settings);
   }
 
   /** Returns the settings of a run, and throws if the trial has no workload or no cluster. */
@@ -613,33 +594,13 @@ public final class Trial {
   }
 
   String again() {
-    return again.apply(properties());
+    return again.apply(RunProperties.of(seed, configured));
   }
 
   private String againOnly(String experiment) {
-    var settings = properties();
+    var settings = RunProperties.of(seed, configured);
     settings.put(Setting.EXPERIMENT.property(), experiment);
     return again.apply(settings);
-  }
-
-  private Map<String, String> properties() {
-    var settings = new LinkedHashMap<String, String>();
-    settings.put(SEED_PROPERTY, Long.toString(seed));
-    configured.ifPresent(plan -> settings.put(PlanReader.PROPERTY, plan));
-    for (var one :
-        List.of(Setting.CONTAINERS_DIRECT, Setting.TIME, Setting.RECOVERY, Setting.EXPERIMENT)) {
-      one.find().ifPresent(value -> settings.put(one.property(), value));
-    }
-    return settings;
-  }
-
-  private static String withProperties(String command, Map<String, String> settings) {
-    var words = new StringJoiner(" ");
-    if (!command.isEmpty()) {
-      words.add(command);
-    }
-    settings.forEach((name, value) -> words.add(ShellSyntax.local().property(name, value)));
-    return words.toString();
   }
 
   Observer observer() {
@@ -654,24 +615,5 @@ public final class Trial {
     var copy = new Trial(this);
     change.accept(copy);
     return copy;
-  }
-
-  private static Optional<Long> seedFromProperty() {
-    return Setting.SEED.find().map(Trial::parseSeed);
-  }
-
-  private static long parseSeed(String text) {
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException notANumber) {
-      throw new IllegalArgumentException(
-          "-D" + SEED_PROPERTY + "=" + text + " is not valid: the seed must be an integer",
-          notANumber);
-    }
-  }
-
-  /** Returns a random seed of at most ten digits, which is easy to copy. */
-  private static long freshSeed() {
-    return new SplittableRandom().nextLong(10_000_000_000L);
   }
 }

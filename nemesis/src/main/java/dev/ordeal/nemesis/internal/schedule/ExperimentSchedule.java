@@ -131,7 +131,7 @@ final class ExperimentSchedule {
   private Generator listing(int number) {
     return plan.sweep().isEmpty()
         ? Generators.nothing()
-        : mark(new ListPoints(scope.place().id("points", number), false, false));
+        : mark(new ListPoints(scope.place().id("listing", number), false, false));
   }
 
   private Generator opening(List<String> exempt) {

@@ -47,7 +47,7 @@ public final class ExperimentEvents {
           var polling =
               new BackgroundTask(
                   cluster,
-                  "watch",
+                  "requests",
                   () -> {
                     var affected = holds.affected(fault);
                     long sum = affected.values().stream().mapToLong(Long::longValue).sum();

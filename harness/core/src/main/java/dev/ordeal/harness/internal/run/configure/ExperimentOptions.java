@@ -104,4 +104,16 @@ public record ExperimentOptions(
   public Set<Symptom> accepted() {
     return acceptances.stream().map(Acceptance::symptom).collect(Collectors.toSet());
   }
+
+  /** Throws an {@code IllegalStateException} if a trial without experiments has set any option. */
+  public void requireUnset(String trial) {
+    if (!equals(DEFAULT)) {
+      throw new IllegalStateException(
+          "trial "
+              + trial
+              + " has no list of experiments, which allExperiments, accept, exclude, failFast and"
+              + " copies need: run it .on(Stack.of(...)) with allExperiments(), and with no plan"
+              + " other than Plan.everything()");
+    }
+  }
 }

@@ -202,8 +202,9 @@ public final class ExperimentRunner {
       board.discard(session.number());
       dispatcher.putBack(session.experiments());
       dispatcher.haveNoFreshStack(
-          "session %d found state of an earlier one: reset stubs and running services in Trial.setup"
-              .formatted(session.number()));
+          "session "
+              + session.number()
+              + " found state of an earlier one: reset stubs and running services in Trial.setup");
       return;
     }
     sessions.add(session);

@@ -106,8 +106,11 @@ final class Stacks {
   private void requireOneCopy(String obstacle) {
     if (copies > 1) {
       throw new SetupFailure(
-          "cannot run %d copies of this stack: %s. Use one copy, and split the list among jobs with -Dordeal.shard"
-              .formatted(copies, obstacle));
+          "cannot run "
+              + copies
+              + " copies of this stack: "
+              + obstacle
+              + ". Use one copy, and split the list among jobs with -Dordeal.shard");
     }
   }
 }
