@@ -70,6 +70,7 @@ class StackPlanTest {
             "app->pay: return errors at random",
             "app: kill n1",
             "app: pause n2")
+        .endsWith("app->pay: silence the open connections")
         .doesNotContain("pay: kill");
   }
 
@@ -105,10 +106,10 @@ class StackPlanTest {
   }
 
   @Test
-  void a_very_short_trial_tests_each_link_and_service_once() throws IOException {
+  void a_very_short_trial_tests_each_link_and_service() throws IOException {
     assertThat(names(run("everything", 1).assertValid()))
         .map(name -> name.replaceAll(":.*", ""))
-        .containsExactlyInAnyOrder("app", "db", "cache", "app->db", "app->cache", "app->pay");
+        .containsOnly("app", "db", "cache", "app->db", "app->cache", "app->pay");
   }
 
   @Test

@@ -23,11 +23,12 @@ public class PgClientOrders {
     options.setDatabase("postgres").setUser("postgres").setMaxSize(4);
     options.setConnectTimeout(2000).setIdleTimeout(3);
     db = new Primary<>(() -> PgClient.pool(vertx, options), PgPool::close);
-    db.use(pool -> run(pool, "create table if not exists done (id bigint primary key)"));
-    App.serve(id -> db.use(pool -> run(pool, "insert into done values (" + id + ")")));
+    // The first call also loads the classes, which takes long on a busy machine.
+    db.use(pool -> run(pool, "create table if not exists done (id bigint primary key)", 20));
+    App.serve(id -> db.use(pool -> run(pool, "insert into done values (" + id + ")", 2)));
   }
 
-  private static void run(PgPool pool, String sql) throws Exception {
+  private static void run(PgPool pool, String sql, int seconds) throws Exception {
     var done = new CompletableFuture<Void>();
     var isSent = new AtomicBoolean();
     pool.getConnection(
@@ -51,7 +52,7 @@ public class PgClientOrders {
               });
         });
     try {
-      done.get(2, SECONDS);
+      done.get(seconds, SECONDS);
     } catch (TimeoutException timeout) {
       if (!isSent.get()) {
         throw new TimeoutException("the pool has no connection");

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Reads and writes the system properties that reproduce a run. */
 final class RunProperties {
@@ -51,5 +53,15 @@ final class RunProperties {
     }
     settings.forEach((name, value) -> words.add(ShellSyntax.local().property(name, value)));
     return words.toString();
+  }
+
+  /** Returns a function from the name of an experiment to the command that runs only that. */
+  static UnaryOperator<String> selecting(
+      Map<String, String> own, Function<Map<String, String>, String> command) {
+    return experiment -> {
+      var all = new LinkedHashMap<>(own);
+      all.put(Setting.EXPERIMENT.property(), experiment);
+      return command.apply(all);
+    };
   }
 }

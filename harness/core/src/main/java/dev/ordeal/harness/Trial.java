@@ -76,8 +76,6 @@ public final class Trial {
   /** The system property that sets the default seed. */
   public static final String SEED_PROPERTY = "ordeal.seed";
 
-  private static final Duration DEFAULT_TIME = Duration.ofSeconds(20);
-
   private String name;
   private @Nullable Workload workload;
   private @Nullable Backend backend;
@@ -262,11 +260,8 @@ public final class Trial {
    * list continues on a fresh stack, on which the {@linkplain #setup setup hooks} run again.
    */
   public Trial allExperiments() {
-    return with(
-        trial -> {
-          trial.experiments = experiments.whole();
-          trial.faults = faults == NoFaults.PLAN ? PlanReader.plan("everything") : faults;
-        });
+    Trial planned = faults == NoFaults.PLAN ? faults(PlanReader.plan("everything")) : this;
+    return planned.with(trial -> trial.experiments = experiments.whole());
   }
 
   /**
@@ -462,9 +457,9 @@ public final class Trial {
   public Run run() {
     TrialSettings settings = settings();
     if (ExperimentRunner.applies(settings)) {
+      var only = RunProperties.selecting(RunProperties.of(seed, configured), again);
       var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
-      return Run.of(
-          this, new ExperimentRunner(settings, experiments.configured(), cap, this::againOnly));
+      return Run.of(this, new ExperimentRunner(settings, experiments.configured(), cap, only));
     } else if (configured.isEmpty()) {
       experiments.requireUnset(name);
     }
@@ -559,7 +554,7 @@ public final class Trial {
   }
 
   Duration time() {
-    return explicitTime().orElse(DEFAULT_TIME);
+    return explicitTime().orElse(Duration.ofSeconds(20));
   }
 
   private Optional<Duration> explicitTime() {
@@ -595,12 +590,6 @@ public final class Trial {
 
   String again() {
     return again.apply(RunProperties.of(seed, configured));
-  }
-
-  private String againOnly(String experiment) {
-    var settings = RunProperties.of(seed, configured);
-    settings.put(Setting.EXPERIMENT.property(), experiment);
-    return again.apply(settings);
   }
 
   Observer observer() {

@@ -202,4 +202,47 @@ class ExperimentJudgeTest {
     assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
     assertThat(names(Status.INCONCLUSIVE)).containsExactly("b");
   }
+
+  private static Verdict lostAtFinalRead(int write, int read) {
+    return Verdict.of(
+        List.of(
+            Anomaly.of(
+                "lost-write",
+                "",
+                new Op(write, 0, 0, Op.Type.OK, "add", 1L, null),
+                new Op(read, 0, 0, Op.Type.OK, "read", List.of(), null))));
+  }
+
+  @Test
+  void a_loss_that_only_the_final_read_shows_leaves_no_experiment_passed_or_accepted() {
+    accept("b", "lost-write");
+    session(lostAtFinalRead(11, 25), "a", "b");
+    assertThat(outcome()).isEqualTo(Validity.INVALID);
+    assertThat(names(Status.PASSED)).containsExactly(BASELINE);
+
+    session(lostAtFinalRead(11, 15), "a");
+    assertThat(names(Status.FAILED)).containsExactly("a");
+    assertThat(judge().unresolved()).containsExactly("b");
+  }
+
+  @Test
+  void an_accepted_loss_does_not_hide_a_node_that_stays_down() {
+    accept("b", "lost-write");
+    session(Verdict.valid(), "a");
+    session(
+        lostAtFinalRead(11, 15)
+            .withEvidence(Evidence.missing(Cause.NODE_NOT_RECOVERED, "app-2", "Errors.")),
+        "b");
+
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void a_session_that_never_invoked_a_function_does_not_show_that_it_works() {
+    session(
+        Verdict.valid().withEvidence(Evidence.missing(Cause.NO_SUCCESS, "refund", "Never.")), "a");
+    session(Verdict.valid(), "b");
+
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+  }
 }

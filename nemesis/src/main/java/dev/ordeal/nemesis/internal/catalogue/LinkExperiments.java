@@ -67,10 +67,19 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
         .until(fault, request);
   }
 
-  /** Returns a fault that recurs until it has used up any retries, or a leaking pool. */
+  /**
+   * Returns a fault that recurs until it has used up any retries, or a leaking pool. A slow sender
+   * gets more time only for the connections that it is known to have.
+   */
   private Procedure repeated(String form, SeenRequest request, Fault kind) {
     Fault fault = kind.atRequest(request.name());
-    return of(form, request).inject(fault).until(fault, request).upTo(fault, beyondPools());
+    return of(form, request)
+        .inject(fault)
+        .until(fault, request)
+        .then(
+            new Instruction.Count(fault, seen.connections() * from.nodes().size() + 1),
+            new Instruction.Await(MEDIUM, 0, false))
+        .upTo(fault, beyondPools());
   }
 
   /** The random losses also reach error handling. A transaction needs a low share to get far. */

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
+import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,7 +164,13 @@ public record Procedure(
   }
 
   @Override
-  public boolean restartsApplication() {
-    return isOfApplication && restarts();
+  public Repair repair() {
+    if (isOfApplication && restarts()) {
+      return faults().stream()
+              .anyMatch(one -> one.inject().equals(ConnectionFaults.LOSE_RESPONSES.name()))
+          ? Repair.DISTURBED_RESTART
+          : Repair.RESTART;
+    }
+    return kind().equals(ConnectionFaults.SILENCE.name()) ? Repair.NONE : Repair.RESET;
   }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The schedule of the default plan on one stack: a baseline, and then the experiments that the
@@ -42,7 +43,7 @@ final class ExperimentSchedule {
   private static final Instruction ROUND = new Instruction.Wait(Duration.ofMillis(700), 15);
 
   /** Ends the baseline of a system whose requests never stop varying. */
-  private static final int MOST_ROUNDS = 8;
+  private static final int MOST_ROUNDS = 15;
 
   /** The attempts at a short fault that does not take effect. */
   private static final int ATTEMPTS = 3;
@@ -56,6 +57,7 @@ final class ExperimentSchedule {
   private final boolean ownsList;
   private final boolean mayOverrun;
   private final long start;
+  private final List<Procedure> withoutEvents;
 
   /** The events that did not occur, for which no further experiment waits. */
   private final Set<List<String>> absent = new HashSet<>();
@@ -74,6 +76,7 @@ final class ExperimentSchedule {
     this.ownsList = queue.needsList();
     this.mayOverrun = shared.isPresent() || scope.mayOverrun();
     this.start = now;
+    this.withoutEvents = plan.experiments(Discoveries.NONE);
     this.countedUntil = now;
   }
 
@@ -151,8 +154,7 @@ final class ExperimentSchedule {
         now -> {
           if (ownsList) {
             boolean isSettled = discovery.endRound(now) || round >= MOST_ROUNDS;
-            if (!queue.suffices(
-                plan.experiments(discovery.soFar(now)), isSettled, Duration.ofNanos(now - start))) {
+            if (!queue.suffices(list(now), isSettled, Duration.ofNanos(now - start))) {
               return baseline(round + 1);
             }
           }
@@ -161,8 +163,16 @@ final class ExperimentSchedule {
         });
   }
 
+  /** The user may name an experiment that stood in for one whose event did not occur. */
+  private List<Procedure> list(long now) {
+    return Stream.concat(
+            withoutEvents.stream().filter(queue::isNamed),
+            plan.experiments(discovery.soFar(now)).stream())
+        .toList();
+  }
+
   private Generator following(long now) {
-    var known = plan.experiments(discovery.soFar(now));
+    var known = list(now);
     queue.offer(known.stream().filter(one -> ownsList || one.isDiscovered()).toList());
     var next = queue.take(Duration.ofNanos(now - countedUntil), mayHide).map(Procedure.class::cast);
     countedUntil = now;
@@ -202,6 +212,7 @@ final class ExperimentSchedule {
           if (run.results().stream().anyMatch(result -> result.probe().isConfirmed())) {
             return check(at);
           } else if (run.lacksEvent()) {
+            countedUntil = mayOverrun ? now : countedUntil;
             return unreached(procedure, at);
           }
           return number < ATTEMPTS
@@ -215,8 +226,9 @@ final class ExperimentSchedule {
   /** The list gets the same kind of fault without an event, so that the target still meets it. */
   private Generator unreached(Procedure procedure, Place at) {
     absent.add(event(procedure));
+    queue.skip(procedure);
     queue.offer(
-        plan.experiments(Discoveries.NONE).stream()
+        withoutEvents.stream()
             .filter(
                 one ->
                     one.target().equals(procedure.target()) && one.kind().equals(procedure.kind()))

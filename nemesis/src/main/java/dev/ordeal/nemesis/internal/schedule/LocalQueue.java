@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.Optional;
 final class LocalQueue implements ExperimentQueue {
   private final ExperimentBacklog backlog;
   private final boolean mayOverrun;
-  private boolean mayBeDamaged;
+  private Repair reached = Repair.RESTART;
   private Duration planned = Duration.ZERO;
 
   /** The most by which an experiment has exceeded its planned length. */
@@ -37,12 +38,12 @@ final class LocalQueue implements ExperimentQueue {
   public Optional<Experiment> take(Duration spent, boolean mayHide) {
     backlog.spend(spent);
     excess = Collections.max(List.of(excess, spent.minus(planned)));
-    var due =
-        backlog.due(one -> mayBeDamaged && one.restartsApplication()).stream()
+    var due = mayHide ? backlog.dueAfter(reached, any -> false) : backlog.due(any -> false);
+    var next =
+        due.stream()
             .filter(one -> mayOverrun || backlog.fits(one.length().plus(excess.multipliedBy(2))))
-            .toList();
-    var next = mayHide ? backlog.restartsFirst(due, mayBeDamaged) : due.stream().findFirst();
-    mayBeDamaged |= mayHide && next.filter(Experiment::restartsApplication).isEmpty();
+            .findFirst();
+    reached = next.map(Experiment::repair).orElse(reached);
     planned = next.map(Experiment::length).orElse(Duration.ZERO);
     return next.map(backlog::take);
   }
@@ -50,5 +51,10 @@ final class LocalQueue implements ExperimentQueue {
   @Override
   public List<Experiment> omitted() {
     return backlog.left();
+  }
+
+  @Override
+  public void skip(Experiment unreached) {
+    backlog.skip(unreached);
   }
 }

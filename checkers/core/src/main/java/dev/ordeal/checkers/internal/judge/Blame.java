@@ -4,6 +4,7 @@ import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 import static dev.ordeal.checkers.internal.experiments.ExperimentLog.SEQUENCE;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.Observers;
@@ -59,7 +60,7 @@ public record Blame(
     Attempt seen = at(first.breaks(), session);
     if (experiments(session).size() <= 1
         || isWithinOne(first, session)
-        || log.acceptances().stream().anyMatch(one -> one.covers(seen.experiment(), first))) {
+        || isAcceptedForAll(first, session, log)) {
       return new Blame(seen.experiment(), session, seen, alike, "", Optional.empty());
     }
     var untried = new ArrayList<String>();
@@ -98,6 +99,27 @@ public record Blame(
         untried.stream().findFirst());
   }
 
+  private static boolean isAcceptedForAll(Anomaly anomaly, Session session, ExperimentLog log) {
+    return experiments(session).stream()
+        .allMatch(name -> log.acceptances().stream().anyMatch(one -> one.covers(name, anomaly)));
+  }
+
+  /**
+   * Returns whether the checks that a session passed show nothing. Without observers, only the
+   * final phase reads the data, and there one experiment's damage can hide another's.
+   */
+  static boolean voidsChecks(Session session, Verdict verdict, ExperimentLog log) {
+    return experiments(session).size() > 1
+        && verdict.evidence().obligations().stream()
+            .noneMatch(one -> one.kind() == Obligation.Kind.OBSERVER)
+        && verdict.anomalies().stream()
+            .filter(one -> !isObserved(one))
+            .anyMatch(
+                one ->
+                    one.name().equals("failed-restart")
+                        || !(isWithinOne(one, session) || isAcceptedForAll(one, session, log)));
+  }
+
   private static List<String> experiments(Session session) {
     return session.attempts().stream()
         .map(Attempt::experiment)
@@ -108,7 +130,7 @@ public record Blame(
   /** The witness of a stuck system shows when it was stuck, but not since when it was damaged. */
   private static boolean isWithinOne(Anomaly anomaly, Session session) {
     Attempt seen = at(anomaly.breaks(), session);
-    return anomaly.name().equals("hung-call")
+    return anomaly.name().equals(HangRule.HUNG_CALL)
         || (!AnomalyTrait.LIVENESS.isOf(anomaly.name())
             && origin(anomaly, session).orElse(seen).equals(seen));
   }

@@ -179,7 +179,10 @@ public final class ExperimentJudge {
               attempt);
       if (!blamed.isEmpty()) {
         results.add(failed(entry, blamed));
-      } else if (attempt.isPresent() && attempt.get().ending() != Ending.UNFINISHED) {
+      } else if (attempt.isPresent()
+          && attempt.get().ending() != Ending.UNFINISHED
+          && (entry.name().equals(BASELINE)
+              || verdict(session).filter(one -> Blame.voidsChecks(session, one, log)).isEmpty())) {
         results.add(finished(blank, attempt.get(), entry, session));
       } else if (attempt.isPresent()
           && verdict(session).filter(one -> !one.anomalies().isEmpty()).isPresent()) {
@@ -187,7 +190,7 @@ public final class ExperimentJudge {
             Optional.of(
                 blank.as(
                     Status.INCONCLUSIVE,
-                    "an anomaly that may have an earlier cause ended its check"));
+                    "its stack had an anomaly of unknown origin, and it was not repeated alone"));
       } else if (attempt.isPresent() && (results.isEmpty() || verdict(session).isPresent())) {
         results.add(unfinished(blank, session));
       }
@@ -262,7 +265,12 @@ public final class ExperimentJudge {
                 gap.cause().obligation() == Obligation.Kind.LINK
                     ? gap.subject().equals(entry.target())
                         && gap.category().compareTo(Gap.Category.UNEXERCISED) < 0
-                    : gap.category() == Gap.Category.MISWIRED || gap.cause() == Cause.CHECK_GAVE_UP)
+                    : gap.category() == Gap.Category.MISWIRED
+                        || (gap.cause().obligation() == Obligation.Kind.CHECK
+                            && gap.category().compareTo(Gap.Category.UNDECIDED) <= 0
+                            && gap.cause() != Cause.NOTHING_TO_CHECK
+                            && session.attempts().stream()
+                                .noneMatch(one -> one.ending() == Ending.UNFINISHED)))
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
@@ -378,16 +386,15 @@ public final class ExperimentJudge {
                 "The experiment \"%s\" has no result: %s.".formatted(row.name(), row.detail())));
       }
     }
+    var reasons =
+        log.entries().stream()
+            .skip(1)
+            .map(one -> one.omission().map(Omission::reason).orElse(Reason.STOPPED))
+            .toList();
     boolean isEmptyShare =
-        log.entries().size() > 1
-            && log.entries().stream()
-                .skip(1)
-                .allMatch(
-                    one ->
-                        one.omission()
-                            .map(Omission::reason)
-                            .filter(Set.of(Reason.OTHER_SHARD, Reason.NOT_SELECTED)::contains)
-                            .isPresent());
+        (reasons.contains(Reason.OTHER_SHARD)
+                && Set.of(Reason.OTHER_SHARD, Reason.EXCLUDED).containsAll(reasons))
+            || Set.copyOf(reasons).equals(Set.of(Reason.NOT_SELECTED));
     return isEmptyShare || rows.stream().skip(1).anyMatch(ExperimentJudge::isDecided)
         ? Optional.empty()
         : Optional.of(new Gap(Cause.NOTHING_TO_CHECK, "No experiment ran."));

@@ -76,13 +76,18 @@ public final class HangRule {
   }
 
   /** Returns whether an anomaly might end if the system is freed. */
-  public static boolean isStall(Anomaly anomaly) {
+  public static boolean mayEndWithHang(Anomaly anomaly) {
     return VerdictPolicy.mayBeDueToHang(anomaly);
+  }
+
+  /** Returns whether the anomaly of a name means that only a restart may free the system. */
+  public static boolean isStall(String anomaly) {
+    return AnomalyTrait.LIVENESS.isOf(anomaly) && !anomaly.equals(HUNG_CALL);
   }
 
   /** Returns whether a call on a link leads to neither an anomaly nor a finding. */
   public static boolean isHarmless(EndedCall one, String link, Waivers waivers) {
-    return one.isAbandoned() || (!one.isHung() && waivers.cover(undecided(link, List.of(one))));
+    return one.isAbandoned() || waivers.cover(undecided(link, List.of(one)));
   }
 
   private static <T> Map<String, List<T>> grouped(List<T> all, Function<T, String> key) {
@@ -100,7 +105,12 @@ public final class HangRule {
                 gaps.add(new Gap(Cause.STILL_STUCK, "The hung calls could not be ended: " + why)));
     var links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
     Function<EndedCall, String> link = one -> links.subject(one.call().from(), one.call().to());
-    var hung = result.calls().stream().filter(EndedCall::isHung).toList();
+    // A waiver of the finding also covers a proven hang, as long as the system works.
+    var hung =
+        result.calls().stream()
+            .filter(EndedCall::isHung)
+            .filter(one -> !release.hasPassed() || !isHarmless(one, link.apply(one), waivers))
+            .toList();
     if (!hung.isEmpty()) {
       grouped(hung, link).forEach((name, calls) -> add(hungCall(name, calls, done), calls));
       otherNames.add(Liveness.NO_PROGRESS);

@@ -32,7 +32,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
           Cause.LINK_UNMEASURED,
           Cause.CHECKER_REQUIREMENT);
 
-  /** These follow from any violation that ends a session. */
+  /** These follow from any violation that ends a session, unless they name a node that failed. */
   private static final Set<Cause> CONSEQUENCES =
       Set.of(
           Cause.INTERRUPTED,
@@ -52,18 +52,28 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
     // Nothing can be checked on a node that does not start.
     return session.counts().containsKey("failed-restart")
         ? gap.cause().obligation() != Obligation.Kind.LINK
-        : !session.anomalies().isEmpty() && CONSEQUENCES.contains(gap.cause());
+        : !session.anomalies().isEmpty()
+            && CONSEQUENCES.contains(gap.cause())
+            && !(gap.isOfRecovery() && !gap.subject().isEmpty());
   }
 
   private boolean isShownElsewhere(Finding finding) {
     return SHOWN_ONCE.contains(finding.gap().cause())
         && !finding.gap().isOfRecovery()
-        && complete.stream()
-            .anyMatch(
-                other ->
-                    other.evidence().obligations().stream()
-                        .filter(one -> one.name().equals(finding.obligation().name()))
-                        .allMatch(one -> one.status() == Status.MET));
+        && complete.stream().anyMatch(other -> shows(other, finding.obligation()));
+  }
+
+  /**
+   * A check that has what it needs lists no obligation, whereas a function must have been invoked.
+   */
+  private static boolean shows(Verdict session, Obligation wanted) {
+    var own =
+        session.evidence().obligations().stream()
+            .filter(one -> one.name().equals(wanted.name()))
+            .toList();
+    return own.isEmpty()
+        ? wanted.kind() != Obligation.Kind.OPERATION
+        : own.get(0).status() == Status.MET;
   }
 
   /**

@@ -16,15 +16,18 @@ import org.junit.jupiter.api.Test;
 
 class DispatcherTest {
   private record Planned(
-      String target,
-      String kind,
-      String form,
-      Duration length,
-      boolean isDiscovered,
-      boolean restartsApplication)
+      String target, String kind, String form, Duration length, boolean isDiscovered, Repair repair)
       implements Experiment {
     Planned(String target, String kind, int seconds) {
-      this(target, kind, kind, ofSeconds(seconds), false, kind.equals("kill"));
+      this(
+          target,
+          kind,
+          kind,
+          ofSeconds(seconds),
+          false,
+          kind.equals("kill")
+              ? Repair.RESTART
+              : kind.equals("silence") ? Repair.NONE : Repair.RESET);
     }
 
     @Override
@@ -85,8 +88,10 @@ class DispatcherTest {
   @Test
   void a_restart_that_could_hide_damage_waits_for_a_fresh_stack() {
     Dispatcher dispatcher = capped(30);
+    dispatcher.offer(List.of(new Planned("link", "silence", 1)));
 
-    assertThat(session(dispatcher, true)).containsExactly("kill1", "cut1", "slow9", "cut2");
+    assertThat(session(dispatcher, true))
+        .containsExactly("kill1", "cut1", "slow9", "cut2", "silence1");
     assertThat(session(dispatcher, true)).containsExactly("kill2");
   }
 

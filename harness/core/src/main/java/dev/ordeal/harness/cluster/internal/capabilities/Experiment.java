@@ -22,6 +22,18 @@ public interface Experiment {
   /** Returns how long it takes if its events come at once, without restarts and its check. */
   Duration length();
 
-  /** Returns whether it restarts an application, which would revive a dead thread there. */
-  boolean restartsApplication();
+  /** Returns which damage it would repair. */
+  Repair repair();
+
+  /** An experiment can repair, and so hide, the damage of those with a later constant. */
+  enum Repair {
+    /** It restarts an application, which revives a dead thread. */
+    RESTART,
+    /** It restarts an application under other faults, which can leave a thread dead. */
+    DISTURBED_RESTART,
+    /** It may end a connection on which a thread waits. */
+    RESET,
+    /** It leaves such connections. */
+    NONE
+  }
 }

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +27,7 @@ public final class ExperimentBacklog {
   private final Map<String, Round> rounds = new HashMap<>();
   private final Set<List<String>> groups = new HashSet<>();
   private final Set<String> done = new HashSet<>();
-  private final Set<String> tested = new HashSet<>();
+  private final List<String> tested = new ArrayList<>();
   private Duration spent = Duration.ZERO;
 
   /** The parts of the list, in order. */
@@ -50,7 +52,7 @@ public final class ExperimentBacklog {
     boolean isNewKind = groups.add(List.of(one.target(), one.kind()));
     boolean isNewForm = groups.add(List.of(one.target(), one.kind(), one.form()));
     Round repeat =
-        one.length().isZero() && !one.restartsApplication()
+        one.length().isZero() && one.repair() == Repair.RESET
             ? Round.INSTANT
             : isNewForm ? Round.FORMS : Round.EVENTS;
     Round early = isNewKind ? Round.KINDS : repeat;
@@ -90,15 +92,25 @@ public final class ExperimentBacklog {
   }
 
   /**
-   * Returns the next of some experiments for a stack that runs them all, and whose checks may miss
-   * a dead thread. No restart may follow the faults that could end one.
+   * Returns those that may run now on a stack whose checks can miss a dead or waiting thread, in an
+   * order in which none repairs the damage of an earlier one. The silences must wait until the end,
+   * and so run even if no time is left.
    *
-   * @param mayBeDamaged whether the stack has met such a fault
+   * @param reached that of the stack's latest experiment
    */
-  public Optional<Experiment> restartsFirst(List<Experiment> due, boolean mayBeDamaged) {
-    var restarts = due.stream().filter(one -> one.restartsApplication() && !mayBeDamaged);
-    return Stream.concat(restarts, due.stream().filter(one -> !one.restartsApplication()))
-        .findFirst();
+  public List<Experiment> dueAfter(Repair reached, Predicate<Experiment> isDeferred) {
+    Predicate<Experiment> isLast = one -> one.repair() == Repair.NONE;
+    Predicate<Experiment> isLeftOut = isLast.or(one -> one.repair().compareTo(reached) < 0);
+    var others =
+        due(isDeferred.or(isLeftOut)).stream()
+            .filter(isLeftOut.negate())
+            .sorted(Comparator.comparing(Experiment::repair));
+    return Stream.concat(others, left().stream().filter(isLast)).toList();
+  }
+
+  /** Records that an experiment had nothing to affect, so that its target gets another. */
+  public void skip(Experiment one) {
+    tested.remove(one.target());
   }
 
   /** Returns whether an experiment may begin. The first of its target always may. */

@@ -41,6 +41,14 @@ public interface ExperimentQueue {
    */
   Optional<Experiment> take(Duration spent, boolean mayHide);
 
+  /** Records that the event of an experiment did not occur. */
+  void skip(Experiment unreached);
+
+  /** Returns whether the user has asked for exactly this experiment. */
+  default boolean isNamed(Experiment one) {
+    return false;
+  }
+
   /** Returns the experiments that nothing has run, unless the run lists them elsewhere. */
   default List<Experiment> omitted() {
     return List.of();

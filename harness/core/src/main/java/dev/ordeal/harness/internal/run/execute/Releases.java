@@ -1,7 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.EndedCall;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
@@ -64,17 +63,18 @@ final class Releases {
     boolean hasPassed = over.hasPassed() || (isLast && !checks.pausesLoad());
     boolean isNeeded =
         hasPassed
-            ? overdue.isPresent() || (!isLast && over.calls().hasLeftovers())
+            ? overdue.isPresent() || (!isLast && checks.pausesLoad() && over.calls().hasLeftovers())
             : overdue.filter(CallWatch.Overdue::mayBeHung).isPresent();
     if (!isNeeded || over.isViolated()) {
       return Optional.empty();
     }
     List<Stall> stalls =
         !hasPassed && over.isComplete() && over.check() instanceof TentativeFinalPhase phase
-            ? stalls(checks.anomalies(phase.window(), serving()), HangRule::isStall)
+            ? stalls(checks.anomalies(phase.window(), serving()), HangRule::mayEndWithHang)
             : List.of();
     mayContinue = false;
-    prepared = () -> endCalls(over.calls(), hasPassed, isLast && !checks.pausesLoad());
+    // Only the final phase of other workloads shows a consumer that waits on an idle connection.
+    prepared = () -> endCalls(over.calls(), hasPassed, hasPassed && !checks.pausesLoad());
     return Optional.of(new Release(hasPassed, stalls, false));
   }
 
@@ -113,14 +113,14 @@ final class Releases {
    * @param before runs before the first node is stopped
    */
   Optional<Release> afterAcceptedStall(FinalWindow window, StepChecks checks, Runnable before) {
-    if (settings.accepted().stream().map(Symptom::anomaly).noneMatch(Releases::isStall)) {
+    if (settings.accepted().stream().map(Symptom::anomaly).noneMatch(HangRule::isStall)) {
       return Optional.empty();
     }
     var found = checks.anomalies(window, serving());
     if (found.stream()
         .noneMatch(
             one ->
-                isStall(one.name())
+                HangRule.isStall(one.name())
                     && settings.accepted().stream().anyMatch(any -> any.covers(one)))) {
       return Optional.empty();
     }
@@ -128,11 +128,9 @@ final class Releases {
     prepared = () -> new Released(List.of(), nodes.isEmpty() ? List.of() : restart(nodes, before));
     return Optional.of(
         new Release(
-            false, nodes.isEmpty() ? List.of() : stalls(found, one -> isStall(one.name())), true));
-  }
-
-  private static boolean isStall(String anomaly) {
-    return AnomalyTrait.LIVENESS.isOf(anomaly) && !anomaly.equals(HangRule.HUNG_CALL);
+            false,
+            nodes.isEmpty() ? List.of() : stalls(found, one -> HangRule.isStall(one.name())),
+            true));
   }
 
   /** Keeps one anomaly of each symptom. */

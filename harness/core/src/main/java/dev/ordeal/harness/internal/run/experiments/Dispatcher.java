@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog.Round;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
@@ -33,6 +34,11 @@ import java.util.stream.Stream;
 final class Dispatcher {
   /** How long the baseline looks for an experiment that the user has named. */
   private static final Duration SEARCH = Duration.ofSeconds(30);
+
+  /** The shortest baseline. It sees the work of a timer of 5 s, however fast the machine is. */
+  private static final Duration DISCOVERY = Duration.ofMillis(5500);
+
+  private static final Predicate<Experiment> NEEDS_START = FirstStartCrash.class::isInstance;
 
   private final ExperimentOptions options;
   private final Selection selection;
@@ -75,13 +81,8 @@ final class Dispatcher {
 
   /** One named experiment needs no more than its own event, which may be a rare one. */
   boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
-    return selection.isMissingFrom(found)
-        ? isSettled && elapsed.compareTo(SEARCH) >= 0
-        : isSettled
-            || selection
-                .only()
-                .filter(name -> name.isExact() && !name.matches(ExperimentLog.BASELINE))
-                .isPresent();
+    Duration least = selection.isMissingFrom(found) ? SEARCH : DISCOVERY;
+    return (isSettled && elapsed.compareTo(least) >= 0) || found.stream().anyMatch(this::isNamed);
   }
 
   /** Shards agree on a hash even if their lists differ. The few long faults are dealt in turn. */
@@ -90,9 +91,7 @@ final class Dispatcher {
       if (backlog.add(one)) {
         int key = backlog.round(one) == Round.LONG ? longOnes++ : one.name().hashCode();
         selection
-            .omission(
-                one.name(),
-                hasList && !one.isDiscovered() ? OptionalInt.empty() : OptionalInt.of(key))
+            .omission(one.name(), hasList ? OptionalInt.empty() : OptionalInt.of(key))
             .ifPresent(why -> omit(one, why));
       }
     }
@@ -102,6 +101,14 @@ final class Dispatcher {
   private void omit(Experiment one, Omission why) {
     backlog.drop(one);
     omissions.put(one.name(), why);
+  }
+
+  boolean isNamed(Experiment one) {
+    return selection.only().filter(name -> name.text().equals(one.name())).isPresent();
+  }
+
+  synchronized void skip(Experiment unreached) {
+    backlog.skip(unreached);
   }
 
   synchronized void spend(Duration time) {
@@ -141,15 +148,9 @@ final class Dispatcher {
         return Optional.of(new Assignment(Optional.of(one), true));
       }
     }
-    return first(due(any -> false), prefersLong)
+    return first(stop.isPresent() ? List.of() : backlog.due(NEEDS_START), prefersLong)
         .map(backlog::take)
         .map(one -> new Assignment(Optional.of(one), one instanceof FirstStartCrash));
-  }
-
-  private List<Experiment> due(Predicate<Experiment> isDeferred) {
-    return stop.isPresent()
-        ? List.of()
-        : backlog.due(isDeferred.or(FirstStartCrash.class::isInstance));
   }
 
   private Optional<Experiment> first(List<Experiment> due, boolean prefersLong) {
@@ -170,26 +171,26 @@ final class Dispatcher {
     if (earlier.isEmpty() && selection.isMissingFrom(backlog.all())) {
       // Only a restart reveals the points of a recovery.
       return backlog.all().stream()
-          .filter(one -> one.restartsApplication() && !(one instanceof FirstStartCrash))
+          .filter(one -> one.repair() == Repair.RESTART && !NEEDS_START.test(one))
           .filter(
               one ->
                   options.exclusions().stream()
                       .noneMatch(any -> any.experiments().matches(one.name())))
           .findFirst();
     }
-    boolean mayBeDamaged = mayHide && !earlier.stream().allMatch(Experiment::restartsApplication);
+    Repair reached = earlier.isEmpty() ? Repair.RESTART : earlier.get(earlier.size() - 1).repair();
     var due =
-        due(one -> mayBeDamaged && one.restartsApplication()).stream()
-            .filter(one -> !(one instanceof FirstStartCrash))
-            .filter(
-                one ->
-                    earlier.isEmpty()
-                        || whyNoFreshStack.isPresent()
-                        || acceptances(one).equals(acceptances(earlier.get(0))))
-            .sorted(Comparator.comparing(one -> acceptances(one).size()))
-            .toList();
-    return (mayHide ? backlog.restartsFirst(due, mayBeDamaged) : first(due, prefersLong))
-        .map(backlog::take);
+        (mayHide ? backlog.dueAfter(reached, NEEDS_START) : backlog.due(NEEDS_START))
+            .stream()
+                .filter(one -> stop.isEmpty() && !NEEDS_START.test(one))
+                .filter(
+                    one ->
+                        earlier.isEmpty()
+                            || whyNoFreshStack.isPresent()
+                            || acceptances(one).equals(acceptances(earlier.get(0))))
+                .sorted(Comparator.comparing(one -> acceptances(one).size()))
+                .toList();
+    return first(due, prefersLong && !mayHide).map(backlog::take);
   }
 
   private Set<Symptom> acceptances(Experiment one) {
@@ -209,8 +210,7 @@ final class Dispatcher {
       if (stop.isPresent()) {
         omit(one, new Omission(Reason.STOPPED, stop.get()));
       } else if (whyNoFreshStack.isPresent() && backlog.hasTimeFor(one)) {
-        boolean isOptional =
-            one instanceof FirstStartCrash || (hasPassedAll && one.restartsApplication());
+        boolean isOptional = one instanceof FirstStartCrash || (hasPassedAll && !options.isWhole());
         omit(
             one,
             new Omission(

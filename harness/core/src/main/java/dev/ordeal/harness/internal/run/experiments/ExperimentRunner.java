@@ -140,8 +140,7 @@ public final class ExperimentRunner {
       isInterrupted = awaitCopies();
     }
     try {
-      dispatcher.close(
-          sessions.stream().allMatch(SessionRunner::isFinished) && board.hasAllSessions());
+      dispatcher.close(sessions.stream().allMatch(SessionRunner::isFinished));
       return conclude(board.publish(true), observer);
     } finally {
       if (isInterrupted) {
@@ -197,16 +196,19 @@ public final class ExperimentRunner {
 
   private void run(Assignment assignment, boolean isCopy) {
     var session = new SessionRunner(shared, assignment, isCopy).run(folder);
-    dispatcher.spend(session.unreportedTime());
-    if (hasOldState(session, assignment)) {
-      board.discard(session.number());
-      dispatcher.putBack(session.experiments());
-      dispatcher.haveNoFreshStack(
+    if (hasOldState(session)) {
+      String why = "state outlives a stack: reset stubs and running services in Trial.setup";
+      problems.add(
           "session "
               + session.number()
-              + " found state of an earlier one: reset stubs and running services in Trial.setup");
+              + " does not count, because another failed too without any fault, so "
+              + why);
+      board.discard(session.number());
+      dispatcher.putBack(session.experiments());
+      dispatcher.haveNoFreshStack(why);
       return;
     }
+    dispatcher.spend(session.unreportedTime());
     sessions.add(session);
     board.end(session.facts(), session.result().map(TrialRun.Result::verdict));
     session
@@ -234,21 +236,22 @@ public final class ExperimentRunner {
 
   /**
    * Returns whether a later session failed only because a stub, a running service or the test
-   * itself has kept state. For a crash of the first start, a session without the crash is the
-   * control.
+   * itself has kept state. A further session without faults is the control.
    */
-  private boolean hasOldState(SessionRunner session, Assignment assignment) {
-    if (sessions.isEmpty()
+  private boolean hasOldState(SessionRunner session) {
+    boolean isDoubtful =
+        session.hasAnomalies()
+            ? shared.stacks().mayMisreadOldData()
+                || (session.hasFailedEarly() && !shared.stacks().isIndependent())
+            : isUnusable(session);
+    if (!isDoubtful
+        || sessions.isEmpty()
+        || isUnusable(sessions.get(0))
         || Thread.currentThread().isInterrupted()
-        || !isUnusable(session)
-        || isUnusable(sessions.get(0))) {
-      return false;
-    } else if (assignment.crash().isEmpty()) {
-      return !shared.stacks().isIsolated();
-    } else if (session
-        .result()
-        .filter(one -> one.verdict().counts().containsKey("failed-restart"))
-        .isPresent()) {
+        || session
+            .result()
+            .filter(one -> one.verdict().counts().containsKey("failed-restart"))
+            .isPresent()) {
       return false;
     }
     var control = new SessionRunner(shared, Assignment.BASELINE, false).run(folder);

@@ -41,7 +41,7 @@ record FirstStartCrash(String service, int change) implements Experiment {
   }
 
   @Override
-  public boolean restartsApplication() {
-    return true;
+  public Repair repair() {
+    return Repair.RESTART;
   }
 }

@@ -60,10 +60,6 @@ final class Scoreboard {
     phases.put(number, phase);
   }
 
-  synchronized boolean hasAllSessions() {
-    return sessions.size() == begun;
-  }
-
   synchronized void end(Session session, Optional<Verdict> verdict) {
     sessions.put(session.number(), session);
     verdict.ifPresent(one -> verdicts.put(session.number(), one));

@@ -158,6 +158,16 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   }
 
   @Override
+  public void skip(Experiment unreached) {
+    shared.dispatcher.skip(unreached);
+  }
+
+  @Override
+  public boolean isNamed(Experiment one) {
+    return shared.dispatcher.isNamed(one);
+  }
+
+  @Override
   public void record(Op event) {
     if (attempts.record(event)) {
       show(isFinished() ? "the final check" : attempts.last().experiment());

@@ -3,6 +3,8 @@ package dev.ordeal.harness.internal.run.experiments;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
@@ -12,6 +14,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.CpuShare;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.start.StartSurvey;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,9 +46,32 @@ final class Stacks {
     return crashes;
   }
 
-  /** Returns whether no service outlives a session. */
-  boolean isIsolated() {
-    return isIsolated;
+  /** Returns whether no service outlives a session, and the workload expects old data anyway. */
+  boolean isIndependent() {
+    return isIsolated && toleratesOldData();
+  }
+
+  /** Returns whether a service outlives a session, and the workload expects it to be empty. */
+  boolean mayMisreadOldData() {
+    return !isIsolated && !toleratesOldData();
+  }
+
+  private boolean toleratesOldData() {
+    return settings.workload().connector() instanceof RunConnector connector
+        && connector.toleratesOldData();
+  }
+
+  /** Returns whether the services that outlive a session are HTTP stubs behind the application. */
+  private static boolean sharesOnlyStubs(Cluster cluster) {
+    var serving = Roles.serving(cluster).stream().map(Node::name).toList();
+    var running =
+        cluster.capability(Services.class).stream()
+            .flatMap(all -> all.all().stream())
+            .filter(one -> one.kind().equals("running"))
+            .toList();
+    return !running.isEmpty()
+        && running.stream()
+            .allMatch(one -> one.isHttp() && Collections.disjoint(serving, one.nodes()));
   }
 
   FirstStart open(Supplier<Site> site, Optional<FirstStartCrash> crash) {
@@ -82,8 +108,7 @@ final class Stacks {
     var obstacle = cluster.capability(Isolation.class).flatMap(Isolation::obstacle);
     isIsolated = obstacle.isEmpty();
     obstacle.ifPresent(this::requireOneCopy);
-    if (!(settings.workload().connector() instanceof RunConnector connector
-        && connector.toleratesOldData())) {
+    if (mayMisreadOldData() && !sharesOnlyStubs(cluster)) {
       obstacle.ifPresent(
           why -> noFreshStack.accept(why + ", and the workload cannot begin with old data"));
     }
