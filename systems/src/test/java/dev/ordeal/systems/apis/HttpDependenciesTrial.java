@@ -84,6 +84,7 @@ class HttpDependenciesTrial {
               .recovery(ofSeconds(50))
               .run();
 
+      run.assertAnomaly("hung-call");
       assertThat(run.verdict().counts()).containsOnlyKeys("hung-call");
     }
   }
