@@ -123,6 +123,14 @@ class DispatcherTest {
   }
 
   @Test
+  void an_accepted_hang_is_reported_even_where_packets_cannot_be_dropped() {
+    assertThat(ExperimentOptions.DEFAULT.accepting("*", "hung-call", "known").waivers(List.of()))
+        .containsExactly("silence-undetectable");
+    assertThat(ExperimentOptions.DEFAULT.accepting("*", "lost-effect", "known").waivers(List.of()))
+        .isEmpty();
+  }
+
+  @Test
   void an_acceptance_needs_one_anomaly_and_a_reason() {
     var options = ExperimentOptions.DEFAULT;
     assertThatIllegalArgumentException()

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.HangRule;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
 import java.util.Set;
@@ -115,5 +116,12 @@ public record ExperimentOptions(
               + " copies need: run it .on(Stack.of(...)) with allExperiments(), and with no plan"
               + " other than Plan.everything()");
     }
+  }
+
+  /** Returns the waivers of a trial. A user who accepts a hang knows that no keep-alive ends it. */
+  public List<String> waivers(List<String> own) {
+    return accepted().stream().anyMatch(one -> one.anomaly().equals(HangRule.HUNG_CALL))
+        ? and(own, Gap.Cause.SILENCE_UNDETECTABLE.code())
+        : own;
   }
 }
