@@ -366,8 +366,8 @@ public final class Trial {
    * phase, which runs after all faults are healed. The default is 20 seconds, extended to at most 5
    * minutes while the system makes progress or the machine is busy. A time that is set here is not
    * extended. Only the write with which a ready-made workload checks that writes work again may
-   * follow later. It also applies to the check of each experiment. {@code -Dordeal.recovery}
-   * overrides this setting.
+   * follow later. For the check of an experiment, it is extended while a backlog shrinks, and up to
+   * fourfold on a busy machine. {@code -Dordeal.recovery} overrides this setting.
    */
   public Trial recovery(Duration newRecovery) {
     return with(trial -> trial.recovery = Optional.of(newRecovery));

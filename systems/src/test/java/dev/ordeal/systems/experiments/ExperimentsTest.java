@@ -42,7 +42,7 @@ class ExperimentsTest {
 
   /** Leaves out the slow experiments, and those that would meet the same bugs by chance. */
   private static Trial brief(Trial trial, Service books, Bug... bugs) {
-    Trial brief = Warehouses.trial(trial, books, bugs).recovery(ofSeconds(12));
+    Trial brief = Warehouses.trial(trial, books, bugs).recovery(ofSeconds(6));
     for (String part :
         List.of(
             " for ",
@@ -109,7 +109,17 @@ class ExperimentsTest {
 
   @Test
   void a_fourth_bug_makes_it_invalid_and_can_end_the_run(Trial trial) {
-    Run run = accepting(brief(trial, BOOKS, Bug.values())).failFast().run();
+    Run run =
+        accepting(
+                brief(
+                    trial,
+                    BOOKS,
+                    Bug.RETRIES,
+                    Bug.WORKER_DIES,
+                    Bug.COMMITS_UNFINISHED,
+                    Bug.IGNORES_REJECTION))
+            .failFast()
+            .run();
 
     run.assertAnomaly("lost-effect");
     assertThat(names(run, Status.FAILED)).containsExactly(REJECTION);
@@ -139,6 +149,15 @@ class ExperimentsTest {
         .extracting(name -> name.replaceAll(":.*", ""))
         .contains("app", "app->books", "custom");
     assertThat(run.text()).containsPattern("is VALID: \\d of \\d\\d experiments");
+  }
+
+  @Test
+  void a_backlog_that_shrinks_may_outlast_the_recovery_time(Trial trial) {
+    Warehouses.trial(trial, BOOKS, Bug.SLOW)
+        .recovery(ofSeconds(3))
+        .time(ofSeconds(1))
+        .run()
+        .assertValid();
   }
 
   @Test

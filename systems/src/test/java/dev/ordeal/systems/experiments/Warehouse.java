@@ -28,7 +28,9 @@ public final class Warehouse {
     /** At SIGTERM, the worker commits the offset of a backlog that it has not shipped. */
     COMMITS_UNFINISHED,
     /** Acknowledges an order that got the status 429. */
-    IGNORES_REJECTION
+    IGNORES_REJECTION,
+    /** No bug: the worker needs 100 ms for each order, and so falls behind. */
+    SLOW
   }
 
   private final String books;
@@ -90,6 +92,7 @@ public final class Warehouse {
   /** The lock makes a shutdown wait for the batch. */
   private synchronized void ship(List<String> batch) {
     for (String id : batch) {
+      LockSupport.parkNanos(Duration.ofMillis(bugs.contains(Bug.SLOW) ? 100 : 0).toNanos());
       int status =
           isStopping && bugs.contains(Bug.COMMITS_UNFINISHED) ? 200 : post("/shipments/" + id);
       if (status == 429 && bugs.contains(Bug.WORKER_DIES)) {

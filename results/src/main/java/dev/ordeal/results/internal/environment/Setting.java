@@ -65,8 +65,8 @@ public enum Setting {
   /** The number of the one invocation of a parameterized or repeated test to run. Default: all. */
   INVOCATION,
   /**
-   * The service or node whose JVMs accept a debugger. The run stands still at a breakpoint, and
-   * uses one copy of the stack. Default: none.
+   * The service or node whose JVMs accept a debugger. The run is paused at a breakpoint, and uses
+   * one copy of the stack. Default: none.
    */
   DEBUG,
 

@@ -35,12 +35,15 @@ record Cadence(long start, int size, ProgressRate growth) {
   }
 
   /**
-   * Returns for how long the consumer of an effect may be idle. The first check that the system
-   * passed has waited for that consumer, so twice its length suffices. Without a check, it is two
-   * pauses if they are known, or else half the cap.
+   * Returns for how long the consumer of an effect may be idle, unless the user has set a time. The
+   * first check that the system passed has waited for that consumer, so twice its length suffices.
+   * Without a check, it is two pauses if they are known, or else half the cap.
    */
   static long longestIdle(
       Declaration effect, History history, List<PassedCheck> checks, FinalWindow window) {
+    if (window.allowance() == window.recovery()) {
+      return 0;
+    }
     int first = history.oks(effect.subject()).findFirst().map(Op::index).orElse(history.size());
     for (PassedCheck check : checks) {
       if (check.ended() > first) {

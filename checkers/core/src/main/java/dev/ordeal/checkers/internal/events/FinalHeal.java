@@ -23,7 +23,7 @@ import java.util.OptionalInt;
  *     if there are fewer clients than nodes, because clients then move between nodes
  * @param recovery the duration of the final phase, unless it ends early or is extended
  * @param cap the duration to which it may be extended; equal to {@code recovery} if the user set
- *     that
+ *     that for a timed plan
  * @param longestTimeout how long the system may wait in a timeout, without any progress
  * @param standbys the nodes that may reject every request, if the user declared them
  */

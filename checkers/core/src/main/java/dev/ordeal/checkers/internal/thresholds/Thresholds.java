@@ -97,6 +97,13 @@ public final class Thresholds {
    */
   public static final double BUSY_SLOWDOWN = 2.0;
 
+  /**
+   * The most by which load multiplies a recovery time or a start timeout that the user has set for
+   * experiments. It allows for four copies on one core. Can cause a stall or a failed start on a
+   * machine that is busier.
+   */
+  public static final int MOST_STRETCH = 4;
+
   // The load.
 
   /**

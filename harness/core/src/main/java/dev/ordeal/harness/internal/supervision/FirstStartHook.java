@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.supervision;
 
 import dev.ordeal.checkers.internal.events.FailedStart;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import java.time.Duration;
@@ -13,6 +14,20 @@ import java.util.Optional;
  */
 public interface FirstStartHook {
   FirstStartHook NONE = new FirstStartHook() {};
+
+  /** For a cluster that is known to start, and that only load, such as its copies, can delay. */
+  FirstStartHook AGAIN =
+      new FirstStartHook() {
+        @Override
+        public Duration timeout(Duration configured) {
+          return configured.multipliedBy(Thresholds.MOST_STRETCH);
+        }
+      };
+
+  /** Returns the start timeout of a stage in which no node has been crashed. */
+  default Duration timeout(Duration configured) {
+    return configured;
+  }
 
   /** Is called before any node is launched. */
   default void attach(Cluster cluster) {}

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of histories and timeouts. It is {@link System#nanoTime}, except that it stands still
+ * The clock of histories and timeouts. It is {@link System#nanoTime}, except that it is paused
  * while a debugger suspends a thread of this JVM or of a node. No timeout that is measured with it
  * can expire at a breakpoint. All runs in this JVM share it.
  */

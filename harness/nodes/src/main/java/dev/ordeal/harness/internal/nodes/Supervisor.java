@@ -82,7 +82,7 @@ public final class Supervisor implements Supervision {
         all.set(launched.indexOf(crashed.get()), begin(crashed.get(), Mode.AFTER_FIRST_CRASH));
         began = RunClock.nanoTime();
         limit = hook.timeoutAfterCrash(launched, false);
-      } else if (timer.isTimedOut(began, limit.orElse(timeout(all)))) {
+      } else if (timer.isTimedOut(began, limit.orElse(hook.timeout(timeout(all))))) {
         limit = hook.timeoutAfterCrash(launched, true);
         if (timer.isTimedOut(began, limit.orElse(Duration.ZERO))) {
           break;

@@ -3,6 +3,8 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** Measures how busy the machine is. Unlike the load average, this respects CPU quotas. */
 public final class CpuShare {
@@ -21,6 +23,12 @@ public final class CpuShare {
     return factor < Thresholds.BUSY_SLOWDOWN
         ? timeout
         : Duration.ofMillis(Math.round(factor * timeout.toMillis()));
+  }
+
+  /** Like {@link #stretched}, for a timeout that the user has set, and so with a limit. */
+  static Duration stretchedModerately(Duration timeout) {
+    return Collections.min(
+        List.of(stretched(timeout), timeout.multipliedBy(Thresholds.MOST_STRETCH)));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
@@ -39,10 +40,18 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
     }
     var timeout = ClientTimeout.of(cluster);
     var cap = Thresholds.DEFAULT_CAP.plus(timeout).minus(Thresholds.LONGEST_TIMEOUT);
+    if (settings.hasDeadline() && cluster.capability(ExperimentQueue.class).isPresent()) {
+      // The plan, not the user, chooses how much backlog an outage leaves, so the time that is set
+      // limits only how long the system may make no progress.
+      timeout = settings.recovery();
+      cap = timeout.plus(Thresholds.DEFAULT_CAP);
+    } else if (settings.hasDeadline()) {
+      cap = settings.recovery();
+    }
     return new FinalHeal(
         settings.concurrency() < names.size() ? List.of() : names,
         settings.recovery(),
-        settings.hasDeadline() ? settings.recovery() : cap,
+        cap,
         timeout,
         standbys);
   }

@@ -113,11 +113,10 @@ final class NodeWatch implements AutoCloseable {
 
   /**
    * See {@link Supervision#restoreNodes}. A late restart ends a plan with such checks, so from now
-   * on a busy machine doubles the start timeout.
+   * on a busy machine prolongs the start timeout.
    */
   boolean restoreNodes() {
-    supervision.ifPresent(
-        nodes -> nodes.stretchStarts(time -> CpuShare.isBusy() ? time.multipliedBy(2) : time));
+    supervision.ifPresent(nodes -> nodes.stretchStarts(CpuShare::stretchedModerately));
     return supervision.map(Supervision::restoreNodes).orElse(true);
   }
 

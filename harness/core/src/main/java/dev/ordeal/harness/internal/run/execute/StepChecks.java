@@ -53,7 +53,10 @@ final class StepChecks {
     this.history = history;
     this.heal = heal;
     this.nodes = nodes;
-    this.stretch = virtual.isEmpty() ? CpuShare::stretched : UnaryOperator.identity();
+    this.stretch =
+        virtual.isPresent()
+            ? UnaryOperator.identity()
+            : settings.hasDeadline() ? CpuShare::stretchedModerately : CpuShare::stretched;
     this.pace = new CheckerPace(virtual.isEmpty() ? System::nanoTime : virtual.get()::now);
   }
 

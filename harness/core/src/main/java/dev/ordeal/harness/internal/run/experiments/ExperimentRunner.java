@@ -188,6 +188,15 @@ public final class ExperimentRunner {
     }
   }
 
+  /** A later stack that does not start ends the list as inconclusive, and so keeps its results. */
+  private void failed(SessionRunner session, RuntimeException error) {
+    if (error instanceof SetupFailure && session.number() > 1) {
+      dispatcher.haveNoFreshStack("session " + session.number() + " did not start");
+    } else {
+      abort(error);
+    }
+  }
+
   private void abort(Throwable failure) {
     errors.add(failure);
     dispatcher.stop("the trial was aborted");
@@ -219,14 +228,16 @@ public final class ExperimentRunner {
                     .result()
                     .flatMap(one -> one.execution().error())
                     .map(one -> new HarnessFailure("the trial was aborted: " + one, one)))
-        .ifPresent(this::abort);
+        .ifPresent(error -> failed(session, error));
     ExperimentJudge judge = board.judge();
     boolean hasFailedBaseline = session.hasFailedEarly() && assignment.crash().isEmpty();
     if (hasFailedBaseline) {
       dispatcher.putBack(session.experiments());
     }
     if (judge.failsEveryCheck()
-        || (hasFailedBaseline && !(session.hasAnomalies() && session.checksBaseline()))) {
+        || (hasFailedBaseline
+            && session.error().isEmpty()
+            && !(session.hasAnomalies() && session.checksBaseline()))) {
       dispatcher.stop("the system does not pass the check without faults");
     } else if (options.failsFast()
         && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)) {
@@ -280,7 +291,7 @@ public final class ExperimentRunner {
                           .collect(Collectors.joining("\n  ")))));
     }
     if (!errors.isEmpty() && verdict.anomalies().isEmpty()) {
-      throw failed(errors.get(0));
+      throw concluded(errors.get(0));
     }
     errors.stream()
         .limit(1)
@@ -297,7 +308,7 @@ public final class ExperimentRunner {
     return result;
   }
 
-  private RuntimeException failed(Throwable error) {
+  private RuntimeException concluded(Throwable error) {
     RuntimeException failure =
         error instanceof SetupFailure || error instanceof HarnessFailure
             ? (RuntimeException) error

@@ -14,6 +14,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.CpuShare;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.start.StartSurvey;
+import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +88,8 @@ final class Stacks {
           .orElseThrow()
           .crashAfter(List.of(crash.get().change()), backend, site.get(), settings);
     } else if (hasOpened) {
-      return FirstStart.plain(backend.open(site.get()));
+      return FirstStart.plain(
+          backend.open(site.get().with(FirstStartHook.class, FirstStartHook.AGAIN)));
     }
     hasOpened = true;
     survey =

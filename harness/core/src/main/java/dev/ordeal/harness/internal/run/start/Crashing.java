@@ -144,6 +144,11 @@ final class Crashing implements FirstStartHook {
   }
 
   @Override
+  public Duration timeout(Duration configured) {
+    return AGAIN.timeout(configured);
+  }
+
+  @Override
   public void failed(List<FailedStart> failed) {
     failures = List.copyOf(failed);
   }
