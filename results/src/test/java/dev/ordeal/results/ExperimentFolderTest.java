@@ -46,7 +46,7 @@ class ExperimentFolderTest {
     assertThat(text)
         .startsWith("shop is INVALID: ")
         .contains(
-            "; 2 of 3 experiments",
+            "; ran 2 of 3 experiments",
             "<- stale-token-write",
             "failed:      " + FAILS,
             "thread worker died",

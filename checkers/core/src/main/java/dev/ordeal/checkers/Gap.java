@@ -64,7 +64,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.UNEXERCISED,
         Kind.OPERATION,
         "leave more time between faults, or find out why clients do not recover"),
-    /** The run was killed, lost a machine or failed with an error before its end. */
+    /** The run was killed, lost a machine, had an error, or could not run an experiment. */
     INTERRUPTED(Category.INCOMPLETE, Kind.RUN, ""),
     /** Clients never reached a node. */
     NODE_NOT_REACHED(

@@ -310,7 +310,9 @@ final class DataFolder {
     }
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       // The JVM fills in placeholders such as %p, and numbers the files that it rotates.
-      String log = option.replaceFirst("^-Xlog(?:gc|:[^:]*):(?:file=)?([^:%]+).*", "$1");
+      String log =
+          option.replaceFirst(
+              "^(?:-Xlog(?:gc|:[^:]*):(?:file=)?|-XX:DumpLoadedClassList=)([^:%]+).*", "$1");
       if (!log.equals(option) && file.toString().startsWith(real(log).toString())) {
         return true;
       }

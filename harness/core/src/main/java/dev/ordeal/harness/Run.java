@@ -164,10 +164,12 @@ public final class Run {
 
   /**
    * Returns the verdict with the statistics and the command to reproduce the run, which {@link
-   * #text} omits if the run is valid.
+   * #text} omits if the run is valid, and with the result of each experiment.
    */
   public String details() {
-    return outcome == Outcome.VALID ? result.report().details() : text();
+    return outcome == Outcome.VALID || !experiments().isEmpty()
+        ? result.report().details()
+        : text();
   }
 
   /**

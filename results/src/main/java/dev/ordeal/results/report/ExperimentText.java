@@ -123,7 +123,7 @@ public final class ExperimentText {
         RowText.coverage(run.judge().rows())
             + run.judge().log().shard().map(shard -> " (shard " + shard.text() + ")").orElse("");
     if (run.conclusion().filter(end -> end.outcome() == Outcome.INVALID).isPresent()) {
-      FailureText.headline(screen, run.info(), run.verdict(), "; " + coverage);
+      FailureText.headline(screen, run.info(), run.verdict(), "; ran " + coverage);
       return;
     }
     boolean hasFailed = run.conclusion().filter(end -> end.verdict().isEmpty()).isPresent();
@@ -207,8 +207,10 @@ public final class ExperimentText {
       screen.paragraph("tested:      ", ValidText.tested(evidence, summary), most);
     }
     var remarks = ValidText.remarks(evidence);
-    remarks.stream().limit(most).forEach(one -> screen.paragraph(one.label(), one.text(), most));
-    ListLimits.addRest(screen, remarks.size() - most);
+    // These take the place of a witness.
+    int shown = Math.max(most, LEAST_PROOF);
+    remarks.stream().limit(shown).forEach(one -> screen.paragraph(one.label(), one.text(), most));
+    ListLimits.addRest(screen, remarks.size() - shown);
     if (most == ALL && !evidence.operations().isEmpty()) {
       evidence.notes().stream()
           .filter(note -> evidence.kindOf(note) == Evidence.NoteKind.OBSERVATION)

@@ -89,7 +89,7 @@ class ExperimentsTest {
         .satisfies(
             one -> {
               assertThat(one.notes().get(0)).contains("\"shipping\"", "too many requests");
-              assertThat(one.command()).contains("ordeal.experiment=" + DEATH);
+              assertThat(one.command()).contains("ordeal.experiment=", DEATH);
             });
   }
 

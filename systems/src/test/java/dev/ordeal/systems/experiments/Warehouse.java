@@ -35,6 +35,7 @@ public final class Warehouse {
 
   private final String books;
   private final List<Bug> bugs;
+  private final Thread worker = new Thread(this::work, "shipping");
   private volatile boolean isStopping;
 
   record Response(int status, List<String> lines) {}
@@ -62,7 +63,7 @@ public final class Warehouse {
           }
         });
     Runtime.getRuntime().addShutdownHook(new Thread(app::stop));
-    new Thread(app::work, "shipping").start();
+    app.worker.start();
     server.start();
   }
 
@@ -75,9 +76,10 @@ public final class Warehouse {
   }
 
   private void stop() {
+    boolean wasWorking = worker.isAlive();
     isStopping = true;
     ship(List.of());
-    if (bugs.contains(Bug.COMMITS_UNFINISHED)) {
+    if (wasWorking && bugs.contains(Bug.COMMITS_UNFINISHED)) {
       ship(call("GET", books, "/queue").lines());
     }
   }

@@ -118,6 +118,8 @@ class ExperimentJudgeTest {
     session(Verdict.valid(), "b");
     assertThat(names(Status.FAILED)).containsExactly("a");
     assertThat(names(Status.PASSED)).contains("b");
+    assertThat(judge().rows().get(1).detail()).contains("quietPeriod");
+    assertThat(judge().rows().get(1).command()).isEqualTo(judge().log().command());
   }
 
   @Test

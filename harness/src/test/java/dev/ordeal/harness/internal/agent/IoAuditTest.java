@@ -75,7 +75,7 @@ class IoAuditTest {
         JavaCommand.of(IoNode.class)
             .classPath(AgentCluster.CLASSES.toString())
             .archived(false)
-            .flags("-Xlog:gc:file=gc-%p.log")
+            .flags("-Xlog:gc:file=gc-%p.log", "-XX:DumpLoadedClassList=classes.list")
             .arguments("${host}:${port}", PAY, hidden);
     return Stack.of(
         Service.java("app", command),

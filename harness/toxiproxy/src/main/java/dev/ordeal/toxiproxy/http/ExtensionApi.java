@@ -15,6 +15,7 @@ import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.proxy.ListenAddress;
 import dev.ordeal.toxiproxy.proxy.Proxies;
 import dev.ordeal.toxiproxy.proxy.ProxyChange;
+import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,8 @@ final class ExtensionApi {
         "a fault", List.of("type", "proxies", "probability", "status", "request", "count"));
     ConnectionFault fault = ConnectionFault.of(fields);
     List<String> on = proxyNames(fields);
-    calls.run(() -> proxies.addFault(name, on, fault));
+    FaultScope scope = FaultScope.of(fields, fault);
+    calls.run(() -> proxies.addFault(name, on, fault, scope));
     return Response.empty(204);
   }
 

@@ -1,7 +1,6 @@
 package dev.ordeal.toxiproxy.model;
 
 import java.util.Locale;
-import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -9,13 +8,10 @@ import org.apiguardian.api.API;
  *
  * @param probability the share of the requests or responses that it affects
  * @param status the HTTP status, for the two HTTP kinds
- * @param request the name of the only requests that it affects
- * @param count how many it affects at most, on all its proxies together
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record ConnectionFault(
-    Kind kind, double probability, int status, Optional<String> request, long count) {
+public record ConnectionFault(Kind kind, double probability, int status) {
   /**
    * What the fault does.
    *
@@ -44,11 +40,6 @@ public record ConnectionFault(
     HOLD_RESPONSES
   }
 
-  /** Creates a fault of any number of requests, whatever their names. */
-  public ConnectionFault(Kind kind, double probability, int status) {
-    this(kind, probability, status, Optional.empty(), Long.MAX_VALUE);
-  }
-
   /**
    * Returns the fault that the fields of an API request describe.
    *
@@ -64,17 +55,7 @@ public record ConnectionFault(
     if (status < 400 || status > 599) {
       throw Refusal.badRequest("status must be from 400 to 599, but was " + status);
     }
-    long count = fields.whole("count").orElse(Long.MAX_VALUE);
-    if (count < 1) {
-      throw Refusal.badRequest("count must be positive, but was " + count);
-    }
-    var fault = new ConnectionFault(kind, probability, (int) status, fields.text("request"), count);
-    if (fault.isOfOpenConnections()
-        && kind != Kind.DISCONNECT
-        && (fault.request.isPresent() || count < Long.MAX_VALUE)) {
-      throw Refusal.badRequest("request and count do not apply to a silence or a demotion");
-    }
-    return fault;
+    return new ConnectionFault(kind, probability, (int) status);
   }
 
   /** Returns whether the fault affects what is open when it is added, rather than at random. */
@@ -82,7 +63,7 @@ public record ConnectionFault(
     return kind == Kind.SILENCE
         || kind == Kind.SILENCE_REQUESTS
         || kind == Kind.DEMOTE
-        || (kind == Kind.DISCONNECT && request.isEmpty());
+        || kind == Kind.DISCONNECT;
   }
 
   private static Kind kind(String word) {

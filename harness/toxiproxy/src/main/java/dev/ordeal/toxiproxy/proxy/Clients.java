@@ -7,6 +7,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
+import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -193,13 +193,13 @@ final class Clients implements Connection.Owner {
   }
 
   /** Adds a connection fault, unless one of this name is active. Probes are not affected. */
-  void add(String name, ConnectionFault fault, AtomicLong left) {
+  void add(String name, ConnectionFault fault, FaultScope scope) {
     if (faults.has(name)) {
       return;
     }
-    ConnectionFaults.Active active = faults.add(name, fault, left);
+    ConnectionFaults.Active active = faults.add(name, fault, scope);
     resources.events().add("fault_added", proxy, name + ": " + fault);
-    if (fault.isOfOpenConnections()) {
+    if (active.isOfOpenConnections()) {
       var subject = connections.stream().filter(one -> one.isSubjectTo(faults)).toList();
       var taken = subject.stream().filter(one -> !one.exchanges().isSparedBy(active)).toList();
       taken.forEach(connection -> connection.exchanges().take(active, false));

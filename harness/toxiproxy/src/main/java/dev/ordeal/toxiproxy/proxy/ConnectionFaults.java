@@ -5,6 +5,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.model.Passed;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
+import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.Effects;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,20 +29,20 @@ final class ConnectionFaults {
     private final SplittableRandom random;
     private final Set<Passed> passed = EnumSet.noneOf(Passed.class);
     private final Set<HoldQueue> held = new LinkedHashSet<>();
-    private final AtomicLong left;
+    private final FaultScope scope;
     private boolean isRemoved;
     private long affected;
     private boolean awaitsRequest;
 
-    private Active(ConnectionFault fault, SplittableRandom random, AtomicLong left) {
-      this.left = left;
+    private Active(ConnectionFault fault, SplittableRandom random, FaultScope scope) {
+      this.scope = scope;
       this.fault = fault;
       this.random = random;
     }
 
     /** Uses up one of the times that the fault may act, and returns whether one was left. */
     boolean claim() {
-      return left.getAndDecrement() > 0;
+      return scope.left().getAndDecrement() > 0;
     }
 
     private boolean strikes(Kind kind) {
@@ -50,11 +50,15 @@ final class ConnectionFaults {
     }
 
     private boolean selects(Call call) {
-      return fault.request().map(call::hasName).orElse(true);
+      return scope.request().map(call::hasName).orElse(true);
     }
 
     private boolean isNamed() {
-      return fault.request().isPresent();
+      return scope.request().isPresent();
+    }
+
+    boolean isOfOpenConnections() {
+      return fault.isOfOpenConnections() && !isNamed();
     }
 
     void holds(HoldQueue queue) {
@@ -123,9 +127,9 @@ final class ConnectionFaults {
     return active.isEmpty();
   }
 
-  Active add(String name, ConnectionFault fault, AtomicLong left) {
+  Active add(String name, ConnectionFault fault, FaultScope scope) {
     // Connections derive their seeds from the non-negative numbers.
-    var one = new Active(fault, Seeds.random(seed, -2 - added++), left);
+    var one = new Active(fault, Seeds.random(seed, -2 - added++), scope);
     active.put(name, one);
     return one;
   }
@@ -163,7 +167,7 @@ final class ConnectionFaults {
 
   /** A client that opens and ends connections during a silence may never use its older ones. */
   void connectionEnded() {
-    active.values().forEach(one -> one.awaitRequest(one.fault.isOfOpenConnections()));
+    active.values().forEach(one -> one.awaitRequest(one.isOfOpenConnections()));
   }
 
   /** Returns a fault that has affected nothing, because the client does not keep connections. */

@@ -13,6 +13,7 @@ import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
 import dev.ordeal.toxiproxy.model.ToxicView;
+import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.toxic.Toxic;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import org.apiguardian.api.API;
 
@@ -242,8 +242,12 @@ public final class Proxies {
    * @throws Refusal with status 404 if a proxy does not exist
    */
   public void addFault(String name, List<String> on, ConnectionFault fault) {
-    var left = new AtomicLong(fault.count());
-    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().add(name, fault, left));
+    addFault(name, on, fault, FaultScope.unlimited());
+  }
+
+  /** Adds a connection fault of only some requests. */
+  public void addFault(String name, List<String> on, ConnectionFault fault, FaultScope scope) {
+    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().add(name, fault, scope));
   }
 
   /** Returns how much a connection fault has affected, for each proxy on which it is active. */

@@ -34,4 +34,16 @@ public record SeenRequest(
   Fault hold() {
     return Fault.holdRequests(link()).atRequest(name);
   }
+
+  /** Returns its name in an experiment of its sender. */
+  String withReceiver() {
+    return name + " to " + to;
+  }
+
+  /** Returns whether an experiment waits for it. */
+  public boolean isEventOf(Procedure one) {
+    return one.target().equals(from)
+        ? one.event().equals(withReceiver())
+        : one.target().equals(from + "->" + to) && one.event().equals(name);
+  }
 }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.Failover;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -63,12 +65,17 @@ record ServiceExperiments(
 
   /** Returns the lasting changes that those nodes make, or else one of their reads. */
   private List<SeenRequest> changes(Function<Targets, Fault> fault) {
+    return changes(fault, SeenRequest::isDurable);
+  }
+
+  private List<SeenRequest> changes(
+      Function<Targets, Fault> fault, Predicate<SeenRequest> isChange) {
     var victims = victims(fault);
     String from = victims.equals(service.nodes()) ? service.name() : String.join("+", victims);
     var sent = seen.from(service);
     var chosen =
-        sent.stream().anyMatch(SeenRequest::isDurable)
-            ? sent.stream().filter(SeenRequest::isDurable)
+        sent.stream().anyMatch(isChange)
+            ? sent.stream().filter(isChange)
             : sent.stream().min(Comparator.comparing(SeenRequest::name)).stream();
     return chosen
         .filter(any -> !victims.isEmpty())
@@ -82,7 +89,7 @@ record ServiceExperiments(
 
   /** Returns an experiment whose hold has caught a request. */
   private Procedure holding(String form, SeenRequest request, Fault hold) {
-    return of(form, request.name() + " to " + request.to()).support(hold).until(hold, request);
+    return of(form, request.withReceiver()).support(hold).until(hold, request);
   }
 
   /** No acknowledged write may be recent if the service is allowed to lose those. */
@@ -149,10 +156,11 @@ record ServiceExperiments(
 
   /**
    * The first hold builds a backlog, and the others take a consumer past its small batch into a
-   * large one. That work can continue shortly after the signal.
+   * large one. That work can continue shortly after the signal. A batch within one transaction is
+   * already finished at its commit, so its writes are held too.
    */
   Stream<Procedure> stops() {
-    var changes = changes(Fault::deploy);
+    var changes = changes(Fault::deploy, one -> one.role() != Role.READ);
     if (changes.isEmpty() || !keepsWrites()) {
       return eachNode("stop gracefully", isApplication ? Fault::deploy : Fault::stop);
     }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
@@ -42,6 +43,8 @@ final class Discovery {
   private final Map<SeenRequest, Long> before;
   private final Set<String> earlyPoints = new HashSet<>();
   private List<SeenRequest> recurring = List.of();
+  private final List<SeenRequest> absent = new ArrayList<>();
+  private final Set<List<String>> absentEvents = new HashSet<>();
   private int kinds = -1;
 
   Discovery(Cluster cluster, StackExperiments plan, long now) {
@@ -124,6 +127,21 @@ final class Discovery {
     int sent = requests(1, now).size();
     kinds = sent + (int) points.stream().filter(PointFault::isLocal).count();
     return kinds == known && sent == recurring.size();
+  }
+
+  /**
+   * Records that the event of an experiment did not occur, so that another request takes its place.
+   */
+  void forget(Procedure unreached) {
+    absentEvents.add(List.of(unreached.target(), unreached.event()));
+    recurring.stream().filter(one -> one.isEventOf(unreached)).forEach(absent::add);
+    recurring = recurring.stream().filter(one -> !absent.contains(one)).toList();
+  }
+
+  /** Returns whether an earlier experiment has waited for the same event in vain. */
+  boolean lacksEventOf(Procedure next) {
+    return absentEvents.contains(List.of(next.target(), next.event()))
+        || absent.stream().anyMatch(one -> one.isEventOf(next));
   }
 
   Discoveries soFar(long now) {

@@ -59,9 +59,6 @@ final class ExperimentSchedule {
   private final long start;
   private final List<Procedure> withoutEvents;
 
-  /** The events that did not occur, for which no further experiment waits. */
-  private final Set<List<String>> absent = new HashSet<>();
-
   private final Set<String> tested = new HashSet<>();
   private boolean mayHide = true;
   private int begun;
@@ -187,13 +184,9 @@ final class ExperimentSchedule {
     return then(
         mark(new RunEvent.Step(at.step(), procedure.name(), Optional.empty(), idle)),
         now ->
-            absent.contains(event(procedure))
+            discovery.lacksEventOf(procedure)
                 ? unreached(procedure, at)
                 : attempt(procedure, at, 1, now));
-  }
-
-  private static List<String> event(Procedure procedure) {
-    return List.of(procedure.target(), procedure.event());
   }
 
   private Generator attempt(Procedure procedure, Place at, int number, long began) {
@@ -225,7 +218,7 @@ final class ExperimentSchedule {
 
   /** The list gets the same kind of fault without an event, so that the target still meets it. */
   private Generator unreached(Procedure procedure, Place at) {
-    absent.add(event(procedure));
+    discovery.forget(procedure);
     queue.skip(procedure);
     queue.offer(
         withoutEvents.stream()
@@ -265,7 +258,10 @@ final class ExperimentSchedule {
             .filter(one -> !tested.contains(one))
             .toList();
     var names = omitted.stream().map(Experiment::name).toList();
+    var wait = new Instruction.Wait(queue.aftermath(), 0);
     return Generators.sequence(
-        listing(1), mark(new AgendaEnd(true, names, List.of(), untested, mayOverrun)));
+        new ProcedureRun(List.of(wait), plan, scope.place(), fault -> fault),
+        listing(1),
+        mark(new AgendaEnd(true, names, List.of(), untested, mayOverrun)));
   }
 }

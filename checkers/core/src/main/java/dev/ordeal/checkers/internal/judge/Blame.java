@@ -13,6 +13,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.Op;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,11 +79,7 @@ public record Blame(
         untried.add(suspect.experiment());
       }
     }
-    String detail =
-        "it appeared at \"%s\", which %s on a fresh stack"
-            .formatted(
-                seen.experiment(),
-                untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
+
     // A check can miss a duplicate that comes later, but not an effect that is missing.
     var late =
         origin(first, session)
@@ -90,6 +87,18 @@ public record Blame(
                 any ->
                     untried.isEmpty() && isObserved(first) && !VerdictPolicy.mayBeDueToHang(first))
             .filter(one -> !one.experiment().equals(BASELINE));
+    String detail =
+        late.isPresent()
+            ? "it appeared only during a later experiment. To see it when this one runs alone, set quietPeriod(...) above %d s"
+                .formatted(
+                    Duration.ofNanos(first.breaks().time()).minus(late.get().start()).toSeconds()
+                        + 1)
+            : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
+                .formatted(
+                    seen.experiment(),
+                    experiments(session).indexOf(seen.experiment()) + 1,
+                    session.number(),
+                    untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
     return new Blame(
         late.map(Attempt::experiment).orElse(SEQUENCE),
         session,

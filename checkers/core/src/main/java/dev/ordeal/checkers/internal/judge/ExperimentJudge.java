@@ -228,7 +228,8 @@ public final class ExperimentJudge {
             Status.FAILED,
             all,
             first.detail(),
-            entry.command(),
+            // Alone, the experiment may end before its damage appears.
+            first.detail().isEmpty() ? entry.command() : log.command(),
             first.session().number(),
             Optional.of(first.attempt()));
     var others = all.stream().filter(one -> !accepts(entry.name(), one)).map(Symptom::of).toList();

@@ -48,11 +48,16 @@ public record FailureGroup(Anomaly anomaly, Blame blame, List<ExperimentRow> row
         violations(judge)
             .filter(one -> Symptom.of(one.anomalies().get(0)).equals(Symptom.of(anomaly)))
             .toList();
-    Blame blame =
+    Blame first =
         alike.stream().filter(one -> one.anomalies().contains(anomaly)).findFirst().orElseThrow();
+    // A later session has run the experiment alone, so its witness shows no other fault.
+    Blame blame =
+        alike.stream()
+            .filter(one -> one.experiment().equals(first.experiment()))
+            .reduce(first, (earlier, later) -> later);
     var names = alike.stream().map(Blame::experiment).toList();
     return new FailureGroup(
-        anomaly,
+        blame.equals(first) ? anomaly : blame.anomalies().get(0),
         blame,
         judge.rows().stream()
             .filter(row -> row.status() == Status.FAILED && names.contains(row.name()))

@@ -108,9 +108,16 @@ public final class ExperimentBacklog {
     return Stream.concat(others, left().stream().filter(isLast)).toList();
   }
 
-  /** Records that an experiment had nothing to affect, so that its target gets another. */
+  /**
+   * Records that an experiment had nothing to affect, so that the next of its kind takes its place.
+   */
   public void skip(Experiment one) {
     tested.remove(one.target());
+    left().stream()
+        .filter(next -> next.target().equals(one.target()) && next.kind().equals(one.kind()))
+        .filter(next -> round(one) == Round.KINDS && round(next) != Round.LONG)
+        .findFirst()
+        .ifPresent(next -> rounds.put(next.name(), Round.KINDS));
   }
 
   /** Returns whether an experiment may begin. The first of its target always may. */

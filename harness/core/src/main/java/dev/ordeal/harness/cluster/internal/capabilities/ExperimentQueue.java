@@ -56,4 +56,9 @@ public interface ExperimentQueue {
 
   /** Takes note of an event of the run. */
   default void record(Op event) {}
+
+  /** Returns how long the load continues after the last experiment, for damage that comes late. */
+  default Duration aftermath() {
+    return Duration.ZERO;
+  }
 }

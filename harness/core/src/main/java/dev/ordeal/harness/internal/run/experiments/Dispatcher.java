@@ -81,8 +81,19 @@ final class Dispatcher {
 
   /** One named experiment needs no more than its own event, which may be a rare one. */
   boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
-    Duration least = selection.isMissingFrom(found) ? SEARCH : DISCOVERY;
+    Duration least =
+        selection.isMissingFrom(found)
+                && found.stream()
+                    .filter(selection::mayShareTarget)
+                    .anyMatch(Dispatcher::mayHaveEvents)
+            ? SEARCH
+            : DISCOVERY;
     return (isSettled && elapsed.compareTo(least) >= 0) || found.stream().anyMatch(this::isNamed);
+  }
+
+  /** Only links and applications have experiments that a run discovers. */
+  private static boolean mayHaveEvents(Experiment one) {
+    return one.target().contains("->") || one.repair() == Repair.RESTART;
   }
 
   /** Shards agree on a hash even if their lists differ. The few long faults are dealt in turn. */
@@ -172,6 +183,7 @@ final class Dispatcher {
       // Only a restart reveals the points of a recovery.
       return backlog.all().stream()
           .filter(one -> one.repair() == Repair.RESTART && !NEEDS_START.test(one))
+          .filter(selection::mayShareTarget)
           .filter(
               one ->
                   options.exclusions().stream()
@@ -193,7 +205,7 @@ final class Dispatcher {
     return first(due, prefersLong && !mayHide).map(backlog::take);
   }
 
-  private Set<Symptom> acceptances(Experiment one) {
+  Set<Symptom> acceptances(Experiment one) {
     return options.acceptances().stream()
         .filter(any -> any.experiments().matches(one.name()))
         .map(Acceptance::symptom)

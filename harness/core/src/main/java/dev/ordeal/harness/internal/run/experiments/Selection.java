@@ -22,7 +22,11 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
   static Selection configured(ExperimentOptions options) {
     var only = Setting.EXPERIMENT.find().map(NamePattern::new);
     var shard =
-        Setting.SHARD.find().filter(any -> options.isSharded() && only.isEmpty()).map(Shard::parse);
+        Setting.SHARD
+            .find()
+            .filter(any -> options.isSharded())
+            .map(Shard::parse)
+            .filter(any -> only.isEmpty());
     return new Selection(only, shard, options.exclusions());
   }
 
@@ -30,6 +34,13 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
   boolean isMissingFrom(List<? extends Experiment> list) {
     return only.filter(name -> !name.matches(ExperimentLog.BASELINE))
         .filter(name -> list.stream().map(Experiment::name).noneMatch(name::matches))
+        .isPresent();
+  }
+
+  /** Returns whether the named experiments may have the target of this one. */
+  boolean mayShareTarget(Experiment one) {
+    return only.filter(
+            name -> name.text().contains("*") || name.text().startsWith(one.target() + ": "))
         .isPresent();
   }
 

@@ -167,6 +167,14 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return shared.dispatcher.isNamed(one);
   }
 
+  /** An accepted anomaly gets the whole recovery time before it counts as no longer occurring. */
+  @Override
+  public Duration aftermath() {
+    return taken.stream().allMatch(one -> shared.dispatcher.acceptances(one).isEmpty())
+        ? Duration.ZERO
+        : shared.settings.recovery();
+  }
+
   @Override
   public void record(Op event) {
     if (attempts.record(event)) {

@@ -121,6 +121,10 @@ final class MysqlDialect extends FramedDialect {
         session.prepare(number(packet, HEADER + 1), statements);
       }
     }
+    if (isFirst && packet.limit() > HEADER + 1 && packet.getShort(HEADER) == 0) {
+      // An OK packet begins with the number of affected rows.
+      oldest().ifPresent(call -> session.affectedNoRow(call.verb()));
+    }
     if (isFirst || !hasCommands) {
       respond();
     }

@@ -133,6 +133,8 @@ final class PostgresDialect extends FramedDialect {
       respond();
     } else if (type == 'R' && message.getInt(HEADER) != 0 && message.getInt(HEADER) != SASL_FINAL) {
       respond();
+    } else if (type == 'C' && strings(message)[0].endsWith(" 0")) {
+      session.affectedNoRow(strings(message)[0].split(" ", 2)[0]);
     } else if (type == 'Z') {
       respond();
       if (message.get(HEADER) == 'I'

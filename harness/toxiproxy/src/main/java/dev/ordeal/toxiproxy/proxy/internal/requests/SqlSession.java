@@ -18,6 +18,9 @@ final class SqlSession {
   private boolean commitsManually;
   private @Nullable SqlStatement lastWrite;
 
+  /** The writes of the transaction that may have changed a row. */
+  private int changes;
+
   void prepare(Object id, List<SqlStatement> statements) {
     prepared.put(id, statements);
     if (prepared.size() > MOST_PREPARED) {
@@ -42,6 +45,7 @@ final class SqlSession {
 
   private Call execute(SqlStatement statement) {
     SqlStatement write = lastWrite;
+    boolean isEmpty = changes == 0;
     Role role = statement.role();
     boolean isAutocommit = statement.table().equals(SqlStatement.AUTOCOMMIT);
     boolean commits = statement.verb().equals("COMMIT") || (isAutocommit && commitsManually);
@@ -52,8 +56,13 @@ final class SqlSession {
       endTransaction();
     } else if (role == Role.WRITE && (isOpen || commitsManually)) {
       lastWrite = statement;
+      changes++;
     } else if (role == Role.WRITE) {
       role = Role.COMMIT;
+    }
+    if (commits && write != null && isEmpty) {
+      // Only an idle worker sends this, so no experiment may wait for it.
+      return new Call("COMMIT without changes", Role.UPKEEP, Wait.EXCLUSIVE);
     }
     String table = statement.verb().equals("SET") ? "" : statement.table();
     return commits && write != null
@@ -62,7 +71,15 @@ final class SqlSession {
             statement.verb(), table, role, statement.blocks() ? Wait.BLOCKING : Wait.EXCLUSIVE);
   }
 
+  /** Records a response that reports no affected row. */
+  void affectedNoRow(String verb) {
+    if (changes > 0 && List.of("INSERT", "UPDATE", "DELETE").contains(verb)) {
+      changes--;
+    }
+  }
+
   void endTransaction() {
+    changes = 0;
     isOpen = false;
     lastWrite = null;
   }

@@ -73,6 +73,13 @@ class ConversationTest {
             "<" + pg('Z', "I"),
             ">" + execute),
         new Script(
+            "startup,-startup,DELETE t,-DELETE t,COMMIT without changes",
+            ">" + ints(15, 3 << 16) + "user\0u\0",
+            "<" + pg('R', ints(0)) + pg('Z', "I"),
+            ">" + pg('Q', "begin; delete from t\0"),
+            "<" + pg('C', "BEGIN\0") + pg('C', "DELETE 0\0") + pg('Z', "T"),
+            ">" + pg('Q', "commit\0")),
+        new Script(
             "AUTH,MULTI,HSET order:N,EXEC after HSET order:N,-AUTH,-MULTI,-HSET order:N",
             ">" + resp("AUTH secret"),
             ">" + resp("multi") + resp("hset order:7 a b") + resp("exec"),
