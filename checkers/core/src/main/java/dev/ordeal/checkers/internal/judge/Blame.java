@@ -89,7 +89,8 @@ public record Blame(
             .filter(one -> !one.experiment().equals(BASELINE));
     String detail =
         late.isPresent()
-            ? "it appeared only during a later experiment. To see it when this one runs alone, set quietPeriod(...) above %d s"
+            ? ("it appeared only during a later experiment. To see it when this one runs alone, set"
+                    + " quietPeriod(...) above %d s")
                 .formatted(
                     Duration.ofNanos(first.breaks().time()).minus(late.get().start()).toSeconds()
                         + 1)

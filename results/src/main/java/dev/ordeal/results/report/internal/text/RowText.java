@@ -30,6 +30,9 @@ public final class RowText {
   /** Returns a text such as {@code 14 of 62 experiments}. */
   public static String coverage(List<ExperimentRow> rows) {
     var listed = rows.stream().filter(RowText::isExperiment).toList();
+    if (listed.isEmpty()) {
+      return "no experiments";
+    }
     long run = listed.stream().filter(row -> row.status() != Status.NOT_RUN).count();
     return run + " of " + listed.size() + (listed.size() == 1 ? " experiment" : " experiments");
   }
