@@ -60,7 +60,7 @@ class OmissionsTest {
   @CsvSource(
       delimiter = '!',
       value = {
-        "everything ! The faults pause, stop, deploy were left out: no signals.",
+        "everything ! The faults deploy, stop, pause were left out: no signals.",
         "everything ! no agent",
         "dependencies-of app ! no signals"
       })
