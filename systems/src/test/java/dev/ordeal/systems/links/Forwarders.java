@@ -26,7 +26,9 @@ public final class Forwarders {
 
   /** Returns both services as processes. */
   public static Stack stack(Forwarder.Trait... traits) {
-    var ledger = Service.java("ledger", Ledger.class).arguments("${port}").probe(PING);
+    // Any program on the machine could send to a UDP port, and so leave the link unverified.
+    String hasUdp = String.valueOf(List.of(traits).contains(Forwarder.Trait.USES_UDP));
+    var ledger = Service.java("ledger", Ledger.class).arguments("${port}", hasUdp).probe(PING);
     return Stack.of(app(ledger.exemptFromFaults(), traits));
   }
 

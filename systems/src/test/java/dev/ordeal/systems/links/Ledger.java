@@ -34,9 +34,12 @@ public final class Ledger {
     servers.forEach(server -> new Thread(() -> accept(server)).start());
   }
 
-  /** Takes the main port. */
+  /** Takes the main port, and optionally whether to open it for UDP too, which is the default. */
   public static void main(String[] args) throws IOException {
-    awaitDatagram(new Ledger(Integer.parseInt(args[0])).port());
+    var ledger = new Ledger(Integer.parseInt(args[0]));
+    if (args.length == 1 || Boolean.parseBoolean(args[1])) {
+      awaitDatagram(ledger.port());
+    }
   }
 
   /** Keeps a UDP port open. */
