@@ -4,8 +4,6 @@ import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
-import dev.ordeal.harness.internal.classpath.HelperJvm;
-import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
@@ -18,34 +16,33 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
  * Speeds up a Java program with a class data sharing archive of the classes that an earlier, real
  * start has loaded. Unlike a {@link ClassArchive}, it needs no training run, and leaves the class
- * path and the class loaders as they are. The JVM can then share only the classes of the JDK and of
- * the jars that precede the first folder. If anything fails, starts are only slower.
+ * path and the class loaders as they are, except for a {@link BootJar}. The JVM can then share only
+ * the classes of the JDK and of the jars that precede the first folder. If anything fails, starts
+ * are only slower.
  */
 final class RecordedArchive implements LaunchSteps {
   private static final System.Logger LOG = System.getLogger(RecordedArchive.class.getName());
-  private static final String ARCHIVE = "classes.jsa";
-  private static final int TIMEOUT_MINUTES = 5;
+  private static final String ARCHIVE = "recorded.jsa";
+
+  private static final Duration OPENING = Duration.ofMinutes(1);
 
   /** How long a cluster that closes waits for an archive, before it gives that up. */
   private static final Duration CLOSING = Duration.ofSeconds(5);
 
-  private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
   private static final Pattern OWN_SHARING = Pattern.compile("-Xshare|-XX:\\S*(Archive|AOT)");
 
   /** The cache folders that this JVM has locked against deletion. */
@@ -56,7 +53,14 @@ final class RecordedArchive implements LaunchSteps {
 
   private final JavaCommand program;
   private final LaunchSteps before;
-  private final Queue<Thread> creations = new ConcurrentLinkedQueue<>();
+
+  /**
+   * The threads that create an archive, by the folder of the cluster whose node has recorded it.
+   */
+  private final Map<Path, Thread> creations = new ConcurrentHashMap<>();
+
+  /** The data folders of the nodes that have been started. */
+  private final Set<Path> started = ConcurrentHashMap.newKeySet();
 
   /** The class list that each running node writes, by its data folder. */
   private final Map<Path, Path> lists = new ConcurrentHashMap<>();
@@ -70,13 +74,16 @@ final class RecordedArchive implements LaunchSteps {
   public List<String> prepare(
       Path data, List<String> command, Map<String, String> environment, Initializer initializer) {
     var words = new ArrayList<>(before.prepare(data, command, environment, initializer));
-    if (VARIABLES.stream()
+    if (JavaTool.VARIABLES.stream()
         .map(name -> environment.getOrDefault(name, System.getenv().getOrDefault(name, "")))
         .anyMatch(OWN_SHARING.asPredicate())) {
       return words;
     }
     try {
+      awaitArchiveOfOtherCluster(data);
       Path folder = folder();
+      BootJar.in(folder)
+          .ifPresent(jar -> Collections.replaceAll(words, program.classPath(), jar.toString()));
       if (Files.exists(folder.resolve(ARCHIVE))) {
         // With an agent, newer JVMs log it as an error that they use only a part of the archive.
         words.addAll(
@@ -93,6 +100,24 @@ final class RecordedArchive implements LaunchSteps {
     return words;
   }
 
+  /**
+   * Copies of a stack would otherwise start without the archive, and take the CPU that it needs.
+   */
+  private void awaitArchiveOfOtherCluster(Path data) {
+    if (started.add(data) && !creations.containsKey(data.resolveSibling(""))) {
+      creations.values().forEach(creation -> await(creation, OPENING));
+    }
+  }
+
+  private static void await(Thread creation, Duration limit) {
+    Waiting.uninterruptibly(
+        limit.toNanos(),
+        (time, unit) -> {
+          unit.timedJoin(creation, time);
+          return !creation.isAlive();
+        });
+  }
+
   private Path folder() throws IOException {
     var cache = ArchiveCache.current();
     String name =
@@ -100,7 +125,7 @@ final class RecordedArchive implements LaunchSteps {
             program.mainClass() + program.classPath(), program.flags(), leadingJars());
     synchronized (USED) {
       if (USED.add(cache.folder(name))) {
-        cache.use(name, () -> {});
+        cache.use(name, () -> BootJar.extract(program, cache.folder(name)));
         cache.tidy(name);
       }
     }
@@ -126,22 +151,24 @@ final class RecordedArchive implements LaunchSteps {
                 .toList();
         Thread creation =
             Daemons.thread(
-                "ordeal-class-archive", () -> create(list.resolveSibling(ARCHIVE), classes));
+                "ordeal-class-archive",
+                () -> create(Objects.requireNonNull(list.getParent()), classes));
         creation.start();
-        creations.add(creation);
+        creations.put(data.resolveSibling(""), creation);
       } catch (IOException unsupported) {
         LOG.log(System.Logger.Level.DEBUG, "the JVM has not listed its classes", unsupported);
       }
     }
   }
 
-  private void create(Path archive, List<String> classes) {
-    Path work = archive.resolveSibling(UUID.randomUUID().toString());
+  private void create(Path folder, List<String> classes) {
+    Path archive = folder.resolve(ARCHIVE);
+    Path work = folder.resolve(UUID.randomUUID().toString());
     try {
       try {
         Files.write(
             Files.createDirectory(work).resolve("list"), classes, StandardCharsets.ISO_8859_1);
-        dump(work);
+        dump(work, BootJar.in(folder).map(Path::toString).orElseGet(this::leadingJars));
         // Windows could not delete the read-only file that the JVM writes.
         work.resolve(ARCHIVE).toFile().setWritable(true);
         try (var file = FileChannel.open(work.resolve(ARCHIVE), StandardOpenOption.WRITE)) {
@@ -157,32 +184,13 @@ final class RecordedArchive implements LaunchSteps {
     }
   }
 
-  private void dump(Path work) throws IOException, InterruptedException {
-    var command = new ArrayList<>(List.of(HelperJvm.JAVA));
-    command.addAll(program.flags());
-    command.addAll(
+  private void dump(Path work, String jars) throws IOException, InterruptedException {
+    var arguments = new ArrayList<>(program.flags());
+    arguments.addAll(
         List.of(
             "-Xshare:dump", "-XX:SharedClassListFile=list", "-XX:SharedArchiveFile=" + ARCHIVE));
-    command.addAll(leadingJars().isEmpty() ? List.of() : ClassPathWords.of(leadingJars()));
-    var builder =
-        new ProcessBuilder(command)
-            .directory(work.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    builder
-        .environment()
-        .keySet()
-        .removeIf(name -> VARIABLES.contains(name) || name.equals("CLASSPATH"));
-    Process process = builder.start();
-    ReaperHandle.shared().watch(process.toHandle());
-    try {
-      if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
-        throw new IOException("java -Xshare:dump has failed");
-      }
-    } finally {
-      process.destroyForcibly();
-      ReaperHandle.shared().forget(process.toHandle());
-    }
+    arguments.addAll(jars.isEmpty() ? List.of() : ClassPathWords.of(jars));
+    JavaTool.run(work, arguments);
   }
 
   @Override
@@ -192,15 +200,9 @@ final class RecordedArchive implements LaunchSteps {
 
   @Override
   public void closed() {
-    for (Thread creation = creations.poll(); creation != null; creation = creations.poll()) {
-      Thread own = creation;
-      Waiting.uninterruptibly(
-          CLOSING.toNanos(),
-          (time, unit) -> {
-            unit.timedJoin(own, time);
-            return !own.isAlive();
-          });
-      own.interrupt();
+    for (Thread creation : creations.values()) {
+      await(creation, CLOSING);
+      creation.interrupt();
     }
   }
 }

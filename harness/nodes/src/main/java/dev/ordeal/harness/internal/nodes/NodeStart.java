@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStart {
   private static final Duration POLL = Duration.ofMillis(10);
+
+  /** A slow start is polled less often, and so is noticed up to this fraction of its time later. */
+  private static final int POLL_DIVISOR = 100;
+
   private static final long FIRST_BACKOFF = Duration.ofMillis(100).toNanos();
   private static final long LONGEST_BACKOFF = Duration.ofSeconds(2).toNanos();
   private static final long PROBATION = Duration.ofSeconds(3).toNanos();
@@ -225,7 +229,8 @@ final class NodeStart {
       if (timer.isRecoveryOver(launched, launcher.startTimeout())) {
         fail(notReady());
       }
-      Waiting.pause(POLL);
+      long waited = Math.min(LONGEST_BACKOFF, (RunClock.nanoTime() - launched) / POLL_DIVISOR);
+      Waiting.pause(POLL.plusNanos(waited));
     }
     return Optional.empty();
   }

@@ -68,7 +68,9 @@ public final class Service {
 
   /**
    * Returns a service that runs an executable jar, such as that of a Spring Boot application, in a
-   * JVM with a 256 MiB heap. The program must listen on {@code ${host}} and {@code ${port}}.
+   * JVM with a 256 MiB heap. The program must listen on {@code ${host}} and {@code ${port}}. A jar
+   * of Spring Boot 3.3 or later runs extracted, which starts faster; pass {@link JavaCommand#jar}
+   * instead to run it as it is.
    */
   public static Service java(String name, Path jar) {
     return sharingClasses(name, JavaCommand.jar(jar).flags("-Xmx256m", "-Xss1m"));
