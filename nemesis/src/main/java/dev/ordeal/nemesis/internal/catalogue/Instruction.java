@@ -28,8 +28,16 @@ public sealed interface Instruction {
   /** Heals the oldest active injection of a fault. */
   record Heal(Fault fault, boolean isAwaited) implements Instruction {}
 
-  /** Begins to watch for the newest injection of a fault to affect this many requests. */
-  record Count(Fault fault, int requests) implements Instruction {}
+  /**
+   * Begins to watch for the newest injection of a fault to affect this many requests.
+   *
+   * @param isSparse whether the clients meanwhile begin only one operation
+   */
+  record Count(Fault fault, int requests, boolean isSparse) implements Instruction {
+    Count(Fault fault, int requests) {
+      this(fault, requests, false);
+    }
+  }
 
   /** Begins to watch for a thread to reach a point, after letting some calls through. */
   record Arm(PointFault point, int skipped) implements Instruction {}

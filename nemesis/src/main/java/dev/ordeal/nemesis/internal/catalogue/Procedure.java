@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  *
  * @param event the request or point at which it is placed; empty if its name has none
  * @param isOfApplication whether its target is an application
- * @param pausesLoad whether the load waits until its main fault has been injected
+ * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
+ *     watch begins
  */
 public record Procedure(
     String target,
@@ -76,6 +77,13 @@ public record Procedure(
   /** Waits until a fault has affected this many requests, if the load makes them soon. */
   Procedure upTo(Fault fault, int requests) {
     return then(new Count(fault, requests), new Await(Instruction.BRIEFLY, FEW + requests, false));
+  }
+
+  /** Begins with a hold that catches the work of one operation, if that causes its request soon. */
+  Procedure holdingOne(Fault hold) {
+    return idle(Duration.ZERO)
+        .support(hold)
+        .then(new Count(hold, 1, true), new Await(Instruction.BRIEFLY, 0, false));
   }
 
   Procedure lasting(Duration time) {

@@ -155,9 +155,10 @@ record ServiceExperiments(
   }
 
   /**
-   * The first hold builds a backlog, and the others take a consumer past its small batch into a
-   * large one. That work can continue shortly after the signal. A batch within one transaction is
-   * already finished at its commit, so its writes are held too.
+   * The first hold catches a batch of one item, and builds a backlog. The others take the consumer
+   * to the beginning of a large batch, even if an item needs several requests. That work can
+   * continue shortly after the signal. A batch within one transaction is already finished at its
+   * commit, so its writes are held too.
    */
   Stream<Procedure> stops() {
     var changes = changes(Fault::deploy, one -> one.role() != Role.READ);
@@ -167,7 +168,9 @@ record ServiceExperiments(
     return changes.stream()
         .map(
             one ->
-                holding("stop gracefully during", one, one.hold())
+                of("stop gracefully during", one.withReceiver())
+                    .holdingOne(one.hold())
+                    .until(one.hold(), one)
                     .lasting(MOMENT)
                     .times(
                         STEPS,

@@ -46,6 +46,8 @@ final class ProcedureRun implements Generator {
   /** The longest wait for operations, because the load may have ended, or be stuck. */
   private static final long OVERTIME = Duration.ofSeconds(10).toNanos();
 
+  private static final String EVENT = "event";
+
   private final Deque<Instruction> todo;
   private final StackExperiments plan;
   private final Place place;
@@ -151,10 +153,12 @@ final class ProcedureRun implements Generator {
       offer(FaultOps.of(heal.fault()).healing(id), heal.isAwaited());
     } else if (next instanceof Count count) {
       var all = injections(count.fault());
-      watch(count.fault().inject() + " affects " + count.requests());
+      watch(
+          count.isSparse() ? InjectionId.SPARSE_WATCH : EVENT,
+          count.fault().inject() + " affects " + count.requests());
       plan.events().expectRequests(watch, all.get(all.size() - 1), count.requests());
     } else if (next instanceof Arm arm) {
-      watch(arm.point().point().name());
+      watch(EVENT, arm.point().point().name());
       plan.events().expectPoint(watch, arm.point(), arm.skipped());
     } else if (next instanceof Await await && !watch.isEmpty()) {
       offer(new Unwatch(watch).op(), true);
@@ -178,8 +182,8 @@ final class ProcedureRun implements Generator {
         aimed.injection(id, random(context).nextLong()), !inject.modes().contains(Mode.CONCURRENT));
   }
 
-  private void watch(String condition) {
-    watch = place.id("event", ops);
+  private void watch(String name, String condition) {
+    watch = place.id(name, ops);
     offer(new Watch(watch, condition, "the experiment").op(), true);
   }
 

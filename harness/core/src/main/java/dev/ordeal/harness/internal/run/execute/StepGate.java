@@ -42,6 +42,7 @@ final class StepGate implements Generator {
 
   private final StepChecks checks;
   private final Releases releases;
+  private final LoadPause pause = new LoadPause();
   private Generator work;
   private Stage stage = Stage.OPEN;
   private @Nullable WatchedCheck check;
@@ -49,7 +50,7 @@ final class StepGate implements Generator {
   private InjectionId step = InjectionId.NONE;
   private long timeout;
   private boolean hasFailed;
-  private @Nullable String awaitedFault;
+
   private Optional<FinalWindow> finalPhase = Optional.empty();
 
   StepGate(Generator work, StepChecks checks, Releases releases) {
@@ -74,15 +75,26 @@ final class StepGate implements Generator {
     };
   }
 
+  /** After a check, the plan goes first, because its next step may need a system without work. */
+  private Next poll(Context context) {
+    if (pause.isActive() || pause.followsCheck()) {
+      Next next = work.next(freeing(context.free().nemesis(), context));
+      if (pause.isActive() || (next instanceof Emit emit && emit.op().time() <= context.time())) {
+        return next;
+      }
+      pause.end();
+    }
+    return work.next(context);
+  }
+
   private Next open(Context context) {
-    Next next =
-        work.next(awaitedFault == null ? context : freeing(context.free().nemesis(), context));
+    Next next = poll(context);
     if (next instanceof Emit emit
         && EventCodec.decode(emit.op()) instanceof Recovered recovered
         && !step.equals(recovered.id())) {
       step = recovered.id();
       calls = null;
-      awaitedFault = null;
+      pause.end();
       timeout = context.time() + checks.timeout().toNanos();
       FaultTimeline timeline = checks.timeline();
       if (!timeline.failedHeals().isEmpty()) {
@@ -141,6 +153,7 @@ final class StepGate implements Generator {
       }
       stage = checks.hasViolationUnderLoad() ? Stage.CLOSED : Stage.OPEN;
     } else if (checks.mayContinueAfter(phase)) {
+      pause.afterCheck();
       stage = Stage.OPEN;
     } else if (checks.hasDeadNode()) {
       // Only the final heal gives such a node its last start.
@@ -176,15 +189,12 @@ final class StepGate implements Generator {
   @Override
   public Generator update(Context context, Op event) {
     work = work.update(check == null ? context : check.check().update(context, event), event);
-    if (!event.isNemesis()) {
+    pause.record(event);
+    if (!event.isNemesis() || !event.type().completes()) {
       return this;
     }
     RunEvent decoded = EventCodec.decode(event);
-    if (!event.type().completes()) {
-      if (decoded instanceof RunEvent.Step begun && begun.idleUntil().isPresent()) {
-        awaitedFault = begun.idleUntil().get();
-      }
-    } else if (decoded instanceof CheckBegun begun) {
+    if (decoded instanceof CheckBegun begun) {
       hasFailed = begun.isNodeDown() || EventCodec.failure(event).isPresent();
       calls = calls == null ? releases.watch(checks.timeout(), context.time()) : calls;
       check = new WatchedCheck(checks.begin(context.time()), calls, true);
@@ -193,15 +203,7 @@ final class StepGate implements Generator {
       check = null;
       timeout = context.time() + checks.timeout().toNanos();
       stage = releases.mayContinue() ? Stage.DRAINING : Stage.CLOSED;
-    } else if (awaitedFault != null && awaitedFault.equals(faultOf(event))) {
-      awaitedFault = null;
     }
     return this;
-  }
-
-  /** Returns the plan text of an op's fault, or only its kind if the op has no id. */
-  private static String faultOf(Op op) {
-    InjectionId id = EventCodec.id(op);
-    return id.isEmpty() ? op.f() : id.text();
   }
 }
