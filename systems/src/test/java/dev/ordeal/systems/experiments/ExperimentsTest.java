@@ -127,6 +127,19 @@ class ExperimentsTest {
   }
 
   @Test
+  void a_late_duplicate_of_the_last_experiment_fails_it(Trial trial) {
+    Trial last = brief(trial, BOOKS, Bug.RETRIES_LATE).recovery(ofSeconds(10));
+    for (String other : List.of("app: *", "*lose*", "*429*", "*503*", "*/shipments*", "*/queue")) {
+      last = last.exclude(other, "it would follow");
+    }
+
+    Run run = last.run().assertAnomaly("repeated-effect");
+
+    assertThat(names(run, Status.FAILED)).containsExactly(RETRY);
+    assertThat(names(run, Status.PASSED)).containsExactly("baseline");
+  }
+
+  @Test
   void a_short_time_still_tests_each_target_and_the_custom_fault(Trial trial) {
     var affected = ConcurrentHashMap.<String>newKeySet();
     var own =

@@ -10,7 +10,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -23,6 +25,8 @@ public final class Warehouse {
   enum Bug {
     /** Repeats an order without deduplication after the status 500. */
     RETRIES,
+    /** Repeats it so only 4 s later. */
+    RETRIES_LATE,
     /** The worker dies if a shipment gets the status 429. */
     WORKER_DIES,
     /** At SIGTERM, the worker commits the offset of a backlog that it has not shipped. */
@@ -71,6 +75,9 @@ public final class Warehouse {
     int status = post("/orders" + path);
     if (status == 500 && bugs.contains(Bug.RETRIES)) {
       status = post("/orders" + path + "?again");
+    } else if (status == 500 && bugs.contains(Bug.RETRIES_LATE)) {
+      CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS)
+          .execute(() -> post("/orders" + path + "?again"));
     }
     return status == 200 || (status == 429 && bugs.contains(Bug.IGNORES_REJECTION));
   }

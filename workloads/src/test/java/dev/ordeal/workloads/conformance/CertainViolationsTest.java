@@ -148,4 +148,19 @@ class CertainViolationsTest extends ShortSteps {
     assertThat(kills).isEqualTo(1);
     assertThat(seconds()).isBetween(30.0, most);
   }
+
+  @Test
+  void another_duplicate_gets_the_recovery_time_beside_an_accepted_one()
+      throws ReflectiveOperationException {
+    atKill(
+        1,
+        () -> {
+          rows.add(rows.get(0));
+          testbed.after(ofSeconds(18).toNanos(), () -> mails.add(mails.get(0)));
+        });
+
+    assertThat(accepting(trial(orders(this::mail), 3, 0)).anomalies())
+        .extracting(one -> Symptom.of(one).text())
+        .contains("repeated-effect in mails");
+  }
 }

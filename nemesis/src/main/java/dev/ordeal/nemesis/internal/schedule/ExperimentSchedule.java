@@ -258,7 +258,7 @@ final class ExperimentSchedule {
             .filter(one -> !tested.contains(one))
             .toList();
     var names = omitted.stream().map(Experiment::name).toList();
-    var wait = new Instruction.Wait(queue.aftermath(), 0);
+    var wait = new Instruction.Wait(queue.trailingLoad(), 0);
     return Generators.sequence(
         new ProcedureRun(List.of(wait), plan, scope.place(), fault -> fault),
         listing(1),

@@ -27,12 +27,12 @@ import java.util.stream.LongStream;
  * the quiet period, actions have succeeded again, and jobs are running. It is progress if the
  * backlog of an observer is smaller than ever before, or loses its oldest items.
  *
- * @param quietPeriod the quiet period in nanoseconds
+ * @param quietPeriod the one that the user has set
  * @param consistentSince since when the state has been consistent and unchanged
  */
 public record Settling(
     Mode mode,
-    long quietPeriod,
+    Optional<Duration> quietPeriod,
     Ledger ledger,
     List<ObserverPoll> polls,
     FinalActions actions,
@@ -74,7 +74,7 @@ public record Settling(
       }
       return new Settling(
           isTentative ? Mode.CHECK : Mode.FINAL,
-          quietPeriod.map(Duration::toNanos).orElse(window.recovery() / 4),
+          quietPeriod,
           Ledger.of(ActionKind.flows(kinds), observers, history),
           polls,
           FinalActions.of(kinds, history, schedule, isTentative),
@@ -93,8 +93,10 @@ public record Settling(
   private long quiet(FinalWindow window) {
     return switch (mode) {
       case CHECK -> 0;
-      case FINAL -> quietPeriod;
-      case IN_FULL -> Math.max(quietPeriod, window.stability());
+      case FINAL -> quietPeriod.map(Duration::toNanos).orElse(window.recovery() / 4);
+      case IN_FULL ->
+          Math.max(
+              quietPeriod.map(Duration::toNanos).orElse(window.recovery()), window.stability());
     };
   }
 

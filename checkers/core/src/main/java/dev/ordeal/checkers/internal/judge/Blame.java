@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.Op;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  * within it, or if it has the same symptom as the only experiment on a fresh stack.
  *
  * @param attempt the attempt that the result shows
- * @param detail why the anomalies are not blamed on the experiment that revealed them
+ * @param detail why a rerun of only that experiment may not show the anomalies
  * @param suspect the experiment that must run alone before this is final
  */
 public record Blame(
@@ -62,7 +63,17 @@ public record Blame(
     if (experiments(session).size() <= 1
         || isWithinOne(first, session)
         || isAcceptedForAll(first, session, log)) {
-      return new Blame(seen.experiment(), session, seen, alike, "", Optional.empty());
+      boolean isLate =
+          seen.ending() == Ending.CHECKED
+              && mayBeLate(first)
+              && !seen.experiment().equals(BASELINE);
+      return new Blame(
+          seen.experiment(),
+          session,
+          seen,
+          alike,
+          isLate ? lateness(first, seen) : "",
+          Optional.empty());
     }
     var untried = new ArrayList<String>();
     for (Attempt suspect : suspects(first, session)) {
@@ -80,20 +91,13 @@ public record Blame(
       }
     }
 
-    // A check can miss a duplicate that comes later, but not an effect that is missing.
     var late =
         origin(first, session)
-            .filter(
-                any ->
-                    untried.isEmpty() && isObserved(first) && !VerdictPolicy.mayBeDueToHang(first))
+            .filter(any -> untried.isEmpty() && mayBeLate(first))
             .filter(one -> !one.experiment().equals(BASELINE));
     String detail =
         late.isPresent()
-            ? ("it appeared only during a later experiment. To see it when this one runs alone, set"
-                    + " quietPeriod(...) above %d s")
-                .formatted(
-                    Duration.ofNanos(first.breaks().time()).minus(late.get().start()).toSeconds()
-                        + 1)
+            ? lateness(first, late.get())
             : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
                 .formatted(
                     seen.experiment(),
@@ -107,6 +111,16 @@ public record Blame(
         alike,
         detail,
         untried.stream().findFirst());
+  }
+
+  /** A check can miss a duplicate that comes later, but not an effect that is missing. */
+  private static boolean mayBeLate(Anomaly anomaly) {
+    return isObserved(anomaly) && !VerdictPolicy.mayBeDueToHang(anomaly);
+  }
+
+  private static String lateness(Anomaly anomaly, Attempt cause) {
+    return "it appeared only after the experiment's check. To see it when this one runs alone, set quietPeriod(...) above %d s"
+        .formatted(Duration.ofNanos(anomaly.breaks().time()).minus(cause.start()).toSeconds() + 1);
   }
 
   private static boolean isAcceptedForAll(Anomaly anomaly, Session session, ExperimentLog log) {

@@ -58,7 +58,7 @@ public interface ExperimentQueue {
   default void record(Op event) {}
 
   /** Returns how long the load continues after the last experiment, for damage that comes late. */
-  default Duration aftermath() {
+  default Duration trailingLoad() {
     return Duration.ZERO;
   }
 }

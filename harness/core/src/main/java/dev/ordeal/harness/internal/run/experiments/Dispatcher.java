@@ -47,6 +47,7 @@ final class Dispatcher {
   private final Set<String> repeated = new HashSet<>();
   private Optional<String> stop = Optional.empty();
   private Optional<String> whyNoFreshStack = Optional.empty();
+  private final boolean isCapped;
   private boolean hasList;
   private int longOnes;
 
@@ -68,7 +69,8 @@ final class Dispatcher {
   Dispatcher(ExperimentOptions options, Selection selection, Optional<Duration> cap) {
     this.options = options;
     this.selection = selection;
-    this.backlog = new ExperimentBacklog(cap.filter(any -> selection.only().isEmpty()));
+    this.isCapped = cap.isPresent() && selection.only().isEmpty();
+    this.backlog = new ExperimentBacklog(cap.filter(any -> isCapped));
   }
 
   synchronized boolean hasList() {
@@ -164,10 +166,15 @@ final class Dispatcher {
         .map(one -> new Assignment(Optional.of(one), one instanceof FirstStartCrash));
   }
 
+  /**
+   * The short experiments come last for a copy, so that all copies finish at about the same time.
+   */
   private Optional<Experiment> first(List<Experiment> due, boolean prefersLong) {
-    return Stream.concat(
+    return Stream.of(
             due.stream().filter(one -> prefersLong && backlog.round(one) == Round.LONG),
+            due.stream().filter(one -> prefersLong && one.repair().compareTo(Repair.RESET) < 0),
             due.stream())
+        .flatMap(some -> some)
         .findFirst();
   }
 
@@ -205,7 +212,15 @@ final class Dispatcher {
     return first(due, prefersLong && !mayHide).map(backlog::take);
   }
 
-  Set<Symptom> acceptances(Experiment one) {
+  /**
+   * Returns whether late damage of an experiment gets the recovery time to appear. A cap or a rerun
+   * asks for speed instead.
+   */
+  boolean awaitsLateDamage(Experiment one) {
+    return !acceptances(one).isEmpty() || !(isCapped || isNamed(one));
+  }
+
+  private Set<Symptom> acceptances(Experiment one) {
     return options.acceptances().stream()
         .filter(any -> any.experiments().matches(one.name()))
         .map(Acceptance::symptom)

@@ -167,12 +167,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return shared.dispatcher.isNamed(one);
   }
 
-  /** An accepted anomaly gets the whole recovery time before it counts as no longer occurring. */
   @Override
-  public Duration aftermath() {
-    return taken.stream().allMatch(one -> shared.dispatcher.acceptances(one).isEmpty())
-        ? Duration.ZERO
-        : shared.settings.recovery();
+  public Duration trailingLoad() {
+    return taken.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
+        ? shared.settings.recovery()
+        : Duration.ZERO;
   }
 
   @Override
