@@ -8,6 +8,7 @@ import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
 import dev.ordeal.history.History;
+import dev.ordeal.workloads.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -210,5 +211,32 @@ class ShortStepsTest extends ShortSteps {
               testbed.after(ofSeconds(4L * kills).toNanos(), () -> stale.remove(id));
             });
     trial(orders.eventually("cache", () -> stale), 2, 10).run().assertValid();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 8, true", "10, 999, false", "0, 60, true", "0, 999, false"})
+  void a_check_waits_for_the_consumer_of_an_optional_effect(
+      int recovery, int resumes, boolean isCorrect) {
+    var news = new ArrayList<Long>();
+    var orders =
+        orders(
+            (node, id) -> {
+              mail(node, id);
+              if (kills != 3 || seconds() > resumes) {
+                news.add(id);
+              }
+            });
+
+    Run run = trial(orders.eventually(Effect.atMostOnce("news", () -> news)), 5, recovery).run();
+
+    if (isCorrect) {
+      run.assertValid();
+    } else {
+      assertThat(run.verdict().anomalies()).isEmpty();
+      assertThat(run.verdict().evidence().causes())
+          .extracting(Gap::code)
+          .contains("node-not-recovered:news");
+    }
+    assertThat(kills).isEqualTo(isCorrect ? 5 : 3);
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
+import dev.ordeal.checkers.actions.internal.OptionalEffects;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
@@ -124,6 +125,15 @@ final class ObserverTrust {
           ("the observer %s lacks every entity after the step %s, which may remove the effect."
                   + " Make it return such entities too, or check them with an invariant")
               .formatted(name, removal.get()));
+    } else if (run.lastPassedCheck() > 0
+        && OptionalEffects.hasStopped(declared, run.acknowledged(observer), last, end.heal())) {
+      doubts.add(
+          Gap.Cause.NODE_NOT_RECOVERED,
+          name,
+          "no action has reached "
+              + name
+              + " since the last fault, so its consumer may have ended or hang, unless the observer"
+              + " returns only a page of its rows");
     } else if (omission.isPresent()) {
       doubts.add(Gap.Cause.OBSERVER_FAILED, name, omission.get());
       // The rows of an optional effect still prove a duplicate.

@@ -26,7 +26,8 @@ import java.util.stream.LongStream;
  * The actions of the final phase: the {@link Probes}, and the {@link Tracers}.
  *
  * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time: at first
- * one, and the others if a later action has overtaken a missing one. A check also sends a small
+ * one, and the others if a later action has overtaken a missing one. An optional effect that has
+ * stopped gets them throughout the phase, because it may drop each. A check also sends a small
  * burst after its probes, to reach more partitions, workers and pooled connections.
  *
  * @param burst the kinds of the burst's actions that have not begun
@@ -141,21 +142,25 @@ record FinalActions(
     FinalWindow window = schedule.window();
     long half = window.recovery() / Thresholds.STUCK_DIVISOR;
     // A later tracer would not have the time to show anything.
-    if ((now >= window.cap() - half && now >= ledger.waitingSince() + half)
-        || context.free().isEmpty()
-        || 2 * inFlight.size() >= context.processes().size()) {
+    boolean isLate = now >= window.cap() - half && now >= ledger.waitingSince() + half;
+    if (context.free().isEmpty() || 2 * inFlight.size() >= context.processes().size()) {
       return Optional.empty();
     }
     for (Declaration effect : ledger.observers()) {
       String kind = effect.subject();
       Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0, false));
-      if (effect.rule().isRequired()
-          && tracing.left > 0
+      boolean isRequired = effect.rule().isRequired();
+      if (tracing.left > 0
           && tracing.due <= now
           && probes.succeeded().contains(kind)
-          && tracing.isNeeded(ledger.lag(effect, window.stability()))) {
+          && (isRequired
+              ? !isLate && tracing.isNeeded(ledger.lag(effect, window.stability()))
+              : now < window.start() + window.allowance() && ledger.hasStopped(effect))) {
         long pause =
-            window.recovery() / 8 / Thresholds.DECISIVE_TRACERS / (1 + inputs.flows().depth(kind));
+            (isRequired
+                    ? window.recovery() / 8 / Thresholds.DECISIVE_TRACERS
+                    : window.allowance() / (2 * Thresholds.REGULAR_STREAK))
+                / (1 + inputs.flows().depth(kind));
         int sent = inputs.take(kind).op().f().equals(kind) ? 1 : 0;
         var fewer = new HashMap<>(tracers);
         fewer.put(

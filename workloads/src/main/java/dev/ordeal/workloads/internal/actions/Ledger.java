@@ -9,6 +9,8 @@ import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.FlowRules;
 import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.checkers.actions.internal.OptionalEffects;
+import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.history.FailureCause;
@@ -33,7 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class Ledger {
   /** What was known when the final phase began. */
   private record Start(
-      Flows flows, List<Declaration> observers, Map<Declaration, Op> baseline, int position) {}
+      Flows flows,
+      List<Declaration> observers,
+      Map<Declaration, Op> baseline,
+      int position,
+      boolean followsCheck) {}
 
   private final Start start;
   private final List<Attempt> attempts;
@@ -91,7 +97,10 @@ final class Ledger {
           .ifPresent(op -> baseline.put(observer, op));
     }
     return new Ledger(
-        new Start(flows, observers, baseline, history.size()), attempts, Set.of(), Map.of());
+        new Start(flows, observers, baseline, history.size(), !PassedCheck.in(history).isEmpty()),
+        attempts,
+        Set.of(),
+        Map.of());
   }
 
   List<Declaration> observers() {
@@ -168,7 +177,16 @@ final class Ledger {
   boolean isConsistent(boolean ignoresDuplicates) {
     return latest.size() == observers().size()
         && !mismatches().hasOthers
+        && observers().stream().noneMatch(this::hasStopped)
         && (ignoresDuplicates || !mismatches().hasDuplicates);
+  }
+
+  /** Returns whether a check must wait until an optional effect occurs again. */
+  boolean hasStopped(Declaration effect) {
+    return start.followsCheck
+        && effect.rule() == Rule.AT_MOST_ONCE
+        && OptionalEffects.hasStopped(
+            effect, acknowledged(effect).toList(), state(effect).keySet(), start.position);
   }
 
   /** Returns since when every effect that is wrong has had an action to show that, or 0. */

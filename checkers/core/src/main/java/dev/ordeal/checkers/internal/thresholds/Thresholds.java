@@ -279,6 +279,12 @@ public final class Thresholds {
   public static final int DECISIVE_TRACERS = 64;
 
   /**
+   * The consecutive actions that an optional effect must have followed for a check to wait for it.
+   * Can cause {@code node-not-recovered}.
+   */
+  public static final int REGULAR_STREAK = 10;
+
+  /**
    * How long after its successor a deposed leader may first respond: ten polling intervals. Can
    * cause an inconclusive check of elections.
    */
