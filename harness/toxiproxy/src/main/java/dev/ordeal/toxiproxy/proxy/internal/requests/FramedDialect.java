@@ -68,4 +68,8 @@ abstract class FramedDialect extends Dialect {
   static Call oneWay(String name, Role role) {
     return new Call(name, role, Wait.NONE);
   }
+
+  static int littleEndian(ByteBuffer message, int at) {
+    return Integer.reverseBytes(message.getInt(at));
+  }
 }

@@ -19,29 +19,25 @@ final class MongoDialect extends FramedDialect {
 
   static boolean begins(ByteBuffer first) {
     return first.limit() > SECTIONS
-        && number(first, 8) == 0
-        && (number(first, 12) == OP_QUERY || number(first, 12) == OP_MSG);
-  }
-
-  private static int number(ByteBuffer message, int at) {
-    return Integer.reverseBytes(message.getInt(at));
+        && littleEndian(first, 8) == 0
+        && (littleEndian(first, 12) == OP_QUERY || littleEndian(first, 12) == OP_MSG);
   }
 
   @Override
   long length(ByteBuffer buffer, boolean isOfClient) {
-    return buffer.limit() < Integer.BYTES ? INCOMPLETE : number(buffer, 0);
+    return buffer.limit() < Integer.BYTES ? INCOMPLETE : littleEndian(buffer, 0);
   }
 
   @Override
   void request(ByteBuffer message) {
     Call call = new Call(Call.ANY, Role.OPAQUE, Wait.UNKNOWN);
-    if (number(message, 12) == OP_QUERY) {
+    if (littleEndian(message, 12) == OP_QUERY) {
       call = new Call("handshake", Role.HANDSHAKE, Wait.EXCLUSIVE);
-    } else if (number(message, 12) == OP_MSG && message.get(SECTIONS) == 0) {
-      Wait waiting = (number(message, 16) & MORE_TO_COME) == 0 ? Wait.EXCLUSIVE : Wait.NONE;
+    } else if (littleEndian(message, 12) == OP_MSG && message.get(SECTIONS) == 0) {
+      Wait waiting = (littleEndian(message, 16) & MORE_TO_COME) == 0 ? Wait.EXCLUSIVE : Wait.NONE;
       call = command(text(message, SECTIONS + 6, message.limit()), waiting);
     }
-    send(call, number(message, 4));
+    send(call, littleEndian(message, 4));
   }
 
   private static Call command(String fields, Wait waiting) {
@@ -69,6 +65,6 @@ final class MongoDialect extends FramedDialect {
 
   @Override
   void response(ByteBuffer message) {
-    respond(number(message, 8));
+    respond(littleEndian(message, 8));
   }
 }

@@ -45,11 +45,7 @@ final class MysqlDialect extends FramedDialect {
     if (isOpaque) {
       return FOREIGN;
     }
-    return buffer.limit() < HEADER ? INCOMPLETE : HEADER + (number(buffer, 0) & 0xff_ffffL);
-  }
-
-  private static int number(ByteBuffer packet, int at) {
-    return Integer.reverseBytes(packet.getInt(at));
+    return buffer.limit() < HEADER ? INCOMPLETE : HEADER + (littleEndian(buffer, 0) & 0xff_ffffL);
   }
 
   @Override
@@ -60,7 +56,7 @@ final class MysqlDialect extends FramedDialect {
       hasCommands = true;
       send(command(packet));
     } else if (!hasCommands) {
-      isOpaque = !hasLoggedIn && (number(packet, HEADER) & TLS_OR_COMPRESSION) != 0;
+      isOpaque = !hasLoggedIn && (littleEndian(packet, HEADER) & TLS_OR_COMPRESSION) != 0;
       hasLoggedIn = true;
       if (!isOpaque) {
         send(new Call("authentication", Role.HANDSHAKE, Wait.EXCLUSIVE));
@@ -88,7 +84,7 @@ final class MysqlDialect extends FramedDialect {
         preparing.add(session.prepared(JUST_PREPARED));
         yield PREPARE;
       }
-      case 0x17, 0xfa -> session.execute(session.prepared(number(packet, HEADER + 1)));
+      case 0x17, 0xfa -> session.execute(session.prepared(littleEndian(packet, HEADER + 1)));
       case 0x18 -> new Call("SEND_LONG_DATA", Role.UPKEEP, Wait.NONE);
       case 0x19 -> new Call("CLOSE", Role.UPKEEP, Wait.NONE);
       case 0x1c -> new Call("FETCH", Role.READ, Wait.EXCLUSIVE);
@@ -118,7 +114,7 @@ final class MysqlDialect extends FramedDialect {
     if (isFirst && oldest().filter(PREPARE::equals).isPresent()) {
       var statements = preparing.remove();
       if (packet.get(HEADER) == 0) {
-        session.prepare(number(packet, HEADER + 1), statements);
+        session.prepare(littleEndian(packet, HEADER + 1), statements);
       }
     }
     if (isFirst && packet.limit() > HEADER + 1 && packet.getShort(HEADER) == 0) {

@@ -32,6 +32,8 @@ final class RedisDialect extends FramedDialect {
       Set.of("ping", "echo", "info", "role", "time", "cluster", "sentinel", "quit", "reset");
   private static final Set<String> OTHER_WRITES =
       Set.of("eval", "evalsha", "fcall", "publish", "spublish");
+  private static final Pattern SUBSCRIPTION = Pattern.compile("[ps]?(?:un)?subscribe");
+  private static final Pattern MESSAGE = Pattern.compile("[ps]?message");
   private static final Pattern BLOCKING = Pattern.compile("b[lrz]m?(?:pop|move).*|wait.*|monitor");
 
   /** The reads that begin with a key. The argument of an unknown command may be a secret. */
@@ -171,9 +173,9 @@ final class RedisDialect extends FramedDialect {
   /** A subscriber receives messages, and one confirmation for each of its channels. */
   private void decide(String kind) {
     boolean isResponse =
-        kind.matches("[ps]?(?:un)?subscribe")
+        SUBSCRIPTION.matcher(kind).matches()
             ? oldest().filter(call -> call.verb().equalsIgnoreCase(kind)).isPresent()
-            : undecided != '>' && !kind.matches("[ps]?message");
+            : undecided != '>' && !MESSAGE.matcher(kind).matches();
     if (isResponse) {
       respond();
     }

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 
 /** ZooKeeper. After the first exchange, a response repeats the xid of its request. */
 final class ZooKeeperDialect extends FramedDialect {
+  private static final int CONNECT_BYTES = 44;
+
   ZooKeeperDialect() {
     super("zookeeper");
   }
@@ -12,7 +14,7 @@ final class ZooKeeperDialect extends FramedDialect {
   /** A ConnectRequest has the version 0, and ends with a password of 16 bytes and maybe a flag. */
   static boolean begins(ByteBuffer first) {
     return first.limit() >= 48
-        && first.getInt(0) / 2 == 22
+        && (first.getInt(0) == CONNECT_BYTES || first.getInt(0) == CONNECT_BYTES + 1)
         && first.getInt(4) == 0
         && first.getInt(28) == 16;
   }
