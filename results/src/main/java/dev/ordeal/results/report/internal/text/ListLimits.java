@@ -3,6 +3,7 @@ package dev.ordeal.results.report.internal.text;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
@@ -92,7 +93,10 @@ public final class ListLimits {
       String use =
           switch (judge.use(one)) {
             case OCCURRED -> "";
-            case NO_LONGER_OCCURS -> "; it no longer occurs";
+            case NO_LONGER_OCCURS ->
+                AnomalyCatalogue.ENTRIES.containsKey(one.symptom().anomaly())
+                    ? "; it no longer occurs"
+                    : "; it did not occur, and no built-in anomaly has this name";
             case NOT_TESTED -> "; not tested in this run";
             case NO_EXPERIMENT -> "; it matches no experiment";
           };
