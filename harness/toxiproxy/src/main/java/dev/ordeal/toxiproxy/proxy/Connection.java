@@ -173,6 +173,8 @@ final class Connection implements Leftover {
     SilentConnection silent = owner.adopt(client, server, expected, whenUsed);
     if (isUsed) {
       silent.used();
+    } else {
+      silent.ifServerIsQuietAt(exchanges.longPollAt(), exchanges::timeRequest);
     }
     if (expected.pending().isPresent() || (hasLostData && exchanges.isMultiplexed())) {
       silent.requested();

@@ -11,6 +11,7 @@ import dev.ordeal.toxiproxy.model.Passed;
 import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
 import dev.ordeal.toxiproxy.proxy.internal.ByteQueue;
 import dev.ordeal.toxiproxy.proxy.internal.http2.FrameRelay;
+import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.DatabaseSession;
 import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
 import java.nio.ByteBuffer;
@@ -46,6 +47,7 @@ final class Exchanges {
   private boolean isEncrypted;
   private boolean mayHideHttp2;
   private boolean awaitsResponse;
+  private long sent;
 
   Exchanges(Parts parts) {
     this.parts = parts;
@@ -63,6 +65,20 @@ final class Exchanges {
 
   Expectation expectation() {
     return http2 == null ? gate.expectation() : http2.expectation();
+  }
+
+  /** Records how long the server has had its HTTP/1.1 request, if it has not begun to respond. */
+  void timeRequest() {
+    if (awaitsResponse && http2 == null && !http.isForeign()) {
+      gate.expectation()
+          .pending()
+          .ifPresent(call -> faults.calls().served(call, parts.loop.now() - sent));
+    }
+  }
+
+  /** Returns when the latest request turns out to be a long poll, unless the server responds. */
+  long longPollAt() {
+    return sent + CallTable.LONG_POLL_NANOS;
   }
 
   boolean holdsRequests() {
@@ -135,6 +151,7 @@ final class Exchanges {
 
   private void toServer(ByteBuffer bytes) {
     awaitsResponse = true;
+    sent = parts.loop.now();
     Active waiting = faults.isEmpty() ? null : faults.awaitingRequest();
     if (waiting != null && !isSparedBy(waiting)) {
       take(waiting, true);
@@ -192,6 +209,7 @@ final class Exchanges {
     }
     boolean mayLose =
         awaitsResponse && !faults.isEmpty() && !isMultiplexed() && !http.isInterim(bytes);
+    timeRequest();
     awaitsResponse = false;
     if (mayLose && lose()) {
       return;

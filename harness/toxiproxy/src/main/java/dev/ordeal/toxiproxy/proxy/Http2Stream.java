@@ -42,6 +42,7 @@ final class Http2Stream implements Leftover {
   private final Call call;
   private final boolean isGrpc;
   private final Moment silenced;
+  private final long opened;
   private boolean isRequestComplete;
   private boolean awaitsResponse;
   private boolean hasResponseBegun;
@@ -62,6 +63,7 @@ final class Http2Stream implements Leftover {
     this.id = id;
     this.isGrpc = isGrpc;
     this.silenced = new Moment(shared.loop);
+    this.opened = shared.loop.now();
   }
 
   /** Returns the stream that a request's head opens. That frame must then be passed to it. */
@@ -151,6 +153,7 @@ final class Http2Stream implements Leftover {
     }
     if (!isIntercepted && awaitsResponse && frame.hasContent()) {
       awaitsResponse = false;
+      shared.faults.calls().served(call, shared.loop.now() - opened);
       // A streaming gRPC client may wait for a response before it completes its request.
       if (isRequestComplete || isGrpc) {
         drawFault();

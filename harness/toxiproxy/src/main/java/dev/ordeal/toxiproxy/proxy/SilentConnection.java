@@ -33,6 +33,7 @@ final class SilentConnection implements Leftover {
   private final Moment firstRequest;
   private final Runnable whenUsed;
   private boolean isUsed;
+  private boolean hasServerActed;
 
   /** The client, once its packets are dropped. */
   private @Nullable ClientSocket dropped;
@@ -104,6 +105,17 @@ final class SilentConnection implements Leftover {
     return dropped == null && (isUsed || firstRequest.last().isPresent());
   }
 
+  /** Runs an action at some time, unless the server has sent data or closed by then. */
+  void ifServerIsQuietAt(long time, Runnable action) {
+    loop.at(
+        time,
+        () -> {
+          if (!isOver && !hasServerActed) {
+            action.run();
+          }
+        });
+  }
+
   /** Records that data of this connection was discarded. */
   void used() {
     if (!isUsed) {
@@ -144,6 +156,7 @@ final class SilentConnection implements Leftover {
           @Override
           public void ready(SelectionKey key) {
             int count = read(peer);
+            hasServerActed |= count != 0 && peer.equals(server);
             if (count < 0) {
               atEnd.run();
             } else if (count > 0) {

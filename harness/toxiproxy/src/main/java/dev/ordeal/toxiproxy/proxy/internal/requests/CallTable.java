@@ -2,14 +2,20 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts the requests of one proxy by name. If too many names differ first in the same segment,
  * that segment is free text, and they collapse into one name, such as {@code GET /users/X}.
  */
 public final class CallTable {
+  /** A server that takes this long for an HTTP request delays its response on purpose. */
+  public static final long LONG_POLL_NANOS = Duration.ofSeconds(5).toNanos();
+
   private static final int MOST_NAMES = 512;
 
   /** The first segment is usually chosen by a programmer, as the name of a table is. */
@@ -28,6 +34,7 @@ public final class CallTable {
   }
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
+  private final Set<String> longPolls = new HashSet<>();
   private boolean hasBlockingCalls;
 
   /** Counts a request. */
@@ -46,6 +53,23 @@ public final class CallTable {
     if (call.waiting() == Wait.UNKNOWN) {
       rows.computeIfPresent(call.name(), (name, row) -> new Row(row.role, true, row.count));
     }
+  }
+
+  /** Records for how long the server has kept an HTTP request. */
+  public void served(Call call, long nanos) {
+    if (nanos >= LONG_POLL_NANOS) {
+      longPolls.add(nameOf(call));
+    } else if (!longPolls.isEmpty()) {
+      longPolls.remove(nameOf(call));
+    }
+  }
+
+  /**
+   * Returns whether the latest request of this name was a long poll. An outage thus has no lasting
+   * effect on that.
+   */
+  public boolean isLongPoll(Call call) {
+    return longPolls.contains(nameOf(call));
   }
 
   /** Returns the name under which a request is counted. */
