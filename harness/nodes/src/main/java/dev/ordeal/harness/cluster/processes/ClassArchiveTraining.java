@@ -53,6 +53,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example li
             "the JVM that was started to create a class data sharing (CDS) archive exited without"
                 + " writing it");
       }
+      new VersionedClasses(wanted.classPath()).requireNoneLoaded(folder);
       Files.move(
           written,
           wanted.file(),
@@ -97,6 +98,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example li
     var program = new ArrayList<String>();
     program.add(HelperJvm.JAVA);
     program.addAll(command.flags());
+    program.add(VersionedClasses.LOGGING);
     program.add("-XX:ArchiveClassesAtExit=" + archive);
     program.addAll(ClassPathWords.of(wanted.classPath()));
     program.add(command.mainClass());

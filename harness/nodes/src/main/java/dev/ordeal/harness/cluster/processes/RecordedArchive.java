@@ -166,9 +166,10 @@ final class RecordedArchive implements LaunchSteps {
     Path work = folder.resolve(UUID.randomUUID().toString());
     try {
       try {
-        Files.write(
-            Files.createDirectory(work).resolve("list"), classes, StandardCharsets.ISO_8859_1);
-        dump(work, BootJar.in(folder).map(Path::toString).orElseGet(this::leadingJars));
+        dump(
+            Files.createDirectory(work),
+            classes,
+            BootJar.in(folder).map(Path::toString).orElseGet(this::leadingJars));
         // Windows could not delete the read-only file that the JVM writes.
         work.resolve(ARCHIVE).toFile().setWritable(true);
         try (var file = FileChannel.open(work.resolve(ARCHIVE), StandardOpenOption.WRITE)) {
@@ -184,13 +185,20 @@ final class RecordedArchive implements LaunchSteps {
     }
   }
 
-  private void dump(Path work, String jars) throws IOException, InterruptedException {
+  private void dump(Path work, List<String> classes, String jars)
+      throws IOException, InterruptedException {
+    var versioned = new VersionedClasses(jars);
+    Files.write(work.resolve("list"), versioned.removedFrom(classes), StandardCharsets.ISO_8859_1);
     var arguments = new ArrayList<>(program.flags());
     arguments.addAll(
         List.of(
-            "-Xshare:dump", "-XX:SharedClassListFile=list", "-XX:SharedArchiveFile=" + ARCHIVE));
+            VersionedClasses.LOGGING,
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=list",
+            "-XX:SharedArchiveFile=" + ARCHIVE));
     arguments.addAll(jars.isEmpty() ? List.of() : ClassPathWords.of(jars));
     JavaTool.run(work, arguments);
+    versioned.requireNoneLoaded(work);
   }
 
   @Override
