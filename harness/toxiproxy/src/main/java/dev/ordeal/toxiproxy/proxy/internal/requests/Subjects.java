@@ -27,7 +27,7 @@ final class Subjects {
   static String ofKey(String key) {
     String text =
         key.substring(0, Math.min(key.length(), EXAMINED)).replace("{", "").replace("}", "");
-    text = COMPOUND_ID.matcher(text).replaceAll("0");
+    text = COMPOUND_ID.matcher(HostName.LOCAL.replacedIn(text)).replaceAll("0");
     var name = new StringBuilder();
     for (int from = 0, at = 0; at <= text.length() && name.length() < LONGEST; at++) {
       if (at == text.length() || (isSeparator(text.charAt(at)) && text.charAt(at) != ' ')) {

@@ -209,6 +209,17 @@ class ConversationTest {
     assertThat(Subjects.ofKey(key)).isEqualTo(name);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "laptop.local, worker:laptop.local:mail, worker:0:mail",
+    "laptop.local, /workers/laptop, /workers/0",
+    "laptop, stock:laptops, stock:laptops",
+    "'', /stock/, /stock/"
+  })
+  void keys_lose_the_host_name(String host, String key, String expected) {
+    assertThat(HostName.of(host).replacedIn(key)).isEqualTo(expected);
+  }
+
   @Test
   void free_text_collapses_into_a_name_that_still_matches() {
     var table = new CallTable();
