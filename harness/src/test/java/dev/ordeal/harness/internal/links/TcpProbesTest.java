@@ -156,6 +156,37 @@ class TcpProbesTest {
   }
 
   @Test
+  void the_greeting_of_a_server_that_was_slow_at_first_is_no_response() throws IOException {
+    try (var cold = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      var at = new HostPort("127.0.0.1", cold.getLocalPort());
+      var link = new Link("n2", "n1");
+      mesh.moveTo("n1", at);
+      var probes = new TcpProbes(PING, any -> Optional.of(mesh.listening("n2", "n1")), node -> at);
+      probes.prepare(List.of(new Named()));
+      EchoPeer.daemon(() -> greet(cold));
+      assertThat(probes.links(List.of(link), 1, Duration.ofSeconds(20)).get(link).answer())
+          .isEqualTo(Answer.ANSWERED);
+
+      mesh.impose(Set.of(link), new Disturbance.Severed(Cut.BLACKHOLE));
+
+      assertThat(probes.links(List.of(link), 1).get(link).answer()).isEqualTo(Answer.SILENT);
+    }
+  }
+
+  private static void greet(ServerSocket server) {
+    try (var client = server.accept()) {
+      try {
+        client.getOutputStream().write('!');
+      } finally {
+        EchoPeer.daemon(() -> greet(server));
+      }
+      client.getInputStream().transferTo(client.getOutputStream());
+    } catch (IOException closed) {
+      // The probe or the test is over.
+    }
+  }
+
+  @Test
   void any_response_suffices_unless_a_specific_one_is_expected() {
     assertThat(ofNode(PING, echo.listen())).isEqualTo(Answer.ANSWERED);
     assertThat(ofNode(PING.answered("+PONG"), echo.listen())).isEqualTo(Answer.SILENT);

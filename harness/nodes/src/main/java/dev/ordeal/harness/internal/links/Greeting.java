@@ -5,7 +5,10 @@ import dev.ordeal.harness.cluster.Question;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Handles the greeting that some servers send as soon as a client connects. A greeting arrives even
@@ -23,21 +26,27 @@ final class Greeting {
   /**
    * Returns whether the server sends a greeting and then responds to the probe request. If there is
    * a greeting, an idle connection has received it by the time a newer connection receives any
-   * data.
+   * data. The result is empty if the server was too slow to show that, as a cold JVM is.
    */
-  static boolean precedesResponse(HostPort server, Question question) {
+  static Optional<Boolean> precedesResponse(HostPort server, Question question) {
+    Optional<Boolean> otherwise = Optional.empty();
     try (var idle = connect(server);
         var connection = connect(server)) {
+      long start = System.nanoTime();
       send(connection, question);
       skip(connection, TIMEOUT_MILLIS);
-      if (!skip(idle, GRACE_MILLIS)) {
-        return false;
+      int took = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+      otherwise = took < GRACE_MILLIS ? Optional.of(false) : otherwise;
+      if (!skip(idle, GRACE_MILLIS + took)) {
+        return Optional.of(false);
       }
       send(idle, question);
       skip(idle, TIMEOUT_MILLIS);
-      return true;
-    } catch (IOException timeoutOrReset) {
-      return false;
+      return Optional.of(true);
+    } catch (SocketTimeoutException silent) {
+      return otherwise;
+    } catch (IOException reset) {
+      return Optional.of(false);
     }
   }
 

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Probes links and nodes by opening a TCP connection, sending a request and waiting for the
@@ -47,6 +48,9 @@ public final class TcpProbes implements Probes {
 
   /** Whether each node sends a greeting before its response, by node name. */
   private final Map<String, Boolean> greets = new ConcurrentHashMap<>();
+
+  /** The nodes that were too slow to show whether they send a greeting, by name. */
+  private final Map<String, Node> undecided = new ConcurrentHashMap<>();
 
   /** The names of the nodes that have sent data in response to a probe. */
   private final Set<String> sendsData = ConcurrentHashMap.newKeySet();
@@ -119,7 +123,13 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Map<Link, Reply> links(Collection<Link> probed, int bytes, Duration timeout) {
-    return RunClock.measure(() -> probeOnce(probed, bytes, timeout));
+    var replies = RunClock.measure(() -> probeOnce(probed, bytes, timeout));
+    prepare(
+        replies.entrySet().stream()
+            .filter(one -> one.getValue().answer() == Answer.ANSWERED)
+            .flatMap(one -> Stream.ofNullable(undecided.remove(one.getKey().to())))
+            .toList());
+    return replies;
   }
 
   private Map<Link, Reply> probeOnce(Collection<Link> probed, int bytes, Duration timeout) {
@@ -149,14 +159,21 @@ public final class TcpProbes implements Probes {
   @Override
   public void prepare(Collection<Node> all) {
     var unknown = all.stream().filter(node -> !greets.containsKey(node.name())).toList();
-    InParallel.run("probing", unknown, node -> greets.put(node.name(), sendsGreeting(node)));
+    InParallel.run(
+        "probing",
+        unknown,
+        node ->
+            sendsGreeting(node)
+                .ifPresentOrElse(
+                    sends -> greets.put(node.name(), sends),
+                    () -> undecided.put(node.name(), node)));
   }
 
-  private boolean sendsGreeting(Node node) {
+  private Optional<Boolean> sendsGreeting(Node node) {
     var question = questions.apply(node.name());
-    return question.answer().isEmpty()
-        && !question.says().isEmpty()
-        && Greeting.precedesResponse(nodes.apply(node), question);
+    return question.answer().isEmpty() && !question.says().isEmpty()
+        ? Greeting.precedesResponse(nodes.apply(node), question)
+        : Optional.of(false);
   }
 
   @Override
