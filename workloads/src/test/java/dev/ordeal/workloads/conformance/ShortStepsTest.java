@@ -239,4 +239,12 @@ class ShortStepsTest extends ShortSteps {
     }
     assertThat(kills).isEqualTo(isCorrect ? 5 : 3);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0", "2"})
+  void a_worker_that_drops_the_first_tracer_too_has_lost_effects(int step) {
+    var orders = orders((node, id) -> mailIf(kills < step || seconds() > 12, id));
+
+    assertEnd(trial(orders, 4, 0).run(), step, "lost-effect in mails");
+  }
 }

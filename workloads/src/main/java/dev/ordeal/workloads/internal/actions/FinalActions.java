@@ -25,10 +25,11 @@ import java.util.stream.LongStream;
 /**
  * The actions of the final phase: the {@link Probes}, and the {@link Tracers}.
  *
- * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time: at first
- * one, and the others if a later action has overtaken a missing one. An optional effect that has
- * stopped gets them throughout the phase, because it may drop each. A check also sends a small
- * burst after its probes, to reach more partitions, workers and pooled connections.
+ * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time: at first at
+ * doubling intervals, because a system that is still recovering may drop them too, and the others
+ * if a later action has overtaken a missing one. An optional effect that has stopped gets them
+ * throughout the phase, because it may drop each. A check also sends a small burst after its
+ * probes, to reach more partitions, workers and pooled connections.
  *
  * @param burst the kinds of the burst's actions that have not begun
  * @param inFlight for each busy process, the kind for which its action was begun
@@ -52,8 +53,12 @@ record FinalActions(
 
   /** How many tracers of one kind may still be sent, and when the next one is due. */
   record Tracing(long left, long due, boolean isFirst) {
-    boolean isNeeded(Ledger.Lag lag) {
-      return lag == Ledger.Lag.OVERTAKEN || (isFirst && lag == Ledger.Lag.WAITING);
+    boolean isNeeded(Ledger.Lag lag, FinalWindow window, long now) {
+      long waited = now - window.start();
+      boolean isRepeated =
+          waited >= 2 * (due - window.start())
+              && waited < window.allowance() / Thresholds.STUCK_DIVISOR;
+      return lag == Ledger.Lag.OVERTAKEN || (lag == Ledger.Lag.WAITING && (isFirst || isRepeated));
     }
   }
 
@@ -154,7 +159,7 @@ record FinalActions(
           && tracing.due <= now
           && probes.succeeded().contains(kind)
           && (isRequired
-              ? !isLate && tracing.isNeeded(ledger.lag(effect, window.stability()))
+              ? !isLate && tracing.isNeeded(ledger.lag(effect, window.stability()), window, now)
               : now < window.start() + window.allowance() && ledger.hasStopped(effect))) {
         long pause =
             (isRequired
