@@ -74,4 +74,14 @@ class LongPollTest {
     table.served(call, 0);
     assertThat(table.isLongPoll(call)).isFalse();
   }
+
+  @Test
+  void a_long_poll_does_not_exempt_other_requests_to_its_path() {
+    var table = new CallTable();
+
+    table.served(HttpCalls.ofLine("GET /config?index=1 HTTP/1.1"), CallTable.LONG_POLL_NANOS);
+
+    assertThat(table.isLongPoll(HttpCalls.ofLine("GET /config?index=2 HTTP/1.1"))).isTrue();
+    assertThat(table.isLongPoll(HttpCalls.ofLine("GET /config HTTP/1.1"))).isFalse();
+  }
 }

@@ -1,11 +1,14 @@
 package dev.ordeal.toxiproxy.proxy.internal.requests;
 
+import java.util.List;
+
 /**
  * A request, without its values.
  *
  * @param subject its table, key or path; may be empty
+ * @param parameters the names in its query, which are no part of its name
  */
-public record Call(String verb, String subject, Role role, Wait waiting) {
+public record Call(String verb, String subject, Role role, Wait waiting, List<String> parameters) {
   /** The name of the requests of an unknown protocol. */
   static final String ANY = "any request";
 
@@ -34,6 +37,10 @@ public record Call(String verb, String subject, Role role, Wait waiting) {
     SHARED,
     /** There may be no response. */
     UNKNOWN
+  }
+
+  public Call(String verb, String subject, Role role, Wait waiting) {
+    this(verb, subject, role, waiting, List.of());
   }
 
   public Call(String verb, Role role, Wait waiting) {

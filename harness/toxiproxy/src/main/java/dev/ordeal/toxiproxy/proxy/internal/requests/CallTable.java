@@ -57,19 +57,23 @@ public final class CallTable {
 
   /** Records for how long the server has kept an HTTP request. */
   public void served(Call call, long nanos) {
-    if (nanos >= LONG_POLL_NANOS) {
-      longPolls.add(nameOf(call));
+    if (nanos >= LONG_POLL_NANOS && call.mayHang()) {
+      longPolls.add(signature(call));
     } else if (!longPolls.isEmpty()) {
-      longPolls.remove(nameOf(call));
+      longPolls.remove(signature(call));
     }
   }
 
   /**
-   * Returns whether the latest request of this name was a long poll. An outage thus has no lasting
-   * effect on that.
+   * Returns whether the latest request with this name and these parameters was a long poll. An
+   * outage thus has no lasting effect on that.
    */
   public boolean isLongPoll(Call call) {
-    return longPolls.contains(nameOf(call));
+    return longPolls.contains(signature(call));
+  }
+
+  private String signature(Call call) {
+    return nameOf(call) + call.parameters();
   }
 
   /** Returns the name under which a request is counted. */

@@ -3,6 +3,7 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Names the requests of HTTP and gRPC. */
@@ -11,6 +12,7 @@ public final class HttpCalls {
   private static final Pattern TARGET = Pattern.compile("(?s)(?:\\w+://[^/]*)?([^?#;]*)(.*)");
   private static final Pattern HEALTH = Pattern.compile("/(?:healthz?|ping|readyz?|livez)$");
   private static final Pattern LONG_POLL = Pattern.compile("[?&](?:watch|wait|follow)=(?!false)");
+  private static final Pattern PARAMETER = Pattern.compile("(?<=[?&])[A-Za-z_]++");
   private static final Pattern READING_METHOD =
       Pattern.compile("(?:Get|List|Range|Read|Find|Search|Query|Watch)(?![a-z]|Or|And)");
 
@@ -31,7 +33,12 @@ public final class HttpCalls {
             ? Role.COMMIT
             : HEALTH.matcher(path).find() ? Role.UPKEEP : Role.READ;
     boolean blocks = role == Role.READ && LONG_POLL.matcher(target).find();
-    return new Call(Subjects.ofIdentifier(method), path, role, blocks ? Wait.BLOCKING : waiting);
+    return new Call(
+        Subjects.ofIdentifier(method),
+        path,
+        role,
+        blocks ? Wait.BLOCKING : waiting,
+        PARAMETER.matcher(target).results().map(MatchResult::group).sorted().toList());
   }
 
   /** Returns a call such as {@code Payments/Charge}. */
