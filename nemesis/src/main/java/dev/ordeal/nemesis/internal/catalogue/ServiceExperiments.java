@@ -30,7 +30,10 @@ record ServiceExperiments(
     Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
   private static final Duration MOMENT = ofSeconds(1);
   private static final Duration PAUSE = ofSeconds(5);
-  private static final int STEPS = 3;
+  private static final int STEPS = 2;
+
+  /** Enough for most programs to notice a signal, and less than the timeouts of most clients. */
+  private static final Duration NOTICE = ofMillis(300);
 
   Targets all() {
     return nodes.equals(service.nodes())
@@ -156,9 +159,10 @@ record ServiceExperiments(
 
   /**
    * The first hold catches a batch of one item, and builds a backlog. The others take the consumer
-   * to the beginning of a large batch, even if an item needs several requests. That work can
-   * continue shortly after the signal. A batch within one transaction is already finished at its
-   * commit, so its writes are held too.
+   * to the beginning of a large batch, even if an item needs several requests. After the signal,
+   * the request continues before it times out, and the next one is held for a program that reacts
+   * slowly. A batch within one transaction is already finished at its commit, so its writes are
+   * held too.
    */
   Stream<Procedure> stops() {
     var changes = changes(Fault::deploy, one -> one.role() != Role.READ);
@@ -176,7 +180,10 @@ record ServiceExperiments(
                         STEPS,
                         held -> held.support(one.hold()).heal(one.hold()).upTo(one.hold(), 1))
                     .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
-                    .lasting(MOMENT));
+                    .lasting(NOTICE)
+                    .support(one.hold())
+                    .heal(one.hold())
+                    .lasting(MOMENT.minus(NOTICE)));
   }
 
   /** Deploys the declared versions in their order. A rollback need not be supported. */
