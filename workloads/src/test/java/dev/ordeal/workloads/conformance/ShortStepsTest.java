@@ -214,15 +214,22 @@ class ShortStepsTest extends ShortSteps {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, 8, true", "10, 999, false", "0, 60, true", "0, 999, false"})
+  @CsvSource({
+    "10, 8, 1, true",
+    "10, 999, 1, false",
+    "0, 60, 1, true",
+    "0, 999, 1, false",
+    "10, 0, 2, true",
+    "10, 999, 2, false"
+  })
   void a_check_waits_for_the_consumer_of_an_optional_effect(
-      int recovery, int resumes, boolean isCorrect) {
+      int recovery, int resumes, int oneIn, boolean isCorrect) {
     var news = new ArrayList<Long>();
     var orders =
         orders(
             (node, id) -> {
               mail(node, id);
-              if (kills != 3 || seconds() > resumes) {
+              if (id % oneIn == 0 && (kills != 3 || seconds() > resumes)) {
                 news.add(id);
               }
             });

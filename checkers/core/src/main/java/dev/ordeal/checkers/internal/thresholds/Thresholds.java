@@ -285,6 +285,12 @@ public final class Thresholds {
   public static final int REGULAR_STREAK = 10;
 
   /**
+   * Those actions need not be consecutive if the effect follows one in this many. It then misses
+   * all 20 tracers of a check with a probability below 0.001. Can cause {@code node-not-recovered}.
+   */
+  public static final int REGULAR_DIVISOR = 3;
+
+  /**
    * How long after its successor a deposed leader may first respond: ten polling intervals. Can
    * cause an inconclusive check of elections.
    */

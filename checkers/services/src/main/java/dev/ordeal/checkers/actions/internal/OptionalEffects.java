@@ -9,7 +9,7 @@ public final class OptionalEffects {
   private OptionalEffects() {}
 
   /**
-   * Returns whether an effect used to follow every action, and follows none of the current phase.
+   * Returns whether an effect used to occur regularly, and follows none of the current phase.
    *
    * @param acknowledged the acknowledged actions of its kind, in order
    * @param phase the position at which the phase began
@@ -17,11 +17,20 @@ public final class OptionalEffects {
   public static boolean hasStopped(
       Declaration effect, List<Action> acknowledged, Set<Object> shown, int phase) {
     int streak = 0;
+    int all = 0;
+    int followed = 0;
+    boolean wasFrequent = false;
     boolean wasRegular = false;
     boolean wasTried = false;
     for (Action action : acknowledged) {
       streak = shown.contains(action.id()) ? streak + 1 : 0;
       wasRegular |= streak >= Thresholds.REGULAR_STREAK;
+      all++;
+      if (streak > 0) {
+        followed++;
+        wasFrequent =
+            followed >= Thresholds.REGULAR_STREAK && Thresholds.REGULAR_DIVISOR * followed >= all;
+      }
       if (action.attempts().get(0).last().index() >= phase) {
         if (streak > 0) {
           return false;
@@ -29,6 +38,6 @@ public final class OptionalEffects {
         wasTried = true;
       }
     }
-    return effect.rule() == Rule.AT_MOST_ONCE && wasRegular && wasTried;
+    return effect.rule() == Rule.AT_MOST_ONCE && (wasRegular || wasFrequent) && wasTried;
   }
 }
