@@ -26,7 +26,7 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
             .find()
             .filter(any -> options.isSharded())
             .map(Shard::parse)
-            .filter(any -> only.isEmpty());
+            .filter(any -> only.stream().allMatch(name -> name.text().contains("*")));
     return new Selection(only, shard, options.exclusions());
   }
 
