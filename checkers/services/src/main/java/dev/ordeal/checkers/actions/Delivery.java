@@ -165,7 +165,7 @@ final class Delivery {
              + " hangs, waits for a long timeout, or the recovery time is too short for it, unless"
              + " the observer is stale, or returns only a page of its rows%s")
             .formatted(
-                isTotal ? "" : " in part, as on one partition",
+                isTotal ? "" : " in part, as on one partition, unless a race keeps losing some",
                 missing,
                 waiting.size(),
                 Notation.moment(first.last().time()),
