@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.Network.Imposed;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Probes.Answer;
+import dev.ordeal.harness.cluster.Probes.Reply;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,6 +52,33 @@ class NoisyLinkProbeTest extends SimulatedFaults {
         .contains("bit=" + isConfirmed);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3000 99000, true", "3000 3000, false"})
+  void an_experiment_waits_for_the_probes_of_a_busy_machine(String times, boolean isConfirmed)
+      throws Exception {
+    var scripted = Optional.of(new Scripted(times, times));
+    var queue =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ExperimentQueue.class},
+            (self, method, arguments) -> null);
+    var cluster =
+        new Lacking(
+            testbed.cluster(),
+            Map.of(
+                Probes.class,
+                scripted,
+                Network.class,
+                scripted,
+                ExperimentQueue.class,
+                Optional.of(queue)));
+    Fault cut = Fault.partition(Shape.pair("n1", "n2")).withoutTraffic();
+
+    assertThat(Testbed.inject(nemesis(cut), cut, "a", cluster))
+        .asString()
+        .contains("bit=" + isConfirmed);
+  }
+
   private static final class Scripted implements Probes, Network {
     private final String toFirst;
     private final String toSecond;
@@ -76,7 +109,11 @@ class NoisyLinkProbeTest extends SimulatedFaults {
       for (Link link : links) {
         String[] times = (link.to().equals("n1") ? toFirst : toSecond).split(" ");
         long millis = Long.parseLong(times[Math.min(round, times.length - 1)]);
-        replies.put(link, new Reply(Answer.ANSWERED, ofMillis(millis)));
+        replies.put(
+            link,
+            millis > timeout.toMillis()
+                ? new Reply(Answer.SILENT, timeout)
+                : new Reply(Answer.ANSWERED, ofMillis(millis)));
       }
       round += round > 0 ? 1 : 0;
       return replies;

@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.nemesis.internal.time.BoundedWait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +44,11 @@ public final class LinkProbe {
 
   private static final Duration LONGER_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The longest time by which the baseline probe delays a fault. */
-  private static final Duration BASELINE_LIMIT = Duration.ofSeconds(3);
+  /** An experiment has no timetable and no other fault, so it can outwait a busy machine. */
+  private static final Duration EXPERIMENT_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The longest time by which the baseline probe delays a fault, besides its longer timeout. */
+  private static final Duration BASELINE_LIMIT = Duration.ofSeconds(2);
 
   /** A late baseline probe is repeated only within this time. */
   private static final Duration REPETITIONS = Duration.ofMillis(300);
@@ -77,12 +81,12 @@ public final class LinkProbe {
   }
 
   /** For a link that is to be slowed, the fastest response counts: the machine may be busy. */
-  private void measureBaseline() {
+  private void measureBaseline(Duration longer) {
     long start = System.nanoTime();
     var soon = replies(Probes.PATIENCE);
     keep(soon, Probes.PATIENCE);
     if (isAny(soon, Answer.SILENT) && !isAny(soon, Answer.ANSWERED)) {
-      keep(replies(LONGER_TIMEOUT), LONGER_TIMEOUT);
+      keep(replies(longer), longer);
     }
     if (disturbance instanceof Slowed slowed) {
       BiPredicate<Link, Reply> again =
@@ -164,7 +168,10 @@ public final class LinkProbe {
             .filter(link -> !disturbed.contains(new Link(link.to(), link.from())))
             .findFirst();
     var probe = new LinkProbe(cluster, disturbed, other, disturbance);
-    BoundedWait.run(cluster, "link-baseline", BASELINE_LIMIT, probe::measureBaseline);
+    Duration longer =
+        cluster.capability(ExperimentQueue.class).isPresent() ? EXPERIMENT_TIMEOUT : LONGER_TIMEOUT;
+    BoundedWait.run(
+        cluster, "link-baseline", BASELINE_LIMIT.plus(longer), () -> probe.measureBaseline(longer));
     probe.endBaseline();
     return probe;
   }
