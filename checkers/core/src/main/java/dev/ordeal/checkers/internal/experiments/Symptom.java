@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.experiments;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
 import dev.ordeal.checkers.internal.events.Observers;
 
 /**
@@ -27,6 +28,11 @@ public record Symptom(String anomaly, String observer) {
   /** Returns a text such as {@code partial-effect in shipments}. */
   public String text() {
     return observer.isEmpty() ? anomaly : anomaly + IN + observer;
+  }
+
+  /** Returns whether one of Ordeal's own checkers reports an anomaly of this name. */
+  public boolean isBuiltIn() {
+    return AnomalyCatalogue.ENTRIES.containsKey(anomaly);
   }
 
   /** Returns whether an anomaly has this symptom, for any observer if this names none. */

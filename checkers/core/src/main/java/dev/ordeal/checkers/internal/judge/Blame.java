@@ -119,7 +119,8 @@ public record Blame(
   }
 
   private static String lateness(Anomaly anomaly, Attempt cause) {
-    return "it appeared only after the experiment's check. A rerun of only this one may need quietPeriod(...) above %d s"
+    return ("it appeared only after the experiment's check. A rerun of only this one may need"
+            + " quietPeriod(...) above %d s")
         .formatted(Duration.ofNanos(anomaly.breaks().time()).minus(cause.start()).toSeconds() + 1);
   }
 

@@ -3,7 +3,6 @@ package dev.ordeal.results.report.internal.text;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
@@ -94,7 +93,7 @@ public final class ListLimits {
           switch (judge.use(one)) {
             case OCCURRED -> "";
             case NO_LONGER_OCCURS ->
-                AnomalyCatalogue.ENTRIES.containsKey(one.symptom().anomaly())
+                one.symptom().isBuiltIn()
                     ? "; it no longer occurs"
                     : "; it did not occur, and no built-in anomaly has this name";
             case NOT_TESTED -> "; not tested in this run";
