@@ -50,6 +50,7 @@ class BookingIT {
         Actions.of(
                 "book",
                 (http, n) -> http.post("/bookings").json(Map.of("customer", n)).idempotencyKey())
+            .rate(4)
             .generatesId("id")
             .matchedBy(sql.rows("select id, customer from booking"))
             .eventually(atLeastOnce(events.where("status", "NEW").fields("bookingId")))
