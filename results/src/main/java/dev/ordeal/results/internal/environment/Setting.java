@@ -31,7 +31,8 @@ public enum Setting {
    */
   SHARD,
   /**
-   * The only experiments to run, by a name in which {@code *} stands for any text. Default: all.
+   * The only experiments to run, by a name in which {@code *} stands for any text. Shards split
+   * only a name with `*`. Default: all.
    */
   EXPERIMENT,
   /**
