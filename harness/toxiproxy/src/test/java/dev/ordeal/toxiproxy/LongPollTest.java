@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonParser;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
 import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.requests.HttpCalls;
 import java.io.BufferedReader;
@@ -69,19 +70,31 @@ class LongPollTest {
     var table = new CallTable();
     var call = HttpCalls.ofLine("GET /changes HTTP/1.1");
 
-    table.served(call, CallTable.LONG_POLL_NANOS);
-    assertThat(table.isLongPoll(call)).isTrue();
-    table.served(call, 0);
-    assertThat(table.isLongPoll(call)).isFalse();
+    table.served(call, 0, CallTable.LONG_POLL_NANOS);
+    assertThat(table.waitOf(call)).isEqualTo(Wait.BLOCKING);
+    table.served(call, 0, 0);
+    assertThat(table.waitOf(call)).isEqualTo(Wait.EXCLUSIVE);
   }
 
   @Test
   void a_long_poll_does_not_exempt_other_requests_to_its_path() {
     var table = new CallTable();
 
-    table.served(HttpCalls.ofLine("GET /config?index=1 HTTP/1.1"), CallTable.LONG_POLL_NANOS);
+    table.served(HttpCalls.ofLine("GET /config?index=1 HTTP/1.1"), 0, CallTable.LONG_POLL_NANOS);
 
-    assertThat(table.isLongPoll(HttpCalls.ofLine("GET /config?index=2 HTTP/1.1"))).isTrue();
-    assertThat(table.isLongPoll(HttpCalls.ofLine("GET /config HTTP/1.1"))).isFalse();
+    assertThat(table.waitOf(HttpCalls.ofLine("GET /config?index=2 HTTP/1.1")))
+        .isEqualTo(Wait.BLOCKING);
+    assertThat(table.waitOf(HttpCalls.ofLine("GET /config HTTP/1.1"))).isEqualTo(Wait.EXCLUSIVE);
+  }
+
+  @Test
+  void a_request_that_is_both_polled_and_served_at_once_is_undecided() {
+    var table = new CallTable();
+    var call = HttpCalls.ofLine("POST /rpc HTTP/1.1");
+
+    table.served(call, 1, 2);
+    table.served(call, 0, CallTable.LONG_POLL_NANOS);
+
+    assertThat(table.waitOf(call)).isEqualTo(Wait.UNKNOWN);
   }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
+import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
@@ -340,7 +341,7 @@ final class Clients implements Connection.Owner {
         .forEach(
             (one, id) ->
                 one.pending()
-                    .filter(call -> !faults.calls().isLongPoll(call.call()))
+                    .filter(call -> faults.calls().waitOf(call.call()) != Call.Wait.BLOCKING)
                     .ifPresent(call -> unanswered.add(view(id, call))));
     return new LinkReport(proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered);
   }
@@ -352,7 +353,7 @@ final class Clients implements Connection.Owner {
         id,
         one.protocol(),
         faults.calls().nameOf(one.call()),
-        one.call().waiting(),
+        faults.calls().waitOf(one.call()),
         millis,
         one.isUndetectable());
   }

@@ -72,7 +72,7 @@ final class Exchanges {
     if (awaitsResponse && http2 == null && !http.isForeign()) {
       gate.expectation()
           .pending()
-          .ifPresent(call -> faults.calls().served(call, parts.loop.now() - sent));
+          .ifPresent(call -> faults.calls().served(call, sent, parts.loop.now()));
     }
   }
 

@@ -153,7 +153,7 @@ final class Http2Stream implements Leftover {
     }
     if (!isIntercepted && awaitsResponse && frame.hasContent()) {
       awaitsResponse = false;
-      shared.faults.calls().served(call, shared.loop.now() - opened);
+      shared.faults.calls().served(call, opened, shared.loop.now());
       // A streaming gRPC client may wait for a response before it completes its request.
       if (isRequestComplete || isGrpc) {
         drawFault();

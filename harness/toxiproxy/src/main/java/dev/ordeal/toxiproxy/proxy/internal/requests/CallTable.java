@@ -3,10 +3,9 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Counts the requests of one proxy by name. If too many names differ first in the same segment,
@@ -34,7 +33,11 @@ public final class CallTable {
   }
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
-  private final Set<String> longPolls = new HashSet<>();
+
+  /** How clients wait for the requests whose latest instance was a long poll, by signature. */
+  private final Map<String, Wait> longPolls = new HashMap<>();
+
+  private final Map<String, Long> promptResponses = new HashMap<>();
   private boolean hasBlockingCalls;
 
   /** Counts a request. */
@@ -55,21 +58,28 @@ public final class CallTable {
     }
   }
 
-  /** Records for how long the server has kept an HTTP request. */
-  public void served(Call call, long nanos) {
-    if (nanos >= LONG_POLL_NANOS && call.mayHang()) {
-      longPolls.add(signature(call));
-    } else if (!longPolls.isEmpty()) {
-      longPolls.remove(signature(call));
+  /** Records that the server has kept an HTTP request from one time to another, in nanoseconds. */
+  public void served(Call call, long sent, long now) {
+    String signature = signature(call);
+    if (now - sent < LONG_POLL_NANOS) {
+      longPolls.remove(signature);
+      if (promptResponses.size() > MOST_NAMES) {
+        promptResponses.clear();
+      }
+      promptResponses.put(signature, now);
+    } else if (call.mayHang()) {
+      boolean wasOvertaken = promptResponses.getOrDefault(signature, sent) - sent > 0;
+      longPolls.put(signature, wasOvertaken ? Wait.UNKNOWN : Wait.BLOCKING);
     }
   }
 
   /**
-   * Returns whether the latest request with this name and these parameters was a long poll. An
-   * outage thus has no lasting effect on that.
+   * Returns how a client waits for a request. It blocks if the latest with this name and these
+   * parameters was a long poll, so an outage has no lasting effect on that. The wait is unknown if
+   * others got prompt responses meanwhile, because only their bodies may differ.
    */
-  public boolean isLongPoll(Call call) {
-    return longPolls.contains(signature(call));
+  public Wait waitOf(Call call) {
+    return longPolls.getOrDefault(signature(call), call.waiting());
   }
 
   private String signature(Call call) {
