@@ -13,7 +13,9 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -116,6 +118,24 @@ class StackTest {
       assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.REFUSED);
       assertThatThrownBy(node::address).hasMessageContaining("worker has no port");
     }
+  }
+
+  @Test
+  void a_busy_machine_extends_the_timeout_of_the_first_start_up_to_a_limit() {
+    var db = Callers.process("db").readyWhen(node -> false).startTimeout(Duration.ofMillis(500));
+    var busy =
+        new FirstStartHook() {
+          @Override
+          public double slowdown() {
+            return 1e6;
+          }
+        };
+    var site = new Site(1, folder, folder).with(FirstStartHook.class, busy);
+    long began = System.nanoTime();
+
+    assertThatThrownBy(() -> Stack.of(db).open(site)).hasMessageContaining("db was not ready");
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(2));
   }
 
   @Test

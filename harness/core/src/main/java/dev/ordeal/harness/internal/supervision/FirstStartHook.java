@@ -29,6 +29,13 @@ public interface FirstStartHook {
     return configured;
   }
 
+  /**
+   * Measures how many times longer work takes than on an idle machine, once that timeout is over.
+   */
+  default double slowdown() {
+    return 1;
+  }
+
   /** Is called before any node is launched. */
   default void attach(Cluster cluster) {}
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.events.NodeCrash;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -76,15 +77,18 @@ public final class Supervisor implements Supervision {
     long began = RunClock.nanoTime();
     all.forEach(NodeStart::begin);
     var limit = hook.timeoutAfterCrash(launched, false);
+    long stretch = 1;
     while (!areDone(all) && failures(all, NodeStart::failure).isEmpty()) {
       var crashed = hook.crash(launched);
       if (crashed.isPresent()) {
         all.set(launched.indexOf(crashed.get()), begin(crashed.get(), Mode.AFTER_FIRST_CRASH));
         began = RunClock.nanoTime();
         limit = hook.timeoutAfterCrash(launched, false);
-      } else if (timer.isTimedOut(began, limit.orElse(hook.timeout(timeout(all))))) {
+      } else if (timer.isTimedOut(
+          began, limit.orElse(hook.timeout(timeout(all)).multipliedBy(stretch)))) {
         limit = hook.timeoutAfterCrash(launched, true);
-        if (timer.isTimedOut(began, limit.orElse(Duration.ZERO))) {
+        stretch = Math.min(Thresholds.MOST_STRETCH, (long) hook.slowdown());
+        if (timer.isTimedOut(began, limit.orElse(timeout(all).multipliedBy(stretch)))) {
           break;
         }
       }

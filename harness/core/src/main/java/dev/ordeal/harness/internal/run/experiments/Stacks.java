@@ -23,6 +23,14 @@ import java.util.function.Supplier;
 
 /** Opens the stacks of a run's sessions. The first shows whether there can be others. */
 final class Stacks {
+  private static final FirstStartHook UNDER_LOAD =
+      new FirstStartHook() {
+        @Override
+        public double slowdown() {
+          return CpuShare.slowdown();
+        }
+      };
+
   private final TrialSettings settings;
   private final int copies;
   private final Consumer<String> noFreshStack;
@@ -96,7 +104,12 @@ final class Stacks {
         FirstStartCrashes.of(settings.faults().nemesis(), backend, settings.time())
             .map(request -> StartSurvey.of(backend, site.get(), request, CpuShare::slowdown));
     FirstStart start =
-        survey.map(StartSurvey::start).orElseGet(() -> FirstStart.plain(backend.open(site.get())));
+        survey
+            .map(StartSurvey::start)
+            .orElseGet(
+                () ->
+                    FirstStart.plain(
+                        backend.open(site.get().with(FirstStartHook.class, UNDER_LOAD))));
     try {
       inspect(start.cluster());
     } catch (RuntimeException unsuitable) {

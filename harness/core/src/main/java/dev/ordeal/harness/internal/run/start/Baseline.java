@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 
 /**
  * Measures a first start without crashes. It shows that the nodes can start at all, how long that
@@ -19,6 +20,7 @@ import java.util.Map;
  */
 final class Baseline implements FirstStartHook {
   private final FirstStartCrashes request;
+  private final DoubleSupplier slowdown;
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, Duration> starts = new HashMap<>();
   private long stageBegan = System.nanoTime();
@@ -27,8 +29,14 @@ final class Baseline implements FirstStartHook {
   /** A durable change, and the time from the launch of its node until it was made. */
   record Step(String key, String node, List<String> stack, Duration reached) {}
 
-  Baseline(FirstStartCrashes request) {
+  Baseline(FirstStartCrashes request, DoubleSupplier slowdown) {
     this.request = request;
+    this.slowdown = slowdown;
+  }
+
+  @Override
+  public double slowdown() {
+    return slowdown.getAsDouble();
   }
 
   @Override

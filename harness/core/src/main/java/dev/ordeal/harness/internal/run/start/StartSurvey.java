@@ -47,7 +47,7 @@ public final class StartSurvey {
    */
   public static StartSurvey of(
       Backend backend, Site site, FirstStartCrashes request, DoubleSupplier slowdown) {
-    var baseline = new Baseline(request);
+    var baseline = new Baseline(request, slowdown);
     Cluster cluster = backend.open(site.with(FirstStartHook.class, baseline));
     baseline.detach();
     return new StartSurvey(request, baseline, cluster, slowdown);
