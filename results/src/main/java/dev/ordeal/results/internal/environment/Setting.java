@@ -32,7 +32,7 @@ public enum Setting {
   SHARD,
   /**
    * The only experiments to run, by a name in which {@code *} stands for any text. Shards split
-   * only a name with `*`. Default: all.
+   * only a name with {@code *}. Default: all.
    */
   EXPERIMENT,
   /**

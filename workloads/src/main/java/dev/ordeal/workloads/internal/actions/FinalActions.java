@@ -25,11 +25,11 @@ import java.util.stream.LongStream;
 /**
  * The actions of the final phase: the {@link Probes}, and the {@link Tracers}.
  *
- * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time: at first at
- * doubling intervals, because a system that is still recovering may drop them too, and the others
- * if a later action has overtaken a missing one. An optional effect that has stopped gets them
- * throughout the phase, because it may drop each. A check also sends a small burst after its
- * probes, to reach more partitions, workers and pooled connections.
+ * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time. Single ones
+ * follow at doubling intervals, because a system that is still recovering may drop them too, and
+ * all others once a later action has overtaken a missing one. An optional effect that has stopped
+ * gets them throughout the phase, because it may drop each. A check also sends a small burst after
+ * its probes, to reach more partitions, workers and pooled connections.
  *
  * @param burst the kinds of the burst's actions that have not begun
  * @param inFlight for each busy process, the kind for which its action was begun

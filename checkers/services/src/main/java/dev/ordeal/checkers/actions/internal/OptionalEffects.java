@@ -9,7 +9,7 @@ public final class OptionalEffects {
   private OptionalEffects() {}
 
   /**
-   * Returns whether an effect used to occur regularly, and follows none of the current phase.
+   * Returns whether an effect used to occur regularly, and follows no action of the current phase.
    *
    * @param acknowledged the acknowledged actions of its kind, in order
    * @param phase the position at which the phase began

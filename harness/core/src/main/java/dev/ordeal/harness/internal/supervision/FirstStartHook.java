@@ -30,7 +30,8 @@ public interface FirstStartHook {
   }
 
   /**
-   * Measures how many times longer work takes than on an idle machine, once that timeout is over.
+   * Measures how many times longer work takes than on an idle machine. Is called when the start
+   * timeout is over, which this factor then extends.
    */
   default double slowdown() {
     return 1;
