@@ -29,12 +29,14 @@ public interface FirstStartHook {
     return configured;
   }
 
-  /**
-   * Measures how many times longer work takes than on an idle machine. Is called when the start
-   * timeout is over, which this factor then extends.
-   */
+  /** Measures how many times longer work takes than on an idle machine. */
   default double slowdown() {
     return 1;
+  }
+
+  /** Returns the factor that extends a start timeout which is over. */
+  default long stretch() {
+    return Math.min(Thresholds.MOST_STRETCH, (long) slowdown());
   }
 
   /** Is called before any node is launched. */

@@ -2,7 +2,6 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.events.NodeCrash;
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -87,7 +86,7 @@ public final class Supervisor implements Supervision {
       } else if (timer.isTimedOut(
           began, limit.orElse(hook.timeout(timeout(all)).multipliedBy(stretch)))) {
         limit = hook.timeoutAfterCrash(launched, true);
-        stretch = Math.min(Thresholds.MOST_STRETCH, (long) hook.slowdown());
+        stretch = hook.stretch();
         if (timer.isTimedOut(began, limit.orElse(timeout(all).multipliedBy(stretch)))) {
           break;
         }
