@@ -33,7 +33,7 @@ record ServiceExperiments(
   private static final int STEPS = 2;
 
   /** Enough for most programs to notice a signal, and less than the timeouts of most clients. */
-  private static final Duration NOTICE = ofMillis(300);
+  private static final Duration SIGNAL_REACTION = ofMillis(300);
 
   Targets all() {
     return nodes.equals(service.nodes())
@@ -180,10 +180,10 @@ record ServiceExperiments(
                         STEPS,
                         held -> held.support(one.hold()).heal(one.hold()).upTo(one.hold(), 1))
                     .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
-                    .lasting(NOTICE)
+                    .lasting(SIGNAL_REACTION)
                     .support(one.hold())
                     .heal(one.hold())
-                    .lasting(MOMENT.minus(NOTICE)));
+                    .lasting(MOMENT.minus(SIGNAL_REACTION)));
   }
 
   /** Deploys the declared versions in their order. A rollback need not be supported. */

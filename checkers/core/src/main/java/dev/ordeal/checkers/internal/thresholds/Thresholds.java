@@ -285,8 +285,9 @@ public final class Thresholds {
   public static final int REGULAR_STREAK = 10;
 
   /**
-   * Those actions need not be consecutive if the effect follows one in this many. It then misses
-   * all 20 tracers of a check with a probability below 0.001. Can cause {@code node-not-recovered}.
+   * A check also waits for an optional effect that at least one in this many actions had, once
+   * {@link #REGULAR_STREAK} actions had it. It then misses all 20 tracers of a check with a
+   * probability below 0.001. Can cause {@code node-not-recovered}.
    */
   public static final int REGULAR_DIVISOR = 3;
 

@@ -34,7 +34,7 @@ public interface FirstStartHook {
     return 1;
   }
 
-  /** Returns the factor that extends a start timeout which is over. */
+  /** Returns the factor by which an expired start timeout is extended. */
   default long stretch() {
     return Math.min(Thresholds.MOST_STRETCH, (long) slowdown());
   }

@@ -29,14 +29,14 @@ final class Greeting {
    * data. The result is empty if the server was too slow to show that, as a cold JVM is.
    */
   static Optional<Boolean> precedesResponse(HostPort server, Question question) {
-    Optional<Boolean> otherwise = Optional.empty();
+    boolean wasPrompt = false;
     try (var idle = connect(server);
         var connection = connect(server)) {
       long start = System.nanoTime();
       send(connection, question);
       skip(connection, TIMEOUT_MILLIS);
       int took = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      otherwise = took < GRACE_MILLIS ? Optional.of(false) : otherwise;
+      wasPrompt = took < GRACE_MILLIS;
       if (!skip(idle, GRACE_MILLIS + took)) {
         return Optional.of(false);
       }
@@ -44,7 +44,7 @@ final class Greeting {
       skip(idle, TIMEOUT_MILLIS);
       return Optional.of(true);
     } catch (SocketTimeoutException silent) {
-      return otherwise;
+      return wasPrompt ? Optional.of(false) : Optional.empty();
     } catch (IOException reset) {
       return Optional.of(false);
     }

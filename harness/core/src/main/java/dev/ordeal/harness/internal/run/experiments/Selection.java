@@ -26,8 +26,12 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
             .find()
             .filter(any -> options.isSharded())
             .map(Shard::parse)
-            .filter(any -> only.stream().allMatch(name -> name.text().contains("*")));
+            .filter(any -> only.stream().allMatch(Selection::hasWildcard));
     return new Selection(only, shard, options.exclusions());
+  }
+
+  private static boolean hasWildcard(NamePattern name) {
+    return name.text().contains("*");
   }
 
   /** Returns whether the user names experiments, and none of them is among these. */
@@ -39,8 +43,7 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
 
   /** Returns whether the named experiments may have the target of this one. */
   boolean mayShareTarget(Experiment one) {
-    return only.filter(
-            name -> name.text().contains("*") || name.text().startsWith(one.target() + ": "))
+    return only.filter(name -> hasWildcard(name) || name.text().startsWith(one.target() + ": "))
         .isPresent();
   }
 

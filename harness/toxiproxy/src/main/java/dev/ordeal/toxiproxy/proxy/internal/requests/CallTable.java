@@ -74,9 +74,9 @@ public final class CallTable {
   }
 
   /**
-   * Returns how a client waits for a request. It blocks if the latest with this name and these
-   * parameters was a long poll, so an outage has no lasting effect on that. The wait is unknown if
-   * others got prompt responses meanwhile, because only their bodies may differ.
+   * Returns how a client waits for a request. The wait is blocking if the latest request with the
+   * same name and query parameters was a long poll. It is unknown if other such requests got prompt
+   * responses during that poll, because the proxy cannot tell the two kinds apart.
    */
   public Wait waitOf(Call call) {
     return longPolls.getOrDefault(signature(call), call.waiting());
