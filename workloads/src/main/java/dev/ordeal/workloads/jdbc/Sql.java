@@ -1,9 +1,12 @@
 package dev.ordeal.workloads.jdbc;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.internal.DirectAddresses;
 import dev.ordeal.workloads.internal.RowList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -45,8 +48,11 @@ public final class Sql {
 
   private final ConnectionSource.Opener opener;
 
-  private Sql(ConnectionSource.Opener opener) {
+  private final ConnectionSource.Opener scripts;
+
+  private Sql(ConnectionSource.Opener opener, ConnectionSource.Opener scripts) {
     this.opener = opener;
+    this.scripts = scripts;
   }
 
   /**
@@ -70,13 +76,57 @@ public final class Sql {
 
   private static Sql at(String url, Properties properties) {
     var address = new DirectAddresses(url);
-    return new Sql(node -> Drivers.connect(address.filled(node), properties));
+    var ofScripts = new Properties();
+    ofScripts.putAll(properties);
+    if (url.startsWith("jdbc:mysql:") || url.startsWith("jdbc:mariadb:")) {
+      ofScripts.setProperty("allowMultiQueries", "true");
+    }
+    return new Sql(
+        node -> Drivers.connect(address.filled(node), properties),
+        node -> Drivers.connect(address.filled(node), ofScripts));
   }
 
   /** Returns a source of observers for a data source, which must not lead through a faulty link. */
   public static Sql of(DataSource source) {
     Objects.requireNonNull(source, "source");
-    return new Sql(node -> source.getConnection());
+    return new Sql(node -> source.getConnection(), node -> source.getConnection());
+  }
+
+  /**
+   * Returns a hook for {@link Trial#setup} that runs and commits SQL scripts, in order. The
+   * database parses each script as a whole. If it accepts only single statements, as Oracle does,
+   * pass each as a script.
+   */
+  public Trial.SetupHook script(String... texts) {
+    var all = List.of(texts);
+    return nodes -> {
+      try (Connection connection = scripts.open(nodes.get(0));
+          Statement statement = connection.createStatement()) {
+        connection.setAutoCommit(true);
+        boolean isSqlite = connection.getMetaData().getDatabaseProductName().equals("SQLite");
+        for (String text : all) {
+          if (isSqlite) {
+            // Its execute ignores all statements but the first.
+            statement.executeUpdate(text);
+          } else {
+            execute(statement, text);
+          }
+        }
+      }
+    };
+  }
+
+  /** Returns a hook that runs the {@linkplain #script(String...) script} in a UTF-8 file. */
+  public Trial.SetupHook script(Path file) {
+    return nodes -> script(Files.readString(file).replaceFirst("^\\uFEFF", "")).run(nodes);
+  }
+
+  /** Some drivers report the error of a later statement only with its result. */
+  private static void execute(Statement statement, String script) throws SQLException {
+    boolean hasRows = statement.execute(script);
+    while (hasRows || statement.getUpdateCount() >= 0) {
+      hasRows = statement.getMoreResults();
+    }
   }
 
   /**

@@ -81,6 +81,8 @@ public final class Secrets {
 
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
 
+  private static final Pattern HEADER =
+      Pattern.compile(NAME + "|(?i:token|authorization|cookie|(?<!idempotency)-key)");
   private static final Pattern FILE = Pattern.compile(NAME + "|(?i:token|key)");
 
   /**
@@ -151,7 +153,7 @@ public final class Secrets {
 
   /** Notes the credentials in a file that a node is given: its settings, keys or only word. */
   public static void rememberFile(String name, String text) {
-    text.lines().forEach(line -> remember(List.of(), Map.of("LINE", line)));
+    rememberText(text);
     for (Pattern context : FILE_CONTEXTS) {
       text.lines()
           .filter(line -> !line.strip().startsWith("#"))
@@ -164,7 +166,21 @@ public final class Secrets {
     }
   }
 
-  private static void rememberValue(String value) {
+  /** Notes the credentials that their context reveals in a text, such as the body of a login. */
+  public static void rememberText(String text) {
+    text.lines().forEach(line -> remember(List.of(), Map.of("LINE", line)));
+  }
+
+  /** Notes the credential in an HTTP header, if its name suggests one. */
+  public static void rememberHeader(String name, String value) {
+    if (HEADER.matcher(name).find() && !value.contains("${")) {
+      Stream.of(value.split(";"))
+          .forEach(part -> rememberValue(part.strip().replaceFirst("^[\\w.-]+( +|=(?=[^=]))", "")));
+    }
+  }
+
+  /** Notes a credential. */
+  public static void rememberValue(String value) {
     value.lines().forEach(line -> remember(List.of(), Map.of("PASSWORD", line.strip())));
   }
 

@@ -1,10 +1,18 @@
 package dev.ordeal.harness.client.http;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.results.internal.secrets.Secrets;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * An immutable builder of clients for an HTTP service. The clients classify each operation as
@@ -61,6 +69,19 @@ import java.util.function.Function;
  * can describe only the last response. Requests from a background task belong to no operation.
  */
 public final class Http {
+  /** The least timeout outside of operations, where the server may still be warming up. */
+  private static final Duration AUXILIARY_TIMEOUT = Duration.ofSeconds(60);
+
+  /** Creates the request of a login or a set-up. */
+  @FunctionalInterface
+  public interface Request {
+    /**
+     * Returns the request, without sending it. It may send others first, such as one for a CSRF
+     * token.
+     */
+    HttpCall create(HttpSession http) throws Exception;
+  }
+
   private final HttpSettings settings;
 
   private Http(HttpSettings settings) {
@@ -115,7 +136,66 @@ public final class Http {
   public Http header(String name, String value) {
     // Reject an invalid header now rather than in the middle of a trial.
     HttpRequest.newBuilder().header(name, value);
+    Secrets.rememberHeader(name, value);
     return new Http(settings.withHeader(name, value));
+  }
+
+  /** Returns a copy that sends a user and a password with every request (RFC 7617). */
+  public Http basicAuth(String user, String password) {
+    Secrets.rememberValue(password);
+    return header(
+        "Authorization",
+        "Basic "
+            + Base64.getEncoder()
+                .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /**
+   * Returns a copy that logs in before its first request to each server. Requests then send the
+   * server's cookies. In a header, {@code ${login.token}} stands for the JSON field, JSON Pointer,
+   * header or cookie {@code token} of the login's response, and {@code ${login}} for its whole
+   * body.
+   *
+   * <p>The login is renewed after a request fails with the status 401, 403, 302 or 303, or is
+   * redirected to the login's path. That request is repeated once, unless it may have taken effect.
+   * If the login fails, so does the request. Passwords, tokens and cookies are masked in run
+   * folders.
+   *
+   * @param expired further statuses by which the server rejects an expired login
+   * @throws IllegalArgumentException if a status is not from 200 to 599
+   */
+  public Http login(Request request, int... expired) {
+    return new Http(settings.withLogin(new Login(request, expired)));
+  }
+
+  /**
+   * Returns a session for an observer or a set-up, as in {@code at(node.direct("app"))}. It has
+   * these headers and this login, a timeout of at least 60 s, and neither retries nor custom
+   * statuses.
+   */
+  public HttpSession at(HostPort server) {
+    return at(settings.scheme() + "://" + server, Optional.empty());
+  }
+
+  /** Returns a session for a scheme and an authority. Public only for observers. */
+  @API(status = API.Status.INTERNAL)
+  public HttpSession at(String origin, Optional<HttpClient> client) {
+    var own = settings.auxiliary(AUXILIARY_TIMEOUT);
+    return new HttpSession(
+        client.map(own::withClient).orElse(own), origin, new KnownRoutes(), Optional.empty());
+  }
+
+  /**
+   * Returns a hook for {@link Trial#setup} that sends a request {@linkplain #at(HostPort) directly}
+   * to a service, and fails unless it succeeds.
+   */
+  public Trial.SetupHook setup(String service, Request request) {
+    Objects.requireNonNull(request, "request");
+    return nodes -> {
+      HttpCall call = request.create(at(nodes.get(0).direct(service)));
+      Secrets.rememberText(call.payload());
+      call.changing().send();
+    };
   }
 
   /**

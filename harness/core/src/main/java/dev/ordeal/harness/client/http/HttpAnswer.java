@@ -2,6 +2,7 @@ package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.internal.json.PlainJson;
 import java.net.http.HttpHeaders;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,11 @@ public final class HttpAnswer {
   /** Returns whether the status is 2xx. It is false for a read of missing data (404 or 410). */
   public boolean isFound() {
     return status() / 100 == 2;
+  }
+
+  /** Returns all values of the given header. */
+  public List<String> headers(String name) {
+    return headers.allValues(name);
   }
 
   /** Returns the first value of the given header, if it is present. */

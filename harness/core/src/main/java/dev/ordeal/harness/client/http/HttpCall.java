@@ -5,14 +5,18 @@ import dev.ordeal.harness.internal.json.PlainJson;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.secrets.Secrets;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -43,6 +47,8 @@ public final class HttpCall {
   private final URI uri;
   private final HttpRequest.Builder request;
   private BodyPublisher body = BodyPublishers.noBody();
+  private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private String content = "";
   private Statuses statuses;
   private boolean readOnly;
   private boolean hasRandomKey;
@@ -59,7 +65,7 @@ public final class HttpCall {
     }
     this.statuses = settings.statuses();
     this.readOnly = SAFE.contains(method);
-    settings.headers().forEach(request::setHeader);
+    settings.headers().forEach(this::header);
   }
 
   /**
@@ -75,12 +81,16 @@ public final class HttpCall {
   /** Sets the request body to the given text, with the given content type. */
   public HttpCall body(String text, String contentType) {
     body = BodyPublishers.ofString(text);
+    content = text;
     return header("Content-Type", contentType);
   }
 
   /** Sets a request header, replacing any earlier value. */
   public HttpCall header(String name, String value) {
-    request.setHeader(name, value);
+    headers.put(name, value);
+    if (settings.login().isEmpty() || !Credentials.areNeededBy(value)) {
+      request.setHeader(name, value);
+    }
     hasRandomKey &= !name.equalsIgnoreCase(IDEMPOTENCY_KEY);
     return this;
   }
@@ -105,6 +115,16 @@ public final class HttpCall {
         ? idempotencyKey(
             UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString())
         : this;
+  }
+
+  /** Returns the path, the query and the body. Public only for the witnesses of workloads. */
+  @API(status = API.Status.INTERNAL)
+  public String payload() {
+    return uri.getPath() + "?" + Objects.toString(uri.getQuery(), "") + " " + content;
+  }
+
+  String path() {
+    return uri.getRawPath();
   }
 
   /** Sets the {@code Idempotency-Key} header to the given key. */
@@ -225,7 +245,7 @@ public final class HttpCall {
   /** Makes one attempt, and follows its redirects if that is enabled. */
   private Attempt attempt(Exchange exchange) throws InterruptedException {
     var target = uri;
-    var attempt = exchange.attempt(request.uri(target), method, body);
+    var attempt = authorized(exchange);
     for (int sentOn = 0; settings.following() && sentOn < MOST_REDIRECTS; sentOn++) {
       var elsewhere = elsewhere(attempt);
       if (elsewhere.isEmpty()) {
@@ -235,6 +255,26 @@ public final class HttpCall {
       attempt = exchange.attempt(request.uri(target), method, body).at(target.getAuthority());
     }
     return attempt;
+  }
+
+  private Attempt authorized(Exchange exchange) throws InterruptedException {
+    if (settings.login().isEmpty()) {
+      return exchange.attempt(request.uri(uri), method, body);
+    }
+    Login.Sender sender =
+        credentials -> {
+          credentials.authorize(request, headers);
+          var attempt = exchange.attempt(request.uri(uri), method, body);
+          attempt.response().ifPresent(credentials::update);
+          return attempt;
+        };
+    var partial = session.partialLogin();
+    if (partial.isEmpty()) {
+      return settings.login().get().send(session, readOnly, sender);
+    }
+    Secrets.rememberText(payload());
+    headers.forEach(Secrets::rememberHeader);
+    return sender.send(partial.get());
   }
 
   private Optional<String> elsewhere(Attempt attempt) {

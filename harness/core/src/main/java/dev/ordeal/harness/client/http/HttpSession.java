@@ -5,6 +5,9 @@ import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Creates the HTTP requests of one process to its node. A path must start with a slash and be
@@ -17,16 +20,19 @@ public final class HttpSession {
   private final KnownRoutes routes;
   private volatile OperationLog log = new OperationLog(null);
 
+  /** What the login has collected, if this session sends the requests of a login. */
+  private final Optional<Credentials> partial;
+
   HttpSession(HttpSettings settings, InetSocketAddress node, KnownRoutes routes) {
+    this(settings, settings.scheme() + "://" + authority(node), routes, Optional.empty());
+  }
+
+  HttpSession(
+      HttpSettings settings, String server, KnownRoutes routes, Optional<Credentials> partial) {
     this.settings = settings;
+    this.server = server;
     this.routes = routes;
-    var host = node.getHostString();
-    this.server =
-        settings.scheme()
-            + "://"
-            + (host.contains(":") ? "[" + host + "]" : host)
-            + ":"
-            + node.getPort();
+    this.partial = partial;
   }
 
   /** Creates a read-only GET request for a path such as {@code /counter?exact=true}. */
@@ -64,6 +70,11 @@ public final class HttpSession {
     return new HttpCall(this, settings, method, uri(path));
   }
 
+  private static String authority(InetSocketAddress node) {
+    var host = node.getHostString();
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + node.getPort();
+  }
+
   private URI uri(String path) {
     if (!path.startsWith("/")) {
       throw new ClientContractException(
@@ -95,5 +106,33 @@ public final class HttpSession {
 
   KnownRoutes routes() {
     return routes;
+  }
+
+  String server() {
+    return server;
+  }
+
+  Duration timeout() {
+    return settings.timeout();
+  }
+
+  /** Returns a session for the requests of a login, which belong to no operation. */
+  HttpSession loggingIn(Credentials fresh) {
+    return new HttpSession(
+        settings.auxiliary(Duration.ZERO), server, new KnownRoutes(), Optional.of(fresh));
+  }
+
+  Optional<Credentials> partialLogin() {
+    return partial;
+  }
+
+  /**
+   * Makes the next request log in again, and returns whether there is a login. Public only for
+   * observers.
+   */
+  @API(status = API.Status.INTERNAL)
+  public boolean discardLogin() {
+    settings.login().ifPresent(login -> login.discard(this));
+    return settings.login().isPresent();
   }
 }

@@ -2,7 +2,9 @@ package dev.ordeal.harness.client.http;
 
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,40 +22,68 @@ record HttpSettings(
     Map<String, String> headers,
     String scheme,
     Optional<HttpClient> client,
-    boolean following) {
+    boolean following,
+    Optional<Login> login) {
 
   static HttpSettings within(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("timeout must be positive, but was " + timeout);
     }
     return new HttpSettings(
-        timeout, Statuses.standard(), Retries.none(), Map.of(), "http", Optional.empty(), false);
+        timeout,
+        Statuses.standard(),
+        Retries.none(),
+        Map.of(),
+        "http",
+        Optional.empty(),
+        false,
+        Optional.empty());
   }
 
   HttpSettings withStatuses(Statuses changed) {
-    return new HttpSettings(timeout, changed, retries, headers, scheme, client, following);
+    return new HttpSettings(timeout, changed, retries, headers, scheme, client, following, login);
   }
 
   HttpSettings withRetries(Retries changed) {
-    return new HttpSettings(timeout, statuses, changed, headers, scheme, client, following);
+    return new HttpSettings(timeout, statuses, changed, headers, scheme, client, following, login);
   }
 
   HttpSettings withHeader(String name, String value) {
     var more = new LinkedHashMap<>(headers);
     more.put(name, value);
-    return new HttpSettings(timeout, statuses, retries, more, scheme, client, following);
+    return new HttpSettings(timeout, statuses, retries, more, scheme, client, following, login);
   }
 
   HttpSettings withScheme(String changed) {
-    return new HttpSettings(timeout, statuses, retries, headers, changed, client, following);
+    return new HttpSettings(timeout, statuses, retries, headers, changed, client, following, login);
   }
 
   HttpSettings withClient(HttpClient changed) {
     return new HttpSettings(
-        timeout, statuses, retries, headers, scheme, Optional.of(changed), following);
+        timeout, statuses, retries, headers, scheme, Optional.of(changed), following, login);
   }
 
   HttpSettings withFollowing() {
-    return new HttpSettings(timeout, statuses, retries, headers, scheme, client, true);
+    return new HttpSettings(timeout, statuses, retries, headers, scheme, client, true, login);
+  }
+
+  HttpSettings withLogin(Login changed) {
+    return new HttpSettings(
+        timeout, statuses, retries, headers, scheme, client, following, Optional.of(changed));
+  }
+
+  /**
+   * Returns the settings of a request that is no operation: without retries and custom statuses.
+   */
+  HttpSettings auxiliary(Duration leastTimeout) {
+    return new HttpSettings(
+        Collections.max(List.of(timeout, leastTimeout)),
+        Statuses.standard(),
+        Retries.none(),
+        headers,
+        scheme,
+        client,
+        following,
+        login);
   }
 }

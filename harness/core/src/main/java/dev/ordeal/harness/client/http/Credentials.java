@@ -1,0 +1,102 @@
+package dev.ordeal.harness.client.http;
+
+import dev.ordeal.results.internal.secrets.Secrets;
+import java.net.http.HttpRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The cookies and the response of one login. Thread-safe. */
+final class Credentials {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{login(?:\\.([^}]+))?}");
+
+  private final Map<String, String> cookies = new LinkedHashMap<>();
+  private @Nullable HttpAnswer response;
+  private String loginPath = "";
+
+  /** Returns whether the value of a header refers to the response of a login. */
+  static boolean areNeededBy(String value) {
+    return PLACEHOLDER.matcher(value).find();
+  }
+
+  /** Completes the login. */
+  synchronized void grant(String path, HttpAnswer granted) {
+    loginPath = path;
+    response = granted;
+    cookies.values().forEach(Secrets::rememberValue);
+    Secrets.rememberText(granted.text());
+  }
+
+  /** Keeps the cookies that a response sets, whatever their path, domain and scheme. */
+  synchronized void update(HttpAnswer latest) {
+    for (String header : latest.headers("Set-Cookie")) {
+      String[] cookie = header.split(";", 2)[0].split("=", 2);
+      // A cleared cookie is kept: the server must reject it, and not serve an anonymous user.
+      if (cookie.length == 2 && !cookie[1].isBlank()) {
+        cookies.put(cookie[0].strip(), cookie[1].strip());
+      }
+    }
+  }
+
+  /** Returns whether a response redirects to the page of the login. */
+  synchronized boolean isRedirectToLogin(HttpAnswer latest) {
+    return latest.status() / 100 == 3
+        && latest
+            .header("Location")
+            .filter(url -> url.replaceAll("^\\w+://[^/]*|[?;#].*", "").equals(loginPath))
+            .isPresent();
+  }
+
+  /** Sets the headers of a request. During the login, those that need its response are left out. */
+  synchronized void authorize(HttpRequest.Builder request, Map<String, String> headers) {
+    var all = new ArrayList<String>();
+    headers.forEach(
+        (name, template) -> {
+          if (response != null || !areNeededBy(template)) {
+            String value =
+                PLACEHOLDER
+                    .matcher(template)
+                    .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1))));
+            request.setHeader(name, value);
+            if (name.equalsIgnoreCase("Cookie")) {
+              all.add(value);
+            }
+          }
+        });
+    cookies.forEach((name, value) -> all.add(name + "=" + value));
+    if (!all.isEmpty()) {
+      request.setHeader("Cookie", String.join("; ", all));
+    }
+  }
+
+  private String value(@Nullable String field) {
+    HttpAnswer granted = Objects.requireNonNull(response);
+    var fixed =
+        field == null
+            ? Optional.ofNullable(granted.value())
+            : Optional.ofNullable(granted.at(field.startsWith("/") ? field : "/" + field))
+                .or(() -> granted.header(field));
+    fixed.ifPresent(value -> Secrets.rememberValue(value.toString()));
+    return fixed
+        .or(() -> Optional.ofNullable(cookies.get(field)))
+        .orElseThrow(
+            () ->
+                new NoSuchElementException(
+                    "its response has no field, header or cookie '%s', but the fields %s and the cookies %s"
+                        .formatted(
+                            field,
+                            granted.value() instanceof Map<?, ?> object
+                                ? object.keySet()
+                                : Set.of(),
+                            cookies.keySet())))
+        .toString()
+        .strip();
+  }
+}
