@@ -2,6 +2,7 @@ package dev.ordeal.workloads;
 
 import dev.ordeal.checkers.actions.ActionCheckers;
 import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.checkers.actions.internal.Flows.Trait;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -139,7 +141,7 @@ public final class Actions implements Workload.Builder {
     }
     var action =
         new ActionKind(
-            Flows.Kind.plain(name), Objects.requireNonNull(connector, "connector"), RATE);
+            Flows.Kind.plain(name), Objects.requireNonNull(connector, "connector"), RATE, true);
     return new Actions(
         List.of(new Kind(action, List.of())), List.of(), Optional.empty(), Optional.empty());
   }
@@ -215,9 +217,9 @@ public final class Actions implements Workload.Builder {
   public Actions generatesId(String field) {
     Client.Connector clients = only("a generated id belongs").action.connector();
     if (clients instanceof HttpAction http) {
-      return withEach(action -> action.generatingId(http.readingId(field)));
+      return withEach(action -> action.through(http.readingId(field)).with(Trait.GENERATES_ID));
     } else if (field.isEmpty()) {
-      return withEach(action -> action.generatingId(clients));
+      return withEach(action -> action.with(Trait.GENERATES_ID));
     }
     throw new IllegalStateException(
         "only an HTTP response has the field "
@@ -230,8 +232,8 @@ public final class Actions implements Workload.Builder {
    * observer returns one row for each entity: the generated id, and a field in which the request
    * put the action's id, such as {@code customer-100001}. That row is also an exactly-once effect.
    *
-   * <p>The row must have the id that the client received. Rows without the id of an action belong
-   * to other writers, and are ignored. The observers of effects may return either id.
+   * <p>The row must have the id that the client received. For rows without the id of an action, see
+   * {@link #otherWriters}. The observers of effects may return either id.
    *
    * @throws IllegalStateException unless this is one action that {@linkplain #generatesId generates
    *     its id}
@@ -255,7 +257,49 @@ public final class Actions implements Workload.Builder {
    * acknowledgement. The action is acknowledged if any attempt was, and failed if all did.
    */
   public Actions idempotent() {
-    return withEach(ActionKind::idempotent);
+    return withEach(action -> action.with(Trait.IDEMPOTENT));
+  }
+
+  /**
+   * Returns a copy of this step that deletes its entity. An acknowledged delete must remove every
+   * effect of the earlier actions for good, except the {@linkplain Effect#permanent permanent}
+   * ones. A failed delete must remove none, and an indeterminate one all or none.
+   *
+   * <p>Clients delete half of the entities. A server may reuse their ids if the flow has {@link
+   * #matchedBy}.
+   *
+   * @throws IllegalStateException if this workload has several kinds of action
+   */
+  public Actions deletes() {
+    only("deletes() belongs");
+    return withEach(action -> action.with(Trait.DELETES));
+  }
+
+  /**
+   * Returns a copy that ignores new rows without the id of an action, in the effects of all flows
+   * so far. By default, such a row is an {@code unexplained-effect} if the run started every node,
+   * and the application writes no such rows without faults.
+   */
+  public Actions otherWriters() {
+    return withEach(action -> action.with(Trait.OTHER_WRITERS));
+  }
+
+  /**
+   * Returns a copy in which each entity's row must eventually have the content that its first
+   * action sent. Only an effect requires that the row exists.
+   *
+   * @param rows returns the id, generated or not, and then one or more columns that no step changes
+   * @param sent returns the content for an action's id: a value, a {@code List} with one for each
+   *     column, or a {@code Map} whose entries a JSON object must contain. Numbers are compared by
+   *     value, and other values as text.
+   * @throws IllegalArgumentException unless this is one flow
+   */
+  public Actions stores(Observer rows, LongFunction<?> sent) {
+    requireOneFlow("a workload with stores(...)");
+    var content =
+        new Guarantees.Content(names().get(0), rows, Objects.requireNonNull(sent, "sent"));
+    String name = rows.name().isBlank() ? "" : rows.name() + "-content";
+    return with(new Invariant(Rule.CONTENT, new Named(name, content), List.of()));
   }
 
   /**
@@ -318,13 +362,14 @@ public final class Actions implements Workload.Builder {
    * cancel)} has the states of book, pay, ship and cancel, in this order.
    *
    * @param entities returns one row for each entity: its id and its state
-   * @param states the state that each action and step leads to, in the order of their declaration
+   * @param states the state that each action and step leads to, in the order of their declaration.
+   *     A step that {@link #deletes} has none.
    * @throws IllegalArgumentException unless this is one flow, and each of its actions has a state
    *     of its own
    */
   public Actions states(Observer entities, String... states) {
     requireOneFlow("a workload with states(...)");
-    var names = names();
+    var names = names().stream().filter(name -> !flows().kind(name).deletes()).toList();
     var values = distinct("states", states);
     if (states.length != names.size()) {
       throw new IllegalArgumentException(
@@ -335,8 +380,13 @@ public final class Actions implements Workload.Builder {
     for (Kind kind : kinds) {
       var reached =
           flows().from(kind.action.name()).stream()
+              .filter(names::contains)
               .map(name -> values.get(names.indexOf(name)))
               .toList();
+      if (reached.isEmpty()) {
+        changed.add(kind);
+        continue;
+      }
       var source = new Named(prefix + "-" + reached.get(0), entities);
       changed.add(
           new Kind(
@@ -490,7 +540,8 @@ public final class Actions implements Workload.Builder {
 
   /**
    * Returns a copy that begins this many actions per second, of each kind that it has so far. The
-   * default is 50. Steps follow the first action of their flow, so they have no rate of their own.
+   * default is 50, or less while responses take over a second or observations are slow. Steps
+   * follow the first action of their flow, so they have no rate of their own.
    *
    * <p>The trial's concurrency limits how many actions are in flight.
    *
@@ -505,7 +556,8 @@ public final class Actions implements Workload.Builder {
   }
 
   /**
-   * Returns a copy that abandons an observation after this time. The default is 5 s.
+   * Returns a copy that abandons an observation after this time. The default is 5 s. One of {@link
+   * HttpJson} gets up to twelve times as long while responses keep arriving.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */
@@ -546,10 +598,11 @@ public final class Actions implements Workload.Builder {
    *
    * <ul>
    *   <li>For the second half: {@code lost-effect}, {@code partial-effect}, {@code stalled-effect},
-   *       {@code excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and
-   *       {@code no-progress}, from which a standby is exempt. {@code stalled-job} also needs two
-   *       periods, and an invariant one and the same item. An action of the final phase gets as
-   *       much time as those of the load, if need be beyond the deadline.
+   *       {@code lost-delete}, {@code wrong-content}, {@code unexplained-effect}, {@code
+   *       excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and {@code
+   *       no-progress}, from which a standby is exempt. {@code stalled-job} also needs two periods,
+   *       and an invariant one and the same item. An action of the final phase gets as much time as
+   *       those of the load, if need be beyond the deadline.
    *   <li>For the stability period, or with a compensation for the second half: {@code
    *       repeated-effect}, {@code aborted-effect}, {@code unrequested-effect}, {@code
    *       surplus-effect} and {@code conflicting-steps}. Two ids for one action are a {@code
@@ -599,18 +652,16 @@ public final class Actions implements Workload.Builder {
    *       invariants, and no action failed or waited during an outage ({@code nothing-to-check}).
    * </ul>
    *
-   * @throws IllegalStateException if there is neither an effect nor an invariant
+   * @throws IllegalStateException if there is neither an effect nor an invariant, if a delete is
+   *     not a last step or has no effect to remove, or if generated ids have other writers but no
+   *     {@link #matchedBy}
    */
   @Override
   public Workload workload() {
-    var guarantees = new Guarantees();
+    var guarantees = new Guarantees(flows());
     kinds.forEach(kind -> kind.effects.forEach(one -> guarantees.add(one, kind.action.name())));
     invariants.forEach(one -> guarantees.add(one.source, one.rule, "", one.parameters));
     var observers = guarantees.observers();
-    if (observers.isEmpty()) {
-      throw new IllegalStateException(
-          "the workload has nothing to check: add eventually(...) or always(...)");
-    }
     var actions = kinds.stream().map(Kind::action).toList();
     var declared = List.copyOf(observers.keySet());
     return new Workload(

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads;
 
+import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.harness.cluster.Node;
 import java.util.Collection;
@@ -153,7 +154,7 @@ public final class Effect {
    */
   public Effect compensatedBy(String name, Observer observer) {
     var all = Stream.concat(compensations.stream(), Stream.of(new Named(name, observer)));
-    return new Effect(rule, source, all.toList());
+    return new Effect(rule, source, all.toList(), parameters);
   }
 
   /**
@@ -163,5 +164,13 @@ public final class Effect {
    */
   public Effect compensatedBy(String name, Observer.Local observer) {
     return compensatedBy(name, (Observer) observer);
+  }
+
+  /**
+   * Returns a copy that must remain after a step {@linkplain Actions#deletes deletes} the entity,
+   * as an event or a mail does.
+   */
+  public Effect permanent() {
+    return new Effect(rule, source, compensations, Declaration.PERMANENT);
   }
 }

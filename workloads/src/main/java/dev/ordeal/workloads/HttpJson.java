@@ -1,23 +1,21 @@
 package dev.ordeal.workloads;
 
-import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.json.PlainJson;
-import dev.ordeal.workloads.internal.DirectAddresses;
+import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.workloads.internal.JsonFields;
-import dev.ordeal.workloads.internal.Pagination;
+import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.http.Endpoint;
+import dev.ordeal.workloads.internal.http.ListSource;
+import dev.ordeal.workloads.internal.http.PageQuery;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,45 +29,42 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A field is a name, or a JSON Pointer such as {@code /order/id}. A pointer continues into text
- * that contains JSON, such as a recorded request body. The response must contain all items, because
- * further pages are not read.
+ * that contains JSON, such as a recorded request body. A pointer ignores the case of a name if it
+ * finds no exact match.
  *
- * <p>An observation fails if a {@code Link} header or a common field, such as {@code last} or
- * {@code next}, announces another page. A pointer ignores the case of a name if it finds no exact
- * match.
+ * <p>An observer follows a {@code Link} header, or a URL in a common field such as {@code next}.
+ * For other lists, declare their {@link #pages}. An observation fails if the response announces
+ * items that were not read, if pages keep shifting, or if the list stays at a round size while
+ * actions are missing from it.
  */
 public final class HttpJson {
-  /** Frees the connection of an observation that was abandoned. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-  /** Java 17 cannot close a client, so all observers share one. */
-  private static final class Shared {
-    static final HttpClient CLIENT =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .build();
-  }
-
-  private record Endpoint(
-      DirectAddresses url, Map<String, String> headers, Optional<HttpClient> client) {}
-
-  private final Endpoint endpoint;
-  private final String array;
+  private final ListSource source;
   private final boolean isReversed;
   private final JsonFields selection;
 
-  private HttpJson(Endpoint endpoint, String array, boolean isReversed, JsonFields selection) {
-    this.endpoint = endpoint;
-    this.array = array;
+  private HttpJson(ListSource source, boolean isReversed, JsonFields selection) {
+    this.source = source;
     this.isReversed = isReversed;
     this.selection = selection;
+  }
+
+  private HttpJson with(Endpoint endpoint, String array, Optional<PageQuery> pages) {
+    return new HttpJson(
+        new ListSource(source.url(), endpoint, array, pages), isReversed, selection);
+  }
+
+  private HttpJson with(Endpoint endpoint) {
+    return with(endpoint, source.array(), source.pages());
   }
 
   /**
    * Returns a source of observers for a URL. The placeholders {@code ${pay.address}}, {@code
    * ${pay.host}} and {@code ${pay.port}} give the {@linkplain Node#direct direct address} of the
    * service or node {@code pay}.
+   *
+   * <p>With {@code ${id}}, each observation requests the URL for every entity of the run. A
+   * response is an item, an array of items, or the status 404 or 410. Such an observer cannot see
+   * an entity whose id neither a client nor another observer knows.
    *
    * @throws IllegalArgumentException if the URL is not one of HTTP, or a placeholder is malformed
    */
@@ -79,10 +74,7 @@ public final class HttpJson {
           "url must begin with http:// or https://, as in http://${pay.address}/charges");
     }
     return new HttpJson(
-        new Endpoint(new DirectAddresses(url), Map.of(), Optional.empty()),
-        "",
-        false,
-        JsonFields.ALL);
+        new ListSource(url, Endpoint.PLAIN, "", Optional.empty()), false, JsonFields.ALL);
   }
 
   /**
@@ -92,38 +84,68 @@ public final class HttpJson {
    */
   public HttpJson header(String name, String value) {
     HttpRequest.newBuilder().header(name, value);
-    var headers = new LinkedHashMap<>(endpoint.headers);
+    Secrets.rememberHeader(name, value);
+    Endpoint endpoint = source.endpoint();
+    var headers = new LinkedHashMap<>(endpoint.headers());
     headers.put(name, value);
-    return new HttpJson(
-        new Endpoint(endpoint.url, headers, endpoint.client), array, isReversed, selection);
+    return with(new Endpoint(endpoint.http(), headers, endpoint.client()));
   }
 
   /**
    * Returns a copy that sends its requests through a client, for example to trust a certificate.
    */
   public HttpJson through(HttpClient client) {
-    return new HttpJson(
-        new Endpoint(endpoint.url, endpoint.headers, Optional.of(client)),
-        array,
-        isReversed,
-        selection);
+    return with(
+        new Endpoint(source.endpoint().http(), source.endpoint().headers(), Optional.of(client)));
   }
 
-  /** Returns a copy that reads the array in a field. By default, the whole body is the array. */
+  /** Returns a copy that uses the headers, the login and the client of an {@code Http}. */
+  public HttpJson through(Http http) {
+    return with(
+        new Endpoint(
+            Objects.requireNonNull(http, "http"),
+            source.endpoint().headers(),
+            source.endpoint().client()));
+  }
+
+  /**
+   * Returns a copy that requests further pages with these query parameters, such as {@code
+   * skip=${offset}}.
+   *
+   * <ul>
+   *   <li>{@code ${offset}} is the number of items so far.
+   *   <li>{@code ${page}} is the number of the next page, whether the server counts from 0 or from
+   *       1.
+   *   <li>{@code ${last.id}} is the field {@code id} of the last item so far.
+   *   <li>Any other name is a cursor: a field or a header of the previous response.
+   * </ul>
+   *
+   * <p>The list ends with a response without a cursor, or else with an empty page.
+   *
+   * @throws IllegalArgumentException if the query has no placeholder, or the URL has {@code ${id}}
+   */
+  public HttpJson pages(String query) {
+    return with(source.endpoint(), source.array(), Optional.of(new PageQuery(query)));
+  }
+
+  /**
+   * Returns a copy that reads the array in a field. By default, the whole body is the array. A
+   * server may omit an empty array.
+   */
   public HttpJson items(String field) {
-    return new HttpJson(endpoint, Objects.requireNonNull(field, "field"), isReversed, selection);
+    return with(source.endpoint(), Objects.requireNonNull(field, "field"), source.pages());
   }
 
   /**
    * Returns a copy that reads the array backwards, for a server that lists the newest item first.
    */
   public HttpJson newestFirst() {
-    return new HttpJson(endpoint, array, true, selection);
+    return new HttpJson(source, true, selection);
   }
 
   /** Returns a copy that keeps only the items in which a field has a value. */
   public HttpJson where(String field, Object value) {
-    return new HttpJson(endpoint, array, isReversed, selection.where(field, value));
+    return new HttpJson(source, isReversed, selection.where(field, value));
   }
 
   /**
@@ -131,7 +153,7 @@ public final class HttpJson {
    * does with an idempotency key. Items without that field are kept, but some item must have it.
    */
   public HttpJson distinctBy(String field) {
-    return new HttpJson(endpoint, array, isReversed, selection.distinctBy(field));
+    return new HttpJson(source, isReversed, selection.distinctBy(field));
   }
 
   /**
@@ -147,9 +169,9 @@ public final class HttpJson {
       throw new IllegalArgumentException("fields must name at least one field, such as \"id\"");
     }
     String name =
-        endpoint
-            .url
-            .template()
+        source
+            .url()
+            .replaceAll("/[^/?]*\\$\\{id}[^/?]*", "")
             .replaceFirst("/*([?#].*)?$", "")
             .replaceFirst("^\\w+://[^/]*(.*/)?", "");
     return Observer.named(name, node -> read(node, columns));
@@ -157,50 +179,18 @@ public final class HttpJson {
 
   private Collection<?> read(Node node, List<String> columns)
       throws IOException, InterruptedException {
-    var uri = URI.create(endpoint.url.filled(node));
-    var request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).header("Accept", "application/json");
-    endpoint.headers.forEach(request::setHeader);
-    String call =
-        "GET %s://%s%s%s"
-            .formatted(
-                uri.getScheme(),
-                uri.getHost(),
-                uri.getPort() < 0 ? "" : ":" + uri.getPort(),
-                uri.getRawPath());
-    HttpResponse<String> response;
-    try {
-      response =
-          endpoint
-              .client
-              .orElseGet(() -> Shared.CLIENT)
-              .send(request.build(), HttpResponse.BodyHandlers.ofString());
-    } catch (IOException failure) {
-      throw new IOException(call + " got no response: " + failure, failure);
-    }
-    if (response.statusCode() / 100 != 2) {
-      throw new IOException(
-          "%s returned the status %d: %s"
-              .formatted(call, response.statusCode(), excerpt(response)));
-    }
-    Object body = PlainJson.read(response.body()).map(PlainJson.Read::value).orElse(null);
-    if (!(JsonFields.value(body, array) instanceof List<?> items)) {
-      throw new IOException(
-          "%s returned no JSON array%s, but %s. Name the array's field with items(...)"
-              .formatted(call, array.isEmpty() ? "" : " in '" + array + "'", excerpt(response)));
-    }
-    var ordered = new ArrayList<@Nullable Object>(items);
-    if (isReversed) {
-      Collections.reverse(ordered);
-    }
-    var rows = selection.rows(ordered, columns);
-    rows.partial(
-        Pagination.sign(response.headers(), body)
-            .map(sign -> call + " returned only one page (" + sign + "). Raise the page size"));
+    RowList rows =
+        source.read(
+            node,
+            columns.get(0),
+            items -> {
+              var ordered = new ArrayList<@Nullable Object>(items);
+              if (isReversed) {
+                Collections.reverse(ordered);
+              }
+              return selection.rows(ordered, columns);
+            });
     // An effect that must show duplicates rejects a set.
     return selection.hidesDuplicatesOf(columns) ? rows.distinct() : rows;
-  }
-
-  private static String excerpt(HttpResponse<String> response) {
-    return ObservedIds.excerpt(List.of(response.body()));
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests when flows, logs and views prove nothing. The differential tests cover the violations. */
 class FlowCheckTest {
-  private static final Flows.Kind BOOK = new Flows.Kind("book", "", false, true);
+  private static final Flows.Kind BOOK = Flows.Kind.plain("book").with(Flows.Trait.GENERATES_ID);
   private static final Declaration ROWS = new Declaration("rows", Rule.EXACTLY_ONCE, "book");
 
   private static Script booked(Flows.Kind... kinds) {
@@ -34,8 +34,7 @@ class FlowCheckTest {
   @Test
   void an_idempotent_action_must_have_reached_the_server_twice() {
     var script =
-        booked(new Flows.Kind("book", "", true, true))
-            .observer(ROWS, List.of(), round -> List.of(1));
+        booked(BOOK.with(Flows.Trait.IDEMPOTENT)).observer(ROWS, List.of(), round -> List.of(1));
     assertThat(part(script, "flows").reason()).contains("no acknowledged book was repeated");
 
     script.attempt(300, Op.invoke("book", 501), OK, 1);
@@ -54,7 +53,7 @@ class FlowCheckTest {
   }
 
   private static List<String> notes(boolean isIdempotent, Op.Type outcome) {
-    return booked(new Flows.Kind("book", "", isIdempotent, true))
+    return booked(isIdempotent ? BOOK.with(Flows.Trait.IDEMPOTENT) : BOOK)
         .attempt(300, Op.invoke("book", 502), outcome, null)
         .observer(ROWS, List.of(), round -> List.of(1))
         .verdict()
@@ -67,8 +66,8 @@ class FlowCheckTest {
     var script =
         booked(
                 BOOK,
-                new Flows.Kind("pay", "book", false, false),
-                new Flows.Kind("cancel", "book", false, false))
+                Flows.Kind.plain("pay").following("book"),
+                Flows.Kind.plain("cancel").following("book"))
             .attempt(300, Op.invoke("pay", 1), OK, 1)
             .observer(ROWS, List.of(), round -> List.of(1));
     assertThat(part(script, "flows").reason()).contains("pay/cancel never competed");
@@ -171,7 +170,7 @@ class FlowCheckTest {
 
   /** Returns a run with the bookings 1 to 3, of which the last two are cancelled. */
   private static Script twoCancelled() {
-    return booked(BOOK, new Flows.Kind("cancel", "book", false, false))
+    return booked(BOOK, Flows.Kind.plain("cancel").following("book"))
         .attempt(300, Op.invoke("book", 502), OK, 2)
         .attempt(400, Op.invoke("book", 503), OK, 3)
         .attempt(500, Op.invoke("cancel", 2), OK, 2)
@@ -289,12 +288,12 @@ class FlowCheckTest {
   @Test
   void a_malformed_history_is_named() {
     var stray =
-        booked(BOOK, new Flows.Kind("pay", "book", false, false))
+        booked(BOOK, Flows.Kind.plain("pay").following("book"))
             .attempt(300, Op.invoke("pay", 9), OK, 9);
     assertThat(stray.observer(ROWS, List.of(), round -> List.of(1)).verdict().reason())
         .contains("must be the id of an entity");
 
-    var cyclic = booked(new Flows.Kind("book", "book", false, false));
+    var cyclic = booked(Flows.Kind.plain("book").following("book"));
     assertThat(cyclic.observer(ROWS, List.of(), round -> List.of(1)).verdict().reason())
         .contains("flows must list each action once");
   }

@@ -172,8 +172,12 @@ final class RandomFlow {
         KINDS.stream()
             .map(
                 kind ->
-                    new Flows.Kind(
-                        kind, AFTER.get(kind), true, kind.equals("book") && ids != Ids.CHOSEN));
+                    Flows.Kind.plain(kind).following(AFTER.get(kind)).with(Flows.Trait.IDEMPOTENT))
+            .map(
+                kind ->
+                    kind.isRoot() && ids != Ids.CHOSEN
+                        ? kind.with(Flows.Trait.GENERATES_ID)
+                        : kind);
     var flows = new Flows(kinds.toList());
     var script = new Script().declaring(flows);
     int millis = 200;

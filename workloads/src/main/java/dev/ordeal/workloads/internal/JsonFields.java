@@ -2,13 +2,14 @@ package dev.ordeal.workloads.internal;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.harness.internal.json.PlainJson;
-import java.util.Collections;
+import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ public final class JsonFields {
   /**
    * Returns one row for each selected item: a scalar for one field, and otherwise a list.
    *
-   * @throws IllegalStateException if an item lacks the first field, or all items lack another
+   * @throws IllegalStateException if all items lack a field
    */
   public RowList rows(List<?> items, List<String> fields) {
     List<?> matching = items.stream().map(JsonFields::parsed).toList();
@@ -69,7 +70,7 @@ public final class JsonFields {
     fields.forEach(field -> requireInAny(selected, field));
     var rows = new RowList(fields.size());
     for (Object item : selected) {
-      requireInAny(Collections.singletonList(item), fields.get(0));
+
       rows.addRow(fields.stream().<@Nullable Object>map(field -> value(item, field)).toList());
     }
     return rows;
@@ -89,8 +90,17 @@ public final class JsonFields {
     return key.map(field -> value(item, field)).map(keys::add).orElse(true);
   }
 
+  /**
+   * Seed data may lack a field. So may damaged data, once an item has shown that the name is right.
+   */
   private static void requireInAny(List<?> items, String field) {
-    if (!items.isEmpty() && items.stream().allMatch(item -> value(item, field) == null)) {
+    var context = ObserverContext.current();
+    var wasSeen = context.remembered(field, AtomicBoolean.class, AtomicBoolean::new);
+    int seeded =
+        context.remembered(field, Integer.class, () -> context.mustShowRows() ? items.size() : 0);
+    if (items.stream().anyMatch(item -> value(item, field) != null)) {
+      wasSeen.set(true);
+    } else if (items.size() > seeded && !wasSeen.get()) {
       throw new IllegalStateException(
           "there is no field '%s' in %s"
               .formatted(field, ObservedIds.excerpt(items.subList(0, 1))));

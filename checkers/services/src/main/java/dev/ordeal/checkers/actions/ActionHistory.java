@@ -186,7 +186,17 @@ final class ActionHistory {
 
   /** Returns the acknowledged actions that must or may have an effect. */
   List<Action> acknowledged(Observed effect) {
-    return acknowledged(effect.declared().subject());
+    return undeleted(effect.declared().subject(), effect);
+  }
+
+  /**
+   * Returns the acknowledged actions of a kind, except those whose entity a delete may have removed
+   * from an effect.
+   */
+  List<Action> undeleted(String kind, Observed effect) {
+    return acknowledged(kind).stream()
+        .filter(one -> entities.deletion(effect.declared(), one.id()).isEmpty())
+        .toList();
   }
 
   List<Action> acknowledged(String kind) {

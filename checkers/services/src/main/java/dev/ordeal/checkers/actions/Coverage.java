@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.actions.internal.Action;
+import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
@@ -56,6 +57,12 @@ final class Coverage {
     }
     var old = new HashSet<Object>();
     run.baseline(observer).forEach(result -> old.addAll(keys(result)));
+    for (Entity entity : run.entities().all()) {
+      if (run.flows().deletion(entity).isPresent()) {
+        old.add(entity.id());
+        old.addAll(entity.generated());
+      }
+    }
     var seen = new HashSet<Object>();
     for (Op result : observer.results()) {
       Budget.spend(1);

@@ -74,7 +74,10 @@ final class Delivery {
   }
 
   private long backlog(Op result) {
-    return -observer.counts(result).keySet().stream().filter(this::mayBeAhead).count();
+    return observer.counts(result).keySet().stream()
+        .filter(this::mayBeAhead)
+        .mapToLong(id -> run.entities().isDeleted(observer.declared(), id) ? 1 : -1)
+        .sum();
   }
 
   /** Returns whether an entity may be of the load, or queued before the first missing action. */

@@ -102,8 +102,15 @@ final class EffectCheck {
             count(flow, anonymous.toList(), ofFlow, end);
           }
         });
+    var unexplained = new UnexplainedCheck(run, end, findings, doubts);
+    var notes = new ArrayList<String>();
+    for (Declaration observer : usable) {
+      if (!unexplained.check(run.observer(observer))) {
+        trust.note(observer).ifPresent(notes::add);
+      }
+    }
     Verdict verdict = doubts.verdict(findings).withEvidence(Evidence.missing(untested));
-    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), trust.notes()));
+    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
   }
 
   /**
@@ -312,7 +319,7 @@ final class EffectCheck {
       return refilling.contains(observer);
     }
     return switch (violation.kind()) {
-      case LOST, PARTIAL, CONFLICT -> !catchingUp.isEmpty();
+      case LOST, PARTIAL, CONFLICT, UNDELETED -> !catchingUp.isEmpty();
       case REPEATED, ABORTED, UNREQUESTED ->
           !Collections.disjoint(catchingUp, violation.effect().compensations());
       case EXCESS_COMPENSATION -> catchingUp.contains(observer);

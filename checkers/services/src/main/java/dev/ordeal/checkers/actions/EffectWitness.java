@@ -66,13 +66,16 @@ record EffectWitness(
       case EXCESS_COMPENSATION -> "excess-compensation";
       case UNREQUESTED -> "unrequested-effect";
       case CONFLICT -> "conflicting-steps";
+      case UNDELETED -> isDeleted() ? "lost-delete" : "partial-effect";
     };
   }
 
   /** Returns the entity's state, if it has exactly one and that is the violation. */
   private Optional<String> wrongState() {
     Declaration observer = violation.effect().observer();
-    if (observer.rule() != Rule.STATE || violation.kind() == Kind.REPEATED) {
+    if (observer.rule() != Rule.STATE
+        || violation.kind() == Kind.REPEATED
+        || violation.kind() == Kind.UNDELETED) {
       return Optional.empty();
     }
     var states =
@@ -83,19 +86,30 @@ record EffectWitness(
     return states.size() == 1 ? Optional.of(states.get(0)) : Optional.empty();
   }
 
+  private boolean isDeleted() {
+    return run.entities().isDeleted(violation.effect().observer(), entity.id());
+  }
+
+  /** Returns the name of the action whose outcome the effect contradicts. */
+  private String subject() {
+    return violation.kind() == Kind.UNDELETED
+        ? run.flows().deletion(entity).orElseThrow().kind()
+        : violation.action();
+  }
+
   private boolean isOfEntity(Object id) {
     return id.equals(entity.id()) || entity.generated().contains(id);
   }
 
   /** Returns the action, its outcome and its counts. */
   String summary() {
-    return "%s, and its counts are %s".formatted(outcome(violation.action()), places());
+    return "%s, and its counts are %s".formatted(outcome(subject()), places());
   }
 
   Anomaly anomaly() {
     Op breaks = run.observer(violation.effect().observer()).last();
     String ran =
-        Optional.ofNullable(entity.actions().get(violation.action()))
+        Optional.ofNullable(entity.actions().get(subject()))
             .map(
                 one ->
                     " It ran "
@@ -105,7 +119,7 @@ record EffectWitness(
     String because =
         "%s, but %s.%s Its counts at %s: %s%s%s"
             .formatted(
-                outcome(violation.action()),
+                outcome(subject()),
                 problem(),
                 ran,
                 Notation.moment(breaks.time()),
@@ -128,6 +142,8 @@ record EffectWitness(
               case PARTIAL -> "took effect only in part, and is missing from " + name;
               case REPEATED -> "is in " + name + " more than once";
               case ABORTED, UNREQUESTED -> "is in " + name;
+              case UNDELETED ->
+                  (isDeleted() ? "" : "took effect only in part: ") + "the entity is in " + name;
               case EXCESS_COMPENSATION -> "was compensated more often than it is in " + name;
               case CONFLICT -> "is in " + name + " although a competing step took effect";
             });
@@ -137,7 +153,7 @@ record EffectWitness(
   private String others() {
     String text =
         entity.actions().keySet().stream()
-            .filter(kind -> !kind.equals(violation.action()))
+            .filter(kind -> !kind.equals(subject()))
             .map(this::outcome)
             .collect(Collectors.joining(", "));
     return text.isEmpty() ? "" : ". On the same entity, " + text;

@@ -18,6 +18,7 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
@@ -75,15 +76,17 @@ final class FlowCheck {
 
   private void uniqueIds(List<Action> actions) {
     var owners = new HashMap<Object, Action>();
-    for (Action action : actions) {
+    for (Action action :
+        actions.stream().sorted(Comparator.comparingInt(one -> one.last().index())).toList()) {
       var ids = action.generatedIds();
       if (ids.size() > 1) {
         String problem = "was repeated, and got different ids: " + Notation.value(ids);
         report("repeated-effect", action.title() + " " + problem, action, action);
       }
       for (Object id : ids) {
-        Action earlier = owners.putIfAbsent(id, action);
-        if (earlier != null) {
+        Action earlier = owners.put(id, action);
+        if (earlier != null
+            && run.entities().entity(earlier.id()).flatMap(run.flows()::deletion).isEmpty()) {
           String problem =
               "%s and %s both got the id %s"
                   .formatted(earlier.title(), action.title(), Notation.value(id));

@@ -3,7 +3,9 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.actions.internal.Views;
 import dev.ordeal.checkers.internal.Findings;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,7 @@ final class InvariantCheck {
         run.polled()
             .filter(end -> !observer.after(end.heal()).isEmpty())
             .filter(end -> observer.declared().rule() != Rule.AGREEMENT || areComparable(observer))
+            .filter(end -> observer.declared().rule() != Rule.CONTENT || hasMatched(observer))
             .ifPresent(end -> eventually(observer, end));
       }
     }
@@ -78,6 +82,52 @@ final class InvariantCheck {
     return false;
   }
 
+  /**
+   * Content that never was as expected proves nothing: the application may store it in another
+   * format.
+   */
+  private boolean hasMatched(Observed content) {
+    if (content.results().stream()
+        .anyMatch(one -> ObservedIds.items(one.value()).size() > content.offences(one).size())) {
+      return true;
+    }
+    String name = content.declared().name();
+    var wrong = content.offences(content.last());
+    doubts.add(
+        Gap.Cause.OBSERVER_MISMATCH,
+        name,
+        wrong.isEmpty()
+            ? "the observer %s never returned the row of any action. Make it return the id, and then the content"
+                .formatted(name)
+            : "no row of %s ever had the expected content: %s. Check the columns and their formats"
+                .formatted(name, difference(wrong.get(0))));
+    return false;
+  }
+
+  private String difference(@Nullable Object row) {
+    Object id = ObservedIds.normalized(ObservedRows.cell(row, 0));
+    Action action = run.action(id);
+    String stored = Notation.value(ObservedRows.cell(row, 1));
+    return action == null
+        ? "the row %s has %s, which no request sent".formatted(Notation.value(id), stored)
+        : "%s sent %s, but its row has %s. It ran %s"
+            .formatted(
+                action.title(),
+                Notation.value(ObservedRows.cell(row, 2)),
+                stored,
+                run.faults().during(action.invocation().time(), action.last().time()));
+  }
+
+  private void report(
+      String anomaly, Observed observer, String because, List<Op> reads, @Nullable Object item) {
+    Op last = reads.get(reads.size() - 1);
+    var contenders = Contenders.of(run, last, item);
+    var witness = ActionHistory.witness(Stream.concat(contenders.ops(), reads.stream()));
+    findings.add(
+        observer.declared().name(),
+        new Anomaly(anomaly, because + contenders.text(), witness, List.of(), last));
+  }
+
   private static Set<List<String>> shared(Op views) {
     var rows = Views.rows(views, 0).keySet();
     rows.retainAll(Views.rows(views, 1).keySet());
@@ -111,7 +161,7 @@ final class InvariantCheck {
                 Notation.moment(offending.time()),
                 items,
                 run.faults().during(first == 0 ? 0 : witness.get(0).time(), offending.time()));
-    findings.add(name, new Anomaly("invariant-violation", because, witness));
+    report("invariant-violation", observer, because, witness, observer.offences(offending).get(0));
   }
 
   private void eventually(Observed observer, FinalWindow end) {
@@ -152,6 +202,18 @@ final class InvariantCheck {
               .formatted(name, all));
       return;
     }
+    if (observer.declared().rule() == Rule.CONTENT) {
+      String text =
+          "in %s, %s. Rows with wrong content: %d"
+              .formatted(name, difference(left.get(0)), left.size());
+      report(
+          "wrong-content",
+          observer,
+          text,
+          List.of(observer.last()),
+          ObservedRows.cell(left.get(0), 0));
+      return;
+    }
     String problem =
         isOfViews
             ? "the views %s must agree after the final heal, but differed"
@@ -163,8 +225,11 @@ final class InvariantCheck {
                 Notation.moment(window.get(0).time()),
                 ObservedIds.excerpt(left));
     var witness = List.of(run.history().get(end.heal()), window.get(0), observer.last());
-    findings.add(
-        name,
-        new Anomaly(isOfViews ? "divergent-views" : "invariant-not-restored", because, witness));
+    report(
+        isOfViews ? "divergent-views" : "invariant-not-restored",
+        observer,
+        because,
+        witness,
+        left.get(0));
   }
 }

@@ -10,9 +10,10 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ final class ObserverTrust {
   private final Doubts doubts;
   private final List<Declaration> all;
   private final Set<Declaration> untrusted = new HashSet<>();
-  private final List<String> notes = new ArrayList<>();
+  private final Map<Declaration, String> notes = new HashMap<>();
 
   ObserverTrust(ActionHistory run, FinalWindow end, Doubts doubts) {
     this.run = run;
@@ -39,8 +40,9 @@ final class ObserverTrust {
     all.forEach(one -> examine(run.observer(one), end));
   }
 
-  List<String> notes() {
-    return notes;
+  /** Returns a note on the foreign ids of an observer, if it has any. */
+  Optional<String> note(Declaration observer) {
+    return Optional.ofNullable(notes.get(observer));
   }
 
   /** Returns the observers whose counts are known. */
@@ -75,6 +77,7 @@ final class ObserverTrust {
     }
     var omission = new Coverage(run, observer).omission();
     var removal = removingStep(observer);
+    var deletes = new DeleteTrust(run, observer).problem();
     var last = observer.counts(observer.last()).keySet();
     var unknown =
         last.stream()
@@ -119,11 +122,13 @@ final class ObserverTrust {
           ("the state %s occurs, but after no acknowledged %s. List the states in the order of"
                   + " their actions. If they are, check what sets that state")
               .formatted(declared.parameters().get(0), declared.subject()));
+    } else if (deletes.isPresent()) {
+      mismatch(declared, deletes.get());
     } else if (removal.isPresent()) {
       mismatch(
           declared,
           ("the observer %s lacks every entity after the step %s, which may remove the effect."
-                  + " Make it return such entities too, or check them with an invariant")
+                  + " If it does, declare that the step deletes()")
               .formatted(name, removal.get()));
     } else if (run.lastPassedCheck() > 0
         && OptionalEffects.hasStopped(declared, run.acknowledged(observer), last, end.heal())) {
@@ -141,7 +146,8 @@ final class ObserverTrust {
         untrusted.add(declared);
       }
     } else if (!foreign.isEmpty()) {
-      notes.add(
+      notes.put(
+          declared,
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
               .formatted(name, ObservedIds.excerpt(foreign)));
     }
@@ -260,7 +266,7 @@ final class ObserverTrust {
             && !lacksAll(observer, run.acknowledged(observer));
     return run.flows().from(declared.subject()).stream()
         .skip(1)
-        .filter(step -> isKept && lacksAll(observer, run.acknowledged(step)))
+        .filter(step -> isKept && lacksAll(observer, run.undeleted(step, observer)))
         .findFirst();
   }
 

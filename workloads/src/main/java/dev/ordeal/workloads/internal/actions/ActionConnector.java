@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
@@ -15,6 +17,7 @@ import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -25,20 +28,47 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Opens clients that perform both actions and observations. The client of an action is opened on
  * first use, so that observers also work while a node is down.
  */
-public record ActionConnector(
-    List<ActionKind> kinds, Map<Declaration, Source> observers, Duration timeout)
-    implements RunConnector {
+public final class ActionConnector implements RunConnector {
+  /**
+   * An observation of several requests may take this many timeouts, while responses keep arriving.
+   */
+  private static final int MOST_TIMEOUTS = 12;
 
   /** The function behind an observer. */
   @FunctionalInterface
   public interface Source {
     /** Returns ids or offending items. */
     Collection<?> read(Node node) throws Exception;
+  }
+
+  private final List<ActionKind> kinds;
+  private final Map<Declaration, Source> observers;
+  private final Duration timeout;
+  private final IssuedIds issued;
+  private final Map<Declaration, ObserverContext> contexts = new HashMap<>();
+
+  /** Creates a connector, given the timeout of an observation. */
+  public ActionConnector(
+      List<ActionKind> kinds, Map<Declaration, Source> observers, Duration timeout) {
+    this.kinds = kinds;
+    this.observers = observers;
+    this.timeout = timeout;
+    Flows flows = ActionKind.flows(kinds);
+    issued = new IssuedIds(flows);
+    observers.forEach(
+        (one, source) -> {
+          String flow =
+              source instanceof Contents contents
+                  ? contents.flow()
+                  : flows.flow(one, observers.keySet());
+          contexts.put(one, new ObserverContext(one, flow, issued));
+        });
   }
 
   @Override
@@ -48,7 +78,7 @@ public record ActionConnector(
             .map(
                 kind ->
                     kind.connector() instanceof RunConnector shared
-                        ? new ActionKind(kind.role(), shared.forRun(), kind.rate())
+                        ? kind.through(shared.forRun())
                         : kind);
     return new ActionConnector(fresh.toList(), observers, timeout);
   }
@@ -66,11 +96,11 @@ public record ActionConnector(
   /** Runs an observer on a thread of its own, which is abandoned if it hangs. */
   private Op observe(Op op, Node node) throws InterruptedException {
     Declaration declared = Declaration.in(op).orElseThrow();
-    Source source = Objects.requireNonNull(observers.get(declared));
-    var task = new FutureTask<>(() -> op.ok(ObserverResults.plain(source.read(node), declared)));
+    ObserverContext context = Objects.requireNonNull(contexts.get(declared));
+    var task = new FutureTask<>(() -> op.ok(context.run(() -> read(declared, node))));
     Daemons.start("ordeal-observer", task);
     try {
-      return RunClock.get(task, timeout.toNanos());
+      return await(task, context);
     } catch (TimeoutException late) {
       return op.fail(
           FailureCause.NO_RESPONSE,
@@ -79,6 +109,37 @@ public record ActionConnector(
       return op.fail(FailureCause.ERROR, text(Objects.requireNonNull(failure.getCause())));
     } finally {
       task.cancel(true);
+    }
+  }
+
+  private List<?> read(Declaration declared, Node node) throws Exception {
+    var rows =
+        ObserverResults.plain(Objects.requireNonNull(observers.get(declared)).read(node), declared);
+    if (declared.rule() == Rule.ALWAYS || declared.rule() == Rule.EVENTUALLY) {
+      var payloads =
+          kinds.stream()
+              .flatMap(
+                  kind ->
+                      kind.connector() instanceof HttpAction http
+                          ? Stream.of(http.payloads())
+                          : Stream.empty());
+      return Payloads.traced(rows, payloads.toList());
+    }
+    issued.observed(declared, rows);
+    return rows;
+  }
+
+  private Op await(FutureTask<Op> task, ObserverContext context)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    for (int round = 1; ; round++) {
+      long before = context.responses();
+      try {
+        return RunClock.get(task, timeout.toNanos());
+      } catch (TimeoutException late) {
+        if (round == MOST_TIMEOUTS || context.responses() == before) {
+          throw late;
+        }
+      }
     }
   }
 
@@ -100,11 +161,24 @@ public record ActionConnector(
 
     @Override
     public Op invoke(Op op) throws Exception {
-      return client(op.f()).invoke(op);
+      var end = issued.begin(op);
+      try {
+        Op result = client(op.f()).invoke(op);
+        end.accept(result, null);
+        return result;
+      } catch (Exception thrown) {
+        end.accept(null, thrown);
+        throw thrown;
+      }
     }
 
     @Override
     public CompletionStage<Op> begin(Op op) {
+      var end = issued.begin(op);
+      return start(op).whenComplete(end);
+    }
+
+    private CompletionStage<Op> start(Op op) {
       try {
         Client client = client(op.f());
         return client instanceof AsyncClient async

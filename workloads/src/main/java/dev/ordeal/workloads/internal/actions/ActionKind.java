@@ -9,8 +9,10 @@ import java.util.List;
  *
  * @param role its place in its flow
  * @param rate how many actions begin per second, unless it is a step
+ * @param isAdaptive whether the rate is only the maximum of a {@link Pace}
  */
-public record ActionKind(Flows.Kind role, Client.Connector connector, double rate) {
+public record ActionKind(
+    Flows.Kind role, Client.Connector connector, double rate, boolean isAdaptive) {
   /** Returns the flows that some kinds form. */
   public static Flows flows(List<ActionKind> kinds) {
     return Flows.of(kinds.stream().map(ActionKind::role).toList());
@@ -21,26 +23,23 @@ public record ActionKind(Flows.Kind role, Client.Connector connector, double rat
     return role.name();
   }
 
-  /** Returns a copy with another rate. */
+  /** Returns a copy with a fixed rate. */
   public ActionKind at(double perSecond) {
-    return new ActionKind(role, connector, perSecond);
+    return new ActionKind(role, connector, perSecond, false);
+  }
+
+  /** Returns a copy with other clients. */
+  public ActionKind through(Client.Connector clients) {
+    return new ActionKind(role, clients, rate, isAdaptive);
   }
 
   /** Returns a copy that is a step after another kind. */
   public ActionKind after(String kind) {
-    return new ActionKind(
-        new Flows.Kind(name(), kind, role.isIdempotent(), role.generatesId()), connector, rate);
+    return new ActionKind(role.following(kind), connector, rate, isAdaptive);
   }
 
-  /** Returns a copy that clients may repeat. */
-  public ActionKind idempotent() {
-    return new ActionKind(
-        new Flows.Kind(name(), role.after(), true, role.generatesId()), connector, rate);
-  }
-
-  /** Returns a copy whose clients return a generated id. */
-  public ActionKind generatingId(Client.Connector clients) {
-    return new ActionKind(
-        new Flows.Kind(name(), role.after(), role.isIdempotent(), true), clients, rate);
+  /** Returns a copy with a further trait. */
+  public ActionKind with(Flows.Trait trait) {
+    return new ActionKind(role.with(trait), connector, rate, isAdaptive);
   }
 }

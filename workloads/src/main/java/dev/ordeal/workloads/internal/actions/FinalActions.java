@@ -203,6 +203,8 @@ record FinalActions(
                     last.error(),
                     last.cause()),
                 schedule);
-    return new FinalActions(next, inputs.after(attempt), tracers, burst, fewer);
+    // The entity of a probe or a tracer must stay, to show its effects.
+    boolean isKept = !isPreparation(invocation) && inputs.flows().isDeletable(wanted);
+    return new FinalActions(next, isKept ? inputs : inputs.after(attempt), tracers, burst, fewer);
   }
 }

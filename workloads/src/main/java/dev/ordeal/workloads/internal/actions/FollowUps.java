@@ -193,7 +193,9 @@ record FollowUps(
         queue.add(request.settled().again(later()));
       }
       var steps = new ArrayList<>(flows.next(request.kind));
-      if (steps.isEmpty() || isRare()) {
+      // A deleted entity can show no loss, so more are left as they are.
+      boolean mayDelete = steps.stream().anyMatch(step -> flows.kind(step).deletes());
+      if (steps.isEmpty() || (mayDelete ? random.nextBoolean() : isRare())) {
         return;
       }
       long due = later();

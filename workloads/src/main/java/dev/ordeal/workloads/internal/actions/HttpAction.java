@@ -31,6 +31,8 @@ public final class HttpAction implements RunConnector {
   /** Keeps the idempotency keys of runs apart, whose servers may generate the same ids. */
   private final UUID run = UUID.randomUUID();
 
+  private final Payloads payloads = new Payloads();
+
   /** Creates the connector of an action whose response is ignored. */
   public HttpAction(Http http, Call call) {
     this(http, call, Optional.empty());
@@ -57,11 +59,16 @@ public final class HttpAction implements RunConnector {
     return http.connector(session -> op -> send(session, op)).connect(node);
   }
 
+  Payloads payloads() {
+    return payloads;
+  }
+
   private Op send(HttpSession session, Op op) throws Exception {
     Object id = Objects.requireNonNull(op.value());
     // Even a GET may have effects here, so its timeout must be indeterminate.
     HttpCall request =
         call.create(session, id).changing().identifiedAs(run + " " + op.f() + " " + id);
+    payloads.add(op.f(), id, request.payload());
     return request.complete(
         op, response -> idField.map(field -> op.ok(id(response, field))).orElseGet(op::ok));
   }

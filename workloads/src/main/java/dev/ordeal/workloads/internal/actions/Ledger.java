@@ -12,7 +12,9 @@ import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.actions.internal.UnexplainedRows;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -39,7 +41,9 @@ final class Ledger {
       List<Declaration> observers,
       Map<Declaration, Op> baseline,
       int position,
-      boolean followsCheck) {}
+      boolean followsCheck,
+      History history,
+      FinalWindow window) {}
 
   private final Start start;
   private final List<Attempt> attempts;
@@ -48,6 +52,10 @@ final class Ledger {
   private final Set<Integer> preparations;
 
   private final Map<Declaration, Op> latest;
+
+  /** All results of this phase, in order. */
+  private final List<Op> results;
+
   private final Map<Declaration, Map<Object, Integer>> states = new HashMap<>();
   private final Map<Declaration, Lag> lags = new HashMap<>();
   private @Nullable Entities entities;
@@ -68,19 +76,28 @@ final class Ledger {
    * @param hasOthers whether anything but certain duplicates is wrong
    * @param waitingSince for each way in which an effect is wrong, when the first such entity had
    *     its last action
+   * @param unexplainedUntil when the unexplained rows are decided; 0 if there are none
    */
   private record Mismatches(
-      boolean hasDuplicates, boolean hasOthers, Map<List<Object>, Long> waitingSince) {}
+      boolean hasDuplicates,
+      boolean hasOthers,
+      Map<List<Object>, Long> waitingSince,
+      long unexplainedUntil) {}
 
   private Ledger(
-      Start start, List<Attempt> attempts, Set<Integer> preparations, Map<Declaration, Op> latest) {
+      Start start,
+      List<Attempt> attempts,
+      Set<Integer> preparations,
+      Map<Declaration, Op> latest,
+      List<Op> results) {
+    this.results = results;
     this.start = start;
     this.attempts = attempts;
     this.preparations = preparations;
     this.latest = latest;
   }
 
-  static Ledger of(Flows flows, List<Declaration> observers, History history) {
+  static Ledger of(Flows flows, List<Declaration> observers, History history, FinalWindow window) {
     var attempts =
         history
             .invocations()
@@ -97,10 +114,18 @@ final class Ledger {
           .ifPresent(op -> baseline.put(observer, op));
     }
     return new Ledger(
-        new Start(flows, observers, baseline, history.size(), !PassedCheck.in(history).isEmpty()),
+        new Start(
+            flows,
+            observers,
+            baseline,
+            history.size(),
+            !PassedCheck.in(history).isEmpty(),
+            history,
+            window),
         attempts,
         Set.of(),
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   List<Declaration> observers() {
@@ -123,7 +148,11 @@ final class Ledger {
     }
     var next =
         new Ledger(
-            start, Stream.concat(attempts.stream(), Stream.of(attempt)).toList(), more, latest);
+            start,
+            Stream.concat(attempts.stream(), Stream.of(attempt)).toList(),
+            more,
+            latest,
+            results);
     next.lags.putAll(lags);
     return next;
   }
@@ -132,7 +161,13 @@ final class Ledger {
   Ledger with(Declaration observer, Op result) {
     var more = new HashMap<>(latest);
     more.put(observer, result);
-    var next = new Ledger(start, attempts, preparations, more);
+    var next =
+        new Ledger(
+            start,
+            attempts,
+            preparations,
+            more,
+            Stream.concat(results.stream(), Stream.of(result)).toList());
     next.lags.putAll(lags);
     next.lags.remove(observer);
     boolean isSame = next.hasSameResult(observer, this);
@@ -211,16 +246,43 @@ final class Ledger {
         }
       }
     }
+    long unexplained = observers().stream().mapToLong(this::unexplainedUntil).max().orElse(0);
     boolean hasOthers =
         !waiting.isEmpty()
+            || unexplained > 0
             || observers().stream()
                 .anyMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
             || !start.flows.kinds().stream()
                 .map(Flows.Kind::name)
                 .filter(entities()::isCounted)
                 .allMatch(this::addsUp);
-    mismatches = new Mismatches(hasDuplicates, hasOthers, waiting);
+    mismatches = new Mismatches(hasDuplicates, hasOthers, waiting, unexplained);
     return mismatches;
+  }
+
+  /**
+   * Returns until when the phase must wait to tell unexplained rows from those of a periodic job,
+   * or 0.
+   */
+  long unexplainedUntil() {
+    return mismatches().unexplainedUntil;
+  }
+
+  private long unexplainedUntil(Declaration observer) {
+    Op baseline = start.baseline.get(observer);
+    Op last = latest.get(observer);
+    if (baseline == null || last == null || observer.rule().isInvariant()) {
+      return 0;
+    }
+    var rows = new UnexplainedRows(observer, entities(), baseline, start.window);
+    if (rows.candidates(last).isEmpty()) {
+      return 0;
+    }
+    var all =
+        Stream.concat(
+            start.history.oks(observer.f()),
+            results.stream().filter(one -> one.f().equals(observer.f())));
+    return rows.in(all.toList(), start.history).map(UnexplainedRows.Finding::decidedAt).orElse(0L);
   }
 
   private List<Entity> observedEntities() {
@@ -257,7 +319,11 @@ final class Ledger {
   }
 
   private Stream<Action> acknowledged(Declaration effect) {
-    return acknowledged().filter(one -> one.kind().equals(effect.subject()));
+    return acknowledged()
+        .filter(
+            one ->
+                one.kind().equals(effect.subject())
+                    && entities().deletion(effect, one.id()).isEmpty());
   }
 
   /** Returns when the latest action was acknowledged, or 0. */
@@ -331,7 +397,8 @@ final class Ledger {
     return -unknown
         - known.stream()
             .filter(one -> one.actions().values().stream().anyMatch(this::isFinite))
-            .count();
+            .mapToLong(one -> entities().isDeleted(observer, one.id()) ? -1 : 1)
+            .sum();
   }
 
   /** Returns whether an action is of the load, or is a probe or tracer that was acknowledged. */

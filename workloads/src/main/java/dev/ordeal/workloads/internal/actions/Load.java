@@ -28,7 +28,8 @@ record Load(Set<String> roots, Generator schedule, IdSequence ids) implements Ge
   /** The pause for each id in such a sample, which bounds the growth of the history. */
   private static final Duration PER_ID = Duration.ofMillis(1);
 
-  private static final Set<Rule> SAMPLED = Set.of(Rule.AGREEMENT, Rule.ORDER, Rule.RECURRENCE);
+  private static final Set<Rule> SAMPLED =
+      Set.of(Rule.AGREEMENT, Rule.ORDER, Rule.RECURRENCE, Rule.CONTENT);
 
   static Generator of(List<ActionKind> kinds, List<Declaration> observers, IdSequence ids) {
     var parts = new ArrayList<Generator>();
@@ -36,7 +37,7 @@ record Load(Set<String> roots, Generator schedule, IdSequence ids) implements Ge
     for (ActionKind kind : kinds) {
       if (kind.role().isRoot()) {
         roots.add(kind.name());
-        parts.add(Generators.invoke(kind.name()).repeat().rate(kind.rate()));
+        parts.add(Pace.of(kind));
       }
     }
     var samples =

@@ -27,8 +27,12 @@ public final class ObserverResults {
   static List<?> plain(@Nullable Collection<?> result, Declaration declared) {
     Rule rule = declared.rule();
     if (rule == Rule.ALWAYS || rule == Rule.EVENTUALLY) {
-      return items(result).limit(ObservedIds.MOST_ITEMS).map(ObserverResults::plainItem).toList();
-    } else if (rule == Rule.AGREEMENT) {
+      // One page proves a violation, but not its absence.
+      return (result != null && result.isEmpty() ? complete(result) : items(result))
+          .limit(ObservedIds.MOST_ITEMS)
+          .map(ObserverResults::plainItem)
+          .toList();
+    } else if (rule == Rule.AGREEMENT || rule == Rule.CONTENT) {
       return items(result).toList();
     } else if (result instanceof Set && rule == Rule.ORDER) {
       throw new IllegalStateException(
@@ -70,11 +74,28 @@ public final class ObserverResults {
     return List.of(left, right);
   }
 
+  /** Returns rows that have an id and a content, with their cells unchanged. */
+  static List<List<?>> contents(@Nullable Collection<?> result) {
+    var rows =
+        complete(result)
+            .<List<?>>map(row -> row instanceof List<?> cells ? cells : List.of())
+            .toList();
+    if (width(result, rows) == 1 || rows.stream().anyMatch(row -> row.size() < 2)) {
+      throw new IllegalStateException(
+          "the rows must have the id and then the content, but have only one column");
+    }
+    return rows;
+  }
+
   private static List<?> allRows(@Nullable Collection<?> result) {
+    return complete(result).map(ObserverResults::row).toList();
+  }
+
+  private static Stream<@Nullable Object> complete(@Nullable Collection<?> result) {
     if (result instanceof RowList list && list.whyPartial().isPresent()) {
       throw new IllegalStateException(list.whyPartial().get());
     }
-    return items(result).map(ObserverResults::row).toList();
+    return items(result);
   }
 
   /** Returns the number of columns, or 0 if nothing shows it. */
@@ -108,7 +129,7 @@ public final class ObserverResults {
     return value == null ? null : ObservedIds.normalized(value);
   }
 
-  private static @Nullable Object plainItem(@Nullable Object item) {
+  static @Nullable Object plainItem(@Nullable Object item) {
     try {
       return PlainData.of(item);
     } catch (IllegalArgumentException notPlain) {

@@ -75,7 +75,7 @@ public record Settling(
       return new Settling(
           isTentative ? Mode.CHECK : Mode.FINAL,
           quietPeriod,
-          Ledger.of(ActionKind.flows(kinds), observers, history),
+          Ledger.of(ActionKind.flows(kinds), observers, history, window),
           polls,
           FinalActions.of(kinds, history, schedule, isTentative),
           NEVER);
@@ -155,7 +155,9 @@ public record Settling(
   public long stuckAt(FinalWindow window) {
     long half = window.recovery() / 2;
     long least = isConsistent(ledger) || mode == Mode.IN_FULL ? quiet(window) + half : half;
-    long stuck = ledger.lastAcknowledged() + least;
+    long stuck =
+        Math.max(
+            ledger.lastAcknowledged() + least, actions.isDone() ? ledger.unexplainedUntil() : 0);
     if (mode == Mode.IN_FULL && consistentSince != NEVER) {
       // A late duplicate restarts the quiet period, but endless ones must not.
       stuck =

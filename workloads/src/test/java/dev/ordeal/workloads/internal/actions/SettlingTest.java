@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class SettlingTest {
   private static final Declaration ROWS = new Declaration("rows", Rule.EXACTLY_ONCE, "order");
   private static final ActionKind ORDER =
-      new ActionKind(Flows.Kind.plain("order"), node -> op -> op.ok(), 50);
+      new ActionKind(Flows.Kind.plain("order"), node -> op -> op.ok(), 50, false);
 
   @Test
   void polls_that_are_always_due_do_not_hold_up_the_probes_and_tracers() {

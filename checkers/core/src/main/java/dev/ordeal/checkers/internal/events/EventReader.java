@@ -149,7 +149,13 @@ final class EventReader {
     Duration cap = Collections.max(List.of(recovery, millis(in, "cap-ms")));
     var timeout = in.has("timeout-ms") ? millis(in, "timeout-ms") : Thresholds.LONGEST_TIMEOUT;
     return Optional.of(
-        new FinalHeal(in.texts("clients"), recovery, cap, timeout, in.maybeTexts("standbys")));
+        new FinalHeal(
+            in.texts("clients"),
+            recovery,
+            cap,
+            timeout,
+            in.maybeTexts("standbys"),
+            in.flag("isolated")));
   }
 
   private static RunEvent agenda(PlainFields in) {

@@ -26,13 +26,15 @@ import java.util.OptionalInt;
  *     that for a timed plan
  * @param longestTimeout how long the system may wait in a timeout, without any progress
  * @param standbys the nodes that may reject every request, if the user declared them
+ * @param isIsolated whether this run started every node, so that the system has no other clients
  */
 public record FinalHeal(
     List<String> nodes,
     Duration recovery,
     Duration cap,
     Duration longestTimeout,
-    Optional<List<String>> standbys) {
+    Optional<List<String>> standbys,
+    boolean isIsolated) {
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
@@ -40,7 +42,7 @@ public record FinalHeal(
 
   /** Creates the settings of a final phase that is never extended. */
   public FinalHeal(List<String> nodes, Duration recovery) {
-    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty());
+    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty(), false);
   }
 
   /**

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the values that the {@link Rule} describes; empty for most rules
  */
 public record Declaration(String name, Rule rule, String subject, List<Object> parameters) {
+  /** The parameters of a plain effect that a delete does not remove. */
+  public static final List<Object> PERMANENT = List.of("permanent");
+
   private static final String RULE = "rule";
   private static final String SUBJECT = "of";
   private static final String QUIET = "quiet-ms";
@@ -105,7 +108,9 @@ public record Declaration(String name, Rule rule, String subject, List<Object> p
       case AGREEMENT -> Views.differences(result);
       case ORDER -> new EventOrder(this, result).inversions();
       case RECURRENCE -> JobRuns.overlaps(result);
-      default -> ObservedIds.items(result.value());
+      case CONTENT ->
+          ObservedIds.items(result.value()).stream().filter(List.class::isInstance).toList();
+      default -> ObservedIds.items(result.value()).stream().map(SentBy::item).toList();
     };
   }
 

@@ -46,11 +46,13 @@ public final class EffectRules {
     /** The effect of a step that no client requested. */
     UNREQUESTED,
     /** The effect of an indeterminate step, although a competing step took effect. */
-    CONFLICT;
+    CONFLICT,
+    /** An effect that remains although a delete took effect. */
+    UNDELETED;
 
     /** Returns whether the effect occurred more often than it may. */
     public boolean isSurplus() {
-      return this != LOST && this != PARTIAL && this != EXCESS_COMPENSATION;
+      return this != LOST && this != PARTIAL && this != EXCESS_COMPENSATION && this != UNDELETED;
     }
   }
 
@@ -134,7 +136,7 @@ public final class EffectRules {
     return violations;
   }
 
-  private static Range net(Effect effect, Function<Declaration, Range> counts) {
+  static Range net(Effect effect, Function<Declaration, Range> counts) {
     Range net = counts.apply(effect.observer);
     for (Declaration compensation : effect.compensations) {
       net = net.minus(counts.apply(compensation));

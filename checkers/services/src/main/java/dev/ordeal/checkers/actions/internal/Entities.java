@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A generated id belongs to the action whose response had it, or else to the action that its
  * {@linkplain Rule#IDENTITY identity} row names. If that row names no action, the id is foreign.
- * Any other new id is an entity whose first action is unknown.
+ * Any other new id is an entity whose first action is unknown. A server may reuse the id of a
+ * deleted entity, which then belongs to the latest.
  */
 public final class Entities {
-  private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   /** A generated id that is not known to belong to an action. */
   public record Unmatched(String flow, Object id) {}
@@ -38,6 +38,13 @@ public final class Entities {
   private final List<Action> actions = new ArrayList<>();
   private final List<Attempt> strays = new ArrayList<>();
   private final Map<Unmatched, Object> owners = new HashMap<>();
+
+  /**
+   * In flows with deletes, the actions that received each id, by the position of their response.
+   */
+  private final Map<Unmatched, NavigableMap<Integer, Object>> holders = new HashMap<>();
+
+  private final Set<Unmatched> reused = new HashSet<>();
   private final Set<Unmatched> foreign = new HashSet<>();
   private final Set<Object> preexisting = new HashSet<>();
   private final Map<String, Tally> unidentified = new HashMap<>();
@@ -70,10 +77,12 @@ public final class Entities {
                       .add(attempt),
               () -> strays.add(attempt));
     }
+    grouped.forEach((key, some) -> add(Action.of(key.get(0), some)));
+    holders.forEach((id, all) -> all.values().forEach(owner -> own(id.flow, id.id, owner)));
     observers.stream()
         .filter(one -> one.rule() == Rule.IDENTITY && latest.containsKey(one))
         .forEach(one -> match(one.subject(), Objects.requireNonNull(latest.get(one))));
-    grouped.forEach((key, some) -> add(Action.of(key.get(0), some)));
+
     baseline.forEach(this::addExisting);
   }
 
@@ -83,7 +92,10 @@ public final class Entities {
     String flow = flows.root(kind.name()).name();
     Object input = ObservedIds.normalized(attempt.invocation().value());
     if (!kind.isRoot()) {
-      Object id = flows.kind(flow).generatesId() ? owners.get(new Unmatched(flow, input)) : input;
+      Object id =
+          flows.kind(flow).generatesId()
+              ? ownerAt(new Unmatched(flow, input), attempt.invocation().index())
+              : input;
       return Optional.ofNullable(id).filter(any -> isOf(flow, any));
     }
     boolean isValid = !entities.containsKey(input) || (kind.isIdempotent() && isOf(flow, input));
@@ -91,8 +103,19 @@ public final class Entities {
       return Optional.empty();
     }
     entities.putIfAbsent(input, new Entity(input, flow, new LinkedHashMap<>(), new ArrayList<>()));
-    if (kind.generatesId()) {
-      attempt.generatedId().ifPresent(id -> own(flow, id, input));
+    Object id =
+        attempt
+            .generatedId()
+            .filter(any -> kind.generatesId())
+            .map(ObservedIds::normalized)
+            .orElse(null);
+    if (id != null && flows.isDeletable(flow)) {
+      holders
+          .computeIfAbsent(new Unmatched(flow, id), any -> new TreeMap<>())
+          .put(attempt.last().index(), input);
+      addGenerated(input, id);
+    } else if (id != null) {
+      own(flow, id, input);
     }
     return Optional.of(input);
   }
@@ -103,9 +126,27 @@ public final class Entities {
 
   private void own(String flow, @Nullable Object generated, Object owner) {
     var id = new Unmatched(flow, ObservedIds.normalized(generated));
-    if (owners.putIfAbsent(id, owner) == null) {
-      entity(owner).orElseThrow().generated().add(id.id);
+    Object former = owners.getOrDefault(id, owner);
+    if (!former.equals(owner)) {
+      if (entity(former).flatMap(flows::deletion).isEmpty()) {
+        return;
+      }
+      reused.add(id);
     }
+    owners.put(id, owner);
+    addGenerated(owner, id.id);
+  }
+
+  private void addGenerated(Object owner, Object id) {
+    var ids = entity(owner).orElseThrow().generated();
+    if (!ids.contains(id)) {
+      ids.add(id);
+    }
+  }
+
+  private @Nullable Object ownerAt(Unmatched id, int position) {
+    var holder = holders.getOrDefault(id, Collections.emptyNavigableMap()).lowerEntry(position);
+    return holder == null ? owners.get(id) : holder.getValue();
   }
 
   private void match(String flow, Op identities) {
@@ -120,11 +161,7 @@ public final class Entities {
 
   /** Returns the action whose id occurs in an identity row, as in {@code customer-100001}. */
   private Optional<Object> namedIn(String flow, @Nullable Object row) {
-    return DIGITS
-        .matcher(String.valueOf(ObservedRows.cell(row, 1)))
-        .results()
-        .map(MatchResult::group)
-        .map(ObservedIds::normalized)
+    return ObservedIds.numbersIn(ObservedRows.cell(row, 1))
         .filter(id -> isOf(flow, id))
         .findFirst();
   }
@@ -155,9 +192,7 @@ public final class Entities {
 
   /** Returns whether a kind generates ids, and no observer matches them to the actions. */
   public boolean isCounted(String kind) {
-    return flows.kind(kind).generatesId()
-        && observers.stream()
-            .noneMatch(one -> one.rule() == Rule.IDENTITY && one.subject().equals(kind));
+    return flows.isCounted(kind, observers);
   }
 
   /** Returns how many entities of a counted flow may have an id that no client has learnt. */
@@ -167,14 +202,7 @@ public final class Entities {
 
   /** Returns the flow of an effect or a compensation. */
   public String flow(Declaration observer) {
-    String kind =
-        observers.stream()
-            .filter(one -> observer.rule() == Rule.COMPENSATION)
-            .filter(one -> one.name().equals(observer.subject()))
-            .findFirst()
-            .orElse(observer)
-            .subject();
-    return flows.root(kind).name();
+    return flows.flow(observer, observers);
   }
 
   private Object translated(String flow, @Nullable Object item) {
@@ -280,5 +308,40 @@ public final class Entities {
   /** Returns the attempts whose input is neither a new id nor that of an entity of their flow. */
   public List<Attempt> strays() {
     return strays;
+  }
+
+  /** Returns the ids of a flow that the server generated again after a delete. */
+  public List<Object> reusedIds(String flow) {
+    return reused.stream().filter(one -> one.flow.equals(flow)).map(Unmatched::id).toList();
+  }
+
+  /** Returns the delete that has or may have removed an effect of the entity with an id. */
+  public Optional<Action> deletion(Declaration effect, Object id) {
+    return entity(id).flatMap(flows::deletion).filter(step -> flows.removes(step.kind(), effect));
+  }
+
+  /** Returns whether an acknowledged delete has to remove an effect of the entity with an id. */
+  public boolean isDeleted(Declaration effect, Object id) {
+    return deletion(effect, id).filter(step -> step.outcome() == Op.Type.OK).isPresent();
+  }
+
+  /** Returns whether a row has an id that an action of any flow sent or received. */
+  boolean explains(@Nullable Object row) {
+    Object key = ObservedIds.normalized(ObservedRows.cell(row, 0));
+    return entities.containsKey(key)
+        || flows.kinds().stream()
+            .map(kind -> owners.get(new Unmatched(kind.name(), key)))
+            .anyMatch(owner -> owner != null && entity(owner).flatMap(flows::deletion).isEmpty())
+        || ObservedIds.numbersIn(row).anyMatch(entities::containsKey);
+  }
+
+  /**
+   * Returns whether every new row of an observer must name an action. Generated ids do so only in
+   * their identity.
+   */
+  boolean mustExplain(Declaration observer) {
+    Flows.Kind root = flows.kind(flow(observer));
+    return !root.traits().contains(Flows.Trait.OTHER_WRITERS)
+        && (!root.generatesId() || observer.rule() == Rule.IDENTITY);
   }
 }

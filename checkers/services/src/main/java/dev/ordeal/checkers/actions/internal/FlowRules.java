@@ -24,12 +24,14 @@ import java.util.function.Function;
  * effect. Two acknowledged competitors need no observer, and are not reported here.
  */
 public final class FlowRules {
+  private final Flows flows;
   private final String flow;
   private final Map<String, EffectRules> byKind = new LinkedHashMap<>();
   private final List<List<String>> competitions = new ArrayList<>();
 
   /** Selects the effects of one flow from all observers. */
   public FlowRules(Flows flows, String flow, Collection<Declaration> all) {
+    this.flows = flows;
     this.flow = flow;
     for (String kind : flows.from(flow)) {
       byKind.put(kind, new EffectRules(kind, all));
@@ -79,7 +81,34 @@ public final class FlowRules {
                 violations.add(new Violation(Kind.CONFLICT, effect));
               });
     }
+    flows.deletion(entity).ifPresent(delete -> applyDelete(delete, counts, violations));
     return violations;
+  }
+
+  /**
+   * A delete took effect if it was acknowledged, or if any observer shows that. All others must
+   * then agree.
+   */
+  private void applyDelete(
+      Action delete, Function<Declaration, Range> counts, List<Violation> violations) {
+    var removed =
+        byKind.values().stream()
+            .flatMap(rules -> rules.effects().stream())
+            .filter(effect -> flows.removes(delete.kind(), effect.observer()))
+            .toList();
+    boolean isGone = violations.removeIf(one -> one.isMissing() && removed.contains(one.effect()));
+    EffectRules own = rules(delete.kind());
+    boolean isShown = delete.outcome() == Type.OK || own.evidence(counts).isPresent();
+    if (isGone || isShown) {
+      removed.stream()
+          .filter(effect -> EffectRules.net(effect, counts).least() > 0)
+          .forEach(effect -> violations.add(new Violation(Kind.UNDELETED, effect)));
+    }
+    if (isGone && !isShown) {
+      own.violations(Type.OK, counts).stream()
+          .filter(Violation::isMissing)
+          .forEach(one -> violations.add(new Violation(Kind.PARTIAL, one.effect())));
+    }
   }
 
   /** Returns the effect of an indeterminate step that took effect beside a competitor. */

@@ -2,9 +2,14 @@ package dev.ordeal.checkers.actions.internal;
 
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,18 +27,57 @@ public record Flows(List<Kind> kinds) {
   private static final String FLOWS = "flows";
   private static final String ACTION = "action";
   private static final String AFTER = "after";
-  private static final String IDEMPOTENT = "idempotent";
-  private static final String GENERATES_ID = "generates-id";
+
+  /** What the user has declared about a kind. */
+  public enum Trait {
+    IDEMPOTENT,
+    GENERATES_ID,
+    /** It removes the effects of the actions before it. */
+    DELETES,
+    /** The observers of its flow may return new rows of no action. */
+    OTHER_WRITERS;
+
+    private String key() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
 
   /**
    * One kind of action.
    *
    * @param after the kind that it follows; empty for a root
    */
-  public record Kind(String name, String after, boolean isIdempotent, boolean generatesId) {
-    /** Returns a root whose id the client chooses, and which is not idempotent. */
+  public record Kind(String name, String after, Set<Trait> traits) {
+    /** Returns a root without traits. */
     public static Kind plain(String name) {
-      return new Kind(name, "", false, false);
+      return new Kind(name, "", Set.of());
+    }
+
+    /** Returns a copy that is a step after another kind. */
+    public Kind following(String kind) {
+      return new Kind(name, kind, traits);
+    }
+
+    /** Returns a copy with a further trait. */
+    public Kind with(Trait trait) {
+      var more = EnumSet.of(trait);
+      more.addAll(traits);
+      return new Kind(name, after, more);
+    }
+
+    /** Returns whether clients may repeat it. */
+    public boolean isIdempotent() {
+      return traits.contains(Trait.IDEMPOTENT);
+    }
+
+    /** Returns whether the server generates the id of its entity. */
+    public boolean generatesId() {
+      return traits.contains(Trait.GENERATES_ID);
+    }
+
+    /** Returns whether it deletes its entity. */
+    public boolean deletes() {
+      return traits.contains(Trait.DELETES);
     }
 
     /** Returns whether this kind begins a flow. */
@@ -71,12 +115,9 @@ public record Flows(List<Kind> kinds) {
                 + invocation);
       }
       names.add(name);
-      kinds.add(
-          new Kind(
-              name,
-              after,
-              Boolean.TRUE.equals(fields.get(IDEMPOTENT)),
-              Boolean.TRUE.equals(fields.get(GENERATES_ID))));
+      var traits = EnumSet.allOf(Trait.class);
+      traits.removeIf(one -> !Boolean.TRUE.equals(fields.get(one.key())));
+      kinds.add(new Kind(name, after, traits));
     }
     return new Flows(List.copyOf(kinds));
   }
@@ -97,8 +138,7 @@ public record Flows(List<Kind> kinds) {
     if (!kind.isRoot()) {
       fields.put(AFTER, kind.after);
     }
-    fields.put(IDEMPOTENT, kind.isIdempotent);
-    fields.put(GENERATES_ID, kind.generatesId);
+    kind.traits.stream().sorted().forEach(one -> fields.put(one.key(), true));
     return fields;
   }
 
@@ -132,5 +172,63 @@ public record Flows(List<Kind> kinds) {
   public List<String> from(String name) {
     return Stream.concat(Stream.of(name), next(name).stream().flatMap(one -> from(one).stream()))
         .toList();
+  }
+
+  /**
+   * Returns the flow of an effect or a compensation among all observers; empty for an invariant.
+   */
+  public String flow(Declaration observer, Collection<Declaration> all) {
+    var compensated =
+        all.stream()
+            .filter(
+                one ->
+                    observer.rule() == Rule.COMPENSATION && one.name().equals(observer.subject()));
+    return root(compensated.findFirst().orElse(observer).subject()).name();
+  }
+
+  /**
+   * Returns whether a kind generates ids, and none of the observers matches them to the actions.
+   */
+  public boolean isCounted(String name, Collection<Declaration> all) {
+    return kind(name).generatesId()
+        && all.stream().noneMatch(one -> one.rule() == Rule.IDENTITY && one.subject().equals(name));
+  }
+
+  /** Returns whether a delete can follow a kind, directly or not. */
+  public boolean isDeletable(String name) {
+    return kinds.stream().anyMatch(one -> one.deletes() && follows(one.name, name));
+  }
+
+  private boolean follows(String step, String name) {
+    Kind kind = kind(step);
+    return !kind.isRoot() && (kind.after.equals(name) || follows(kind.after, name));
+  }
+
+  /** Returns whether a step removes an effect. */
+  public boolean removes(String step, Declaration effect) {
+    return kind(step).deletes()
+        && follows(step, effect.subject())
+        && (effect.rule() == Rule.STATE || !effect.parameters().equals(Declaration.PERMANENT));
+  }
+
+  /**
+   * Returns the delete of an entity that was acknowledged, or that is indeterminate and lost to no
+   * competitor.
+   */
+  public Optional<Action> deletion(Entity entity) {
+    for (Action step : entity.actions().values()) {
+      if (kind(step.kind()).deletes()
+          && (step.outcome() == Op.Type.OK || mayHaveWon(entity, step))) {
+        return Optional.of(step);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean mayHaveWon(Entity entity, Action step) {
+    return step.outcome() == Op.Type.INFO
+        && next(kind(step.kind()).after).stream()
+            .map(entity::outcome)
+            .noneMatch(Optional.of(Op.Type.OK)::equals);
   }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the results of observers. */
@@ -14,6 +15,7 @@ public final class ObservedIds {
   public static final int MOST_ITEMS = 1_000;
 
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}(\\.0*)?");
+  private static final Pattern DIGITS = Pattern.compile("\\d+");
   private static final int SHOWN = 3;
   private static final int WIDTH = 160;
 
@@ -37,6 +39,11 @@ public final class ObservedIds {
 
   private static boolean isName(String text) {
     return !text.isEmpty() && Character.isLetter(text.charAt(0));
+  }
+
+  /** Returns the numbers in the text of a value, such as {@code customer-100001}. */
+  public static Stream<Object> numbersIn(@Nullable Object value) {
+    return DIGITS.matcher(String.valueOf(value)).results().map(found -> normalized(found.group()));
   }
 
   /** Returns the items of a result. */

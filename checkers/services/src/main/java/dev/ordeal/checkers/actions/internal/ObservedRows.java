@@ -47,7 +47,7 @@ public final class ObservedRows {
           case ORDER -> width == 2 ? "" : "two columns, the key and the position of an event";
           case RECURRENCE ->
               width == 1 || width == 2 ? "" : "the start of a run, or its start and its end";
-          case ALWAYS, EVENTUALLY, AGREEMENT -> "";
+          case ALWAYS, EVENTUALLY, AGREEMENT, CONTENT -> "";
         };
     return wanted.isEmpty()
         ? Optional.empty()

@@ -23,7 +23,12 @@ public enum Rule {
   /** The rows are events in their {@link EventOrder}. The parameters, if any, rank their names. */
   ORDER,
   /** The rows are {@link JobRuns}. The parameter is the job's period in milliseconds. */
-  RECURRENCE;
+  RECURRENCE,
+  /**
+   * A row is the id of an action whose content is stored as sent, or else that id, the stored and
+   * the sent content.
+   */
+  CONTENT;
 
   /** Returns the name in a history, such as {@code exactly-once}. */
   public String key() {
@@ -42,6 +47,6 @@ public enum Rule {
 
   /** Returns whether offending items are allowed until the system has recovered. */
   public boolean isEventual() {
-    return this == EVENTUALLY || this == AGREEMENT;
+    return this == EVENTUALLY || this == AGREEMENT || this == CONTENT;
   }
 }

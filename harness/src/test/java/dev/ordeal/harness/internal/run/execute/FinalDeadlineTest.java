@@ -33,7 +33,8 @@ class FinalDeadlineTest {
             ofSeconds(20),
             ofSeconds(cap),
             Thresholds.LONGEST_TIMEOUT,
-            Optional.empty());
+            Optional.empty(),
+            false);
     var deadline =
         new FinalDeadline(
             History.of(List.of()),

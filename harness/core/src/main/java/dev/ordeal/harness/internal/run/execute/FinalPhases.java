@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs the final phase, and repeats it after each release that may have changed its result. */
 record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases, Heal heal) {
@@ -53,7 +54,14 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
         settings.recovery(),
         cap,
         timeout,
-        standbys);
+        standbys,
+        settings.cluster().isEmpty() && wasStarted(cluster));
+  }
+
+  private static boolean wasStarted(Cluster cluster) {
+    var services = cluster.capability(Services.class).stream().flatMap(all -> all.all().stream());
+    return Stream.concat(Stream.of(cluster.backend()), services.map(Services.Member::kind))
+        .noneMatch("running"::equals);
   }
 
   /** Runs the phase that follows a final heal, and returns the window of the last one. */

@@ -1,0 +1,121 @@
+package dev.ordeal.workloads.internal.http;
+
+import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.workloads.internal.DirectAddresses;
+import dev.ordeal.workloads.internal.JsonFields;
+import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.actions.ObserverContext;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a list through an HTTP API, and rejects a result that would only look like a loss or a
+ * duplicate.
+ *
+ * @param array the field that has the items; empty for the whole body
+ */
+public record ListSource(String url, Endpoint endpoint, String array, Optional<PageQuery> pages) {
+  static final String ADVICE = "Declare or correct its pages(...), or raise the page size";
+  private static final String ID = "${id}";
+  private static final int MOST_PASSES = 3;
+
+  /** What the earlier passes of a run have shown. */
+  private static final class Memory {
+    volatile @Nullable Set<Object> keys;
+    volatile int largest;
+
+    /** How many actions were acknowledged when the list reached its largest size. */
+    volatile int acknowledged;
+  }
+
+  /**
+   * Validates the URL.
+   *
+   * @throws IllegalArgumentException if a placeholder is malformed, or a lookup has pages
+   */
+  public ListSource {
+    new DirectAddresses(url.replace(ID, ""));
+    if (url.contains(ID) && pages.isPresent()) {
+      throw new IllegalArgumentException("a URL with ${id} has no pages: remove pages(...)");
+    }
+  }
+
+  Optional<URI> next(Page page, List<?> items) {
+    return pages.isPresent() ? pages.get().next(page, items) : page.link();
+  }
+
+  private URI uri(Node node, Object id) {
+    return URI.create(new DirectAddresses(url.replace(ID, PageQuery.encoded(id))).filled(node));
+  }
+
+  /**
+   * Returns the rows that a function selects from all items.
+   *
+   * <p>A pass that lacks an item of the previous one is repeated: a delete may have shifted the
+   * pages, or an expired login may have hidden the item.
+   *
+   * @param key the field that identifies an item
+   */
+  public RowList read(Node node, String key, Function<List<?>, RowList> select)
+      throws IOException, InterruptedException {
+    var context = ObserverContext.current();
+    Memory memory = context.remembered(List.of(url, array, key), Memory.class, Memory::new);
+    URI uri = uri(node, "");
+    for (int pass = 1; pass <= MOST_PASSES; pass++) {
+      Listing listing =
+          url.contains(ID)
+              ? Listing.ofLookups(
+                  this, context.ids().stream().map(id -> uri(node, id)).toList(), context)
+              : Listing.ofPages(this, uri, context.mustShowRows() || memory.largest > 0, context);
+      Set<Object> before = memory.keys;
+      Set<Object> keys =
+          listing.items().stream()
+              .map(item -> ObservedIds.normalized(JsonFields.value(item, key)))
+              .collect(Collectors.toSet());
+      boolean mayHaveShifted =
+          listing.overlaps()
+              || (listing.pages() > 1 && (before == null || !keys.containsAll(before)));
+      boolean mayBeHidden =
+          before != null
+              && !listing.overlaps()
+              && keys.size() < before.size()
+              && !context.areDeleted(before, keys)
+              && endpoint.session(uri).discardLogin();
+      memory.keys = listing.overlaps() ? before : keys;
+      if (!mayHaveShifted && !mayBeHidden) {
+        RowList rows = select.apply(listing.items());
+        return rows.partial(
+            listing
+                .whyPartial()
+                .or(() -> limit(listing, rows, memory, context).map(why -> Page.call(uri) + why)));
+      }
+    }
+    throw new IOException(
+        "the pages of %s overlapped or shifted in %d passes. Sort the list by a unique field, oldest first, and check the parameter in pages(...)"
+            .formatted(Page.call(uri), MOST_PASSES));
+  }
+
+  /** A list that stays at a plausible limit cannot show whether later actions are lost. */
+  private static Optional<String> limit(
+      Listing listing, RowList rows, Memory memory, ObserverContext context) {
+    int size = listing.items().size();
+    if (size > memory.largest) {
+      memory.largest = size;
+      memory.acknowledged = context.acknowledged();
+    }
+    return size == memory.largest
+            && listing.mayBeCut()
+            && context.lacksLaterThan(memory.acknowledged, rows)
+        ? Optional.of(
+            " stays at %d items, and lacks newer ones, so it may be cut off. %s. If it is complete, the effect has stalled"
+                .formatted(size, ADVICE))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,179 @@
+package dev.ordeal.workloads.internal.http;
+
+import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.harness.client.http.HttpAnswer;
+import dev.ordeal.results.internal.secrets.Secrets;
+import dev.ordeal.workloads.internal.JsonFields;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One response to an observer, with the common conventions by which it announces further items. */
+record Page(URI uri, HttpAnswer response, @Nullable Object body) {
+  private static final Pattern NEXT_LINK =
+      Pattern.compile("(?i)<([^>]*)>[^<]*?rel=\"?(?:\\w+ )*next\\b");
+  private static final Pattern ADDRESS = Pattern.compile("(https?://|/[^?]*\\?|\\?).*");
+  private static final Pattern ERROR = Pattern.compile("(?i)errors?|exception|message|detail");
+  private static final List<String> NEXT_URLS =
+      List.of(
+          "next",
+          "/links/next",
+          "/links/next/href",
+          "/_links/next/href",
+          "/paging/next",
+          "nextLink",
+          "@odata.nextLink");
+  private static final List<String> TOTALS =
+      List.of(
+          "totalElements",
+          "/page/totalElements",
+          "totalItems",
+          "totalCount",
+          "total_count",
+          "/meta/total");
+
+  private record Convention(Predicate<Object> meansMore, List<String> fields) {}
+
+  private static final List<Convention> CONVENTIONS =
+      List.of(
+          new Convention(Boolean.FALSE::equals, List.of("last")),
+          new Convention(Boolean.TRUE::equals, List.of("has_more", "hasMore", "hasNext")),
+          new Convention(
+              value -> value instanceof Long pages && pages > 1,
+              List.of("totalPages", "/page/totalPages")),
+          new Convention(
+              value -> value instanceof Map || (value instanceof String text && !text.isEmpty()),
+              List.of(
+                  "next",
+                  "nextPageToken",
+                  "nextCursor",
+                  "next_cursor",
+                  "/links/next",
+                  "/_links/next")));
+
+  /** Names a request without its query, which may hold a credential. */
+  static String call(URI uri) {
+    return "GET %s://%s%s"
+        .formatted(
+            uri.getScheme(), uri.getRawAuthority().replaceFirst(".*@", ""), uri.getRawPath());
+  }
+
+  private String excerpt() {
+    return ObservedIds.excerpt(List.of(Secrets.redact(response.toString().substring(3).strip())));
+  }
+
+  /**
+   * Returns the array in a field.
+   *
+   * @param mayBeOmitted whether a body without any items or error stands for an empty list
+   */
+  List<?> items(String array, boolean mayBeOmitted) throws IOException {
+    if (!response.isFound()) {
+      throw new IOException(
+          "%s returned the status %d: %s".formatted(call(uri), response.status(), excerpt()));
+    }
+    Object value = JsonFields.value(body, array);
+    if (value instanceof List<?> items) {
+      return items;
+    } else if (value == null && isEmpty(array, mayBeOmitted)) {
+      return List.of();
+    }
+    throw new IOException(
+        "%s returned no JSON array%s, but %s. Name the array's field with items(...)"
+            .formatted(call(uri), array.isEmpty() ? "" : " in '" + array + "'", excerpt()));
+  }
+
+  private boolean isEmpty(String array, boolean mayBeOmitted) {
+    if (body instanceof Map<?, ?> fields) {
+      return (mayBeOmitted
+              || fields.isEmpty()
+              || fields.containsKey(array)
+              || total().equals(Optional.of(0L)))
+          && !hasItemsOrError(fields);
+    }
+    return body == null && (mayBeOmitted || response.status() == 204 || !response.text().isBlank());
+  }
+
+  private static boolean hasItemsOrError(Map<?, ?> object) {
+    return object.entrySet().stream()
+        .anyMatch(
+            field -> {
+              Object value = field.getValue();
+              if (value instanceof List<?> items) {
+                return !items.isEmpty();
+              }
+              return (ERROR.matcher(String.valueOf(field.getKey())).matches()
+                      && !String.valueOf(value).matches("(?i)|null|false|0|ok|success"))
+                  || (value instanceof Map<?, ?> inner && hasItemsOrError(inner));
+            });
+  }
+
+  /**
+   * Returns the link to the next page. It stays on this server, because the announced one may be a
+   * proxy or unreachable.
+   */
+  Optional<URI> link() {
+    var inHeaders =
+        response.headers("Link").stream()
+            .flatMap(one -> NEXT_LINK.matcher(one).results())
+            .map(found -> found.group(1));
+    var inBody =
+        NEXT_URLS.stream()
+            .map(field -> String.valueOf(JsonFields.value(body, field)))
+            .filter(ADDRESS.asMatchPredicate());
+    return Stream.concat(inHeaders, inBody)
+        .findFirst()
+        .map(link -> link.replaceAll("^(\\w+:)?(//[^/?]*)+|\\{[?&][^}]*}", ""))
+        .map(link -> uri.resolve(link.startsWith("?") ? uri.getRawPath() + link : link));
+  }
+
+  /** Returns the announced size of the whole list. */
+  Optional<Long> total() {
+    var inHeaders =
+        Stream.of("X-Total-Count", "Content-Range")
+            .flatMap(name -> response.header(name).stream())
+            .map(text -> text.replaceFirst(".*/", ""));
+    return Stream.concat(
+            inHeaders, TOTALS.stream().map(field -> String.valueOf(JsonFields.value(body, field))))
+        .filter(text -> text.matches("\\d{1,18}"))
+        .map(Long::valueOf)
+        .findFirst();
+  }
+
+  /** Returns the field by which a first page announces a second one, if there is one. */
+  Optional<String> announcement() {
+    return CONVENTIONS.stream()
+        .flatMap(
+            one ->
+                one.fields.stream()
+                    .filter(
+                        field ->
+                            Optional.ofNullable(JsonFields.value(body, field))
+                                .filter(one.meansMore)
+                                .isPresent()))
+        .findFirst();
+  }
+
+  /**
+   * Returns whether a list of this size may be cut off: servers default to round limits, and a
+   * query or a field may name another.
+   */
+  boolean mayBeCutAt(int size) {
+    boolean isRound =
+        size % 10 == 0
+            || size % 25 == 0
+            || size == 15
+            || (size > 15 && Integer.bitCount(size) == 1);
+    boolean isNamed =
+        ObservedIds.numbersIn(uri.getQuery()).anyMatch(Long.valueOf(size)::equals)
+            || Stream.of("total", "count")
+                .anyMatch(field -> JsonFields.value(body, field) instanceof Long all && all > size);
+    return size > 0 && total().isEmpty() && (isRound || isNamed);
+  }
+}
