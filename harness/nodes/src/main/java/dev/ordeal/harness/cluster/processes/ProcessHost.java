@@ -8,14 +8,12 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
-import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;
-import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.packets.PacketLinks;
@@ -29,8 +27,6 @@ import dev.ordeal.harness.internal.services.StartingHost;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +57,7 @@ final class ProcessHost extends StartingHost {
         .with(Pressure.class, () -> new ProcessPressure(this::process))
         .withAny(Clocks.class, () -> clocks)
         .with(Jvms.class, () -> new LocalJvms(node -> process(node).pids()))
-        .with(Storage.class, () -> new DataFolders(node -> data(node.name()), this::alive));
+        .with(Storage.class, () -> parts.data().storage(this::alive));
   }
 
   @Override
@@ -144,9 +140,7 @@ final class ProcessHost extends StartingHost {
     var name = node.name();
     var place = place(name, data(name).toString());
     var version = program(name);
-    Map<String, String> files = version.files().apply(place);
-    parts().data().withhold(place, files);
-    files.forEach((file, text) -> write(place, file, text));
+    writeFiles(place, version);
     clocks.ifPresent(clock -> clock.starting(name));
     List<String> program =
         version.command() instanceof JavaCommand java
@@ -197,12 +191,15 @@ final class ProcessHost extends StartingHost {
     return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion));
   }
 
-  private static void write(NodePlace place, String name, String text) {
-    try {
-      Files.writeString(Path.of(place.data(), name), text);
-    } catch (IOException failure) {
-      throw new SetupFailure(place.name() + ": cannot write the file " + name, failure);
-    }
+  /** Only {@link ProcessBackend} guarantees to write its files before each start. */
+  private void writeFiles(NodePlace place, ServiceSpec version) {
+    var given = parts().data().given(place.name());
+    Map<String, String> files = version.files().apply(place);
+    var initial = spec().initialFiles(place);
+    parts().data().withhold(place, files);
+    parts().data().withhold(place, initial);
+    files.forEach(spec().isNamed() ? given::update : given::overwrite);
+    initial.forEach(given::writeOnce);
   }
 
   private Map<String, String> environment(NodePlace place) {
@@ -235,6 +232,11 @@ final class ProcessHost extends StartingHost {
   }
 
   @Override
+  protected boolean isHealthy(Node node) {
+    return program(node.name()).launchSteps().isReady(node);
+  }
+
+  @Override
   public void ready(Node node) {
     homes.refresh(node.name());
     process(node).ready();
@@ -254,6 +256,7 @@ final class ProcessHost extends StartingHost {
     if (isTaken) {
       String name = node.name();
       homes.give(name);
+      parts().data().given(name).reset();
       spec().ports().forEach(port -> parts().wiring().moved(name, port, address(name, port)));
     }
     return isTaken;

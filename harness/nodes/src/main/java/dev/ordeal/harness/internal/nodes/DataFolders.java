@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -16,8 +17,10 @@ import java.util.function.Predicate;
  *
  * @param folder returns the data folder of a node
  * @param alive tests whether a node is running
+ * @param erased is called when the data of a node has been erased
  */
-public record DataFolders(Function<Node, Path> folder, Predicate<Node> alive) implements Storage {
+public record DataFolders(Function<Node, Path> folder, Predicate<Node> alive, Consumer<Node> erased)
+    implements Storage {
 
   @Override
   public void erase(Node node) {
@@ -26,6 +29,7 @@ public record DataFolders(Function<Node, Path> folder, Predicate<Node> alive) im
     }
     try {
       Folders.empty(folder.apply(node));
+      erased.accept(node);
       Folders.force(folder.apply(node));
     } catch (IOException failure) {
       throw new IllegalStateException("cannot erase " + node.name() + ": " + failure, failure);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.services;
 
+import dev.ordeal.harness.cluster.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,11 @@ public interface LaunchSteps {
   /** Prepares a start, and returns the command to run. It may add to the environment. */
   List<String> prepare(
       Path data, List<String> command, Map<String, String> environment, Initializer initializer);
+
+  /** Continues any set-up that needs the running server, and returns whether it is complete. */
+  default boolean isReady(Node node) {
+    return true;
+  }
 
   /** Called when the node has become ready. */
   default void ready(Path data) {}

@@ -3,9 +3,11 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.disks.FuseDisks;
+import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.KeptData;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ public final class NodeData {
   private final boolean isUsed;
   private final Set<Path> scratch = ConcurrentHashMap.newKeySet();
   private final Map<String, Path> folders = new ConcurrentSkipListMap<>();
+  private final Map<String, GivenFiles> given = new ConcurrentHashMap<>();
   private final KeptData kept;
   private volatile @Nullable FuseDisks disks;
 
@@ -83,6 +87,16 @@ public final class NodeData {
                   .map(folder -> Path.of(folder.toString(), inside)),
               text);
         });
+  }
+
+  /** Returns the writer of the test's files into a node's data folder. */
+  public GivenFiles given(String node) {
+    return given.computeIfAbsent(node, any -> new GivenFiles(folder(node)));
+  }
+
+  /** Returns the capability that inspects and erases the data folders. */
+  public Storage storage(Predicate<Node> alive) {
+    return new DataFolders(node -> folder(node.name()), alive, node -> given(node.name()).reset());
   }
 
   KeptData kept() {

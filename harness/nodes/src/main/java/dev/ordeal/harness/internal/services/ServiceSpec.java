@@ -29,6 +29,7 @@ public final class ServiceSpec {
   private Function<? super NodePlace, ? extends Map<String, String>> environment =
       place -> Map.of();
   private Function<? super NodePlace, ? extends Map<String, String>> files = place -> Map.of();
+  private Map<String, String> initialFiles = Map.of();
   private LaunchSteps launchSteps = LaunchSteps.PLAIN;
   private Map<String, Integer> ports = Map.of(LinkLayout.FIRST, UNNUMBERED);
   private List<String> dependencies = List.of();
@@ -59,6 +60,7 @@ public final class ServiceSpec {
     copy.command = command;
     copy.environment = environment;
     copy.files = files;
+    copy.initialFiles = initialFiles;
     copy.launchSteps = launchSteps;
     copy.ports = ports;
     copy.dependencies = dependencies;
@@ -283,6 +285,17 @@ public final class ServiceSpec {
   /** Returns a copy with one more file, whose text has placeholders. */
   public ServiceSpec withFile(String file, String text) {
     return withFiles(place -> plus(files.apply(place), file, place.fill(text)));
+  }
+
+  public ServiceSpec withInitialFile(String file, String text) {
+    return changed(copy -> copy.initialFiles = plus(initialFiles, file, text));
+  }
+
+  /** Returns the files that a node without data gets, in any version. */
+  public Map<String, String> initialFiles(NodePlace place) {
+    var filled = new LinkedHashMap<>(initialFiles);
+    filled.replaceAll((file, text) -> place.fill(text));
+    return filled;
   }
 
   /** Returns a copy that has the given port, with a new number if it had that port already. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +19,18 @@ import java.util.stream.Stream;
  * @param root the root of the file system, or {@code Program Files} on Windows
  */
 record InstalledPrograms(Platform platform, Path root) {
+  private static final List<String> COMMON_FOLDERS =
+      List.of(
+          "opt/homebrew/bin",
+          "opt/homebrew/sbin",
+          "usr/local/bin",
+          "usr/local/sbin",
+          "opt/local/bin",
+          "opt/local/sbin",
+          "usr/sbin",
+          "usr/libexec",
+          "usr/local/mysql/bin");
+
   static InstalledPrograms local() {
     var platform = Platform.current();
     String programs = System.getenv().getOrDefault("ProgramFiles", "C:\\Program Files");
@@ -29,7 +42,7 @@ record InstalledPrograms(Platform platform, Path root) {
     Path found =
         find(
             "postgres",
-            "PostgreSQL",
+            install("PostgreSQL", "apt-get install postgresql", "postgresql@17"),
             platform.isWindows()
                 ? List.of("PostgreSQL/*/bin")
                 : List.of(
@@ -40,8 +53,12 @@ record InstalledPrograms(Platform platform, Path root) {
                     "Library/PostgreSQL/*/bin",
                     "usr/lib/postgresql/*/bin",
                     "usr/pgsql-*/bin"));
+    return target(found);
+  }
+
+  /** Follows links, because a server's other programs are beside the target. */
+  private static Path target(Path found) {
     try {
-      // The other programs are beside the target of a link.
       return found.toRealPath();
     } catch (IOException failure) {
       throw new SetupFailure("cannot read " + found + ": " + failure, failure);
@@ -51,20 +68,82 @@ record InstalledPrograms(Platform platform, Path root) {
   Path redis() {
     return find(
         "redis-server",
-        "Redis",
-        platform.isWindows()
-            ? List.of("Redis")
-            : List.of("opt/homebrew/bin", "usr/local/bin", "opt/local/bin"));
+        install("Redis", "apt-get install redis-server", "redis"),
+        platform.isWindows() ? List.of("Redis") : COMMON_FOLDERS);
   }
 
-  private Path find(String program, String server, List<String> folders) {
-    var path = Stream.concat(platform.path().stream(), folders.stream().flatMap(this::expand));
-    var problem = "%s is not on the PATH: install %s, or use Service.container";
+  /** Returns {@code mariadbd} or {@code mysqld}. MariaDB links the second name to the first. */
+  Path mysql() {
+    rejectWindows("mysql");
+    return target(
+        search("mariadbd", List.of())
+            .or(() -> search("mysqld", COMMON_FOLDERS))
+            .orElseGet(() -> find("mariadbd", installMariadb(), COMMON_FOLDERS)));
+  }
+
+  Path mariadbInstaller(Path server) {
+    return near(server, "mariadb-install-db", "../bin", "../scripts")
+        .orElseGet(() -> find("mariadb-install-db", installMariadb(), COMMON_FOLDERS));
+  }
+
+  private String installMariadb() {
+    return install("MySQL or MariaDB", "apt-get install mariadb-server", "mariadb");
+  }
+
+  Path mongodb() {
+    rejectWindows("mongodb");
+    String advice =
+        install(
+            "MongoDB", "conda install -c conda-forge mongodb", "mongodb/brew/mongodb-community");
+    return find("mongod", advice, COMMON_FOLDERS);
+  }
+
+  /** Returns the start script. Linux packages wrap it in one that needs root. */
+  Path rabbitmq() {
+    rejectWindows("rabbitmq");
+    Path found = target(find("rabbitmq-server", installRabbitmq(), COMMON_FOLDERS));
+    return near(found, "rabbitmq-server", "../lib/rabbitmq/bin", ".").orElse(found);
+  }
+
+  /** Returns Erlang's port mapper. */
+  Path epmd() {
+    var folders = Stream.of("opt/homebrew/opt/erlang@*/bin", "usr/local/opt/erlang@*/bin");
+    return find(
+        "epmd", installRabbitmq(), Stream.concat(COMMON_FOLDERS.stream(), folders).toList());
+  }
+
+  private String installRabbitmq() {
+    return install("RabbitMQ", "apt-get install rabbitmq-server", "rabbitmq");
+  }
+
+  private void rejectWindows(String factory) {
+    if (platform.isWindows()) {
+      throw new SetupFailure(
+          "Service." + factory + " does not run on Windows: use Service.container");
+    }
+  }
+
+  private String install(String server, String onLinux, String formula) {
+    String command = platform.isLinux() ? onLinux : "brew install " + formula;
+    return "install " + server + (platform.isWindows() ? "" : " (" + command + ")");
+  }
+
+  private Optional<Path> near(Path other, String program, String... folders) {
     return platform
-        .withPath(path.toList())
+        .withPath(Stream.of(folders).map(other::resolveSibling).toList())
         .program(program)
-        .orElseThrow(() -> new SetupFailure(problem.formatted(program, server)))
-        .toAbsolutePath();
+        .map(Path::normalize);
+  }
+
+  private Path find(String program, String advice, List<String> folders) {
+    var problem = "%s is not on the PATH: %s, or use Service.container";
+    return search(program, folders)
+        .orElseThrow(() -> new SetupFailure(problem.formatted(program, advice)));
+  }
+
+  private Optional<Path> search(String program, List<String> folders) {
+    var path = Stream.concat(platform.path().stream(), folders.stream().flatMap(this::expand));
+    return platform.withPath(path.toList()).program(program).map(Path::toAbsolutePath);
   }
 
   /** Returns the folders of a pattern in which a star stands for the version, the newest first. */

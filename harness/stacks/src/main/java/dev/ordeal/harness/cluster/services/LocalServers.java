@@ -33,6 +33,7 @@ final class LocalServers {
       </configuration>
       """;
 
+  private static final Duration SLOW_START = Duration.ofSeconds(90);
   private static final String CLUSTER_ID = "b3JkZWFsLWxvY2FsLWthZg";
   private static final String BROKER_CLASS = "kafka.Kafka";
   private static final List<String> BROKER_FLAGS =
@@ -41,6 +42,23 @@ final class LocalServers {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-Dlogback.configurationFile=logback-test.xml");
+
+  /** Runs a private port mapper for as long as the broker. Erlang would leave a shared daemon. */
+  private static final String WITH_EPMD =
+      """
+      trap : TERM
+      "$0" &
+      "$@"
+      status=$?
+      kill $! 2>/dev/null
+      wait
+      exit $status
+      """;
+
+  /** These also apply to the short-lived VMs by which the broker tries to start a port mapper. */
+  private static final String ERLANG_FLAGS =
+      "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"
+          + " +S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
 
   private LocalServers() {}
 
@@ -51,6 +69,63 @@ final class LocalServers {
     var spec =
         service.port(5432).spec().withLaunchSteps(new PostgresLaunchSteps(Platform.current()));
     return known(KnownServer.POSTGRESQL, service.with(spec));
+  }
+
+  static Service mysql(String name) {
+    var programs = InstalledPrograms.local();
+    var service =
+        Service.process(name, place -> List.of(programs.mysql().toString()))
+            .arguments("--bind-address=${host}", "--port=${port}", "--socket=")
+            .arguments("--character-set-server=utf8mb4", "--init-file=${data}/ordeal.sql")
+            .file("ordeal.sql", "CREATE DATABASE IF NOT EXISTS test;\n")
+            .port(3306)
+            .startTimeout(SLOW_START);
+    var spec = service.spec().withLaunchSteps(new MysqlLaunchSteps(programs));
+    return known(KnownServer.MARIADB, service.with(spec));
+  }
+
+  static Service mongodb(String name) {
+    var replicaSet = new MongoReplicaSet();
+    var service =
+        Service.process(name, replicaSet::command)
+            .arguments("--bind_ip", "${host}", "--port", "${port}", "--dbpath", "${data}")
+            .file(MongoReplicaSet.SETTINGS_FILE, MongoReplicaSet.SETTINGS)
+            .port(27_017)
+            .startTimeout(SLOW_START);
+    return known(KnownServer.MONGODB, service.with(service.spec().withLaunchSteps(replicaSet)));
+  }
+
+  static Service rabbitmq(String name) {
+    var service =
+        Service.process(name, place -> rabbitmqCommand(InstalledPrograms.local()))
+            .port(5672)
+            .port("epmd", 4369)
+            .port("distribution", 25_672)
+            .environment("HOME", "${data}")
+            .environment("ERL_AFLAGS", ERLANG_FLAGS)
+            .environment("ERL_EPMD_ADDRESS", "${host}")
+            .environment("ERL_EPMD_PORT", "${epmd.port}")
+            .environment("RABBITMQ_NODENAME", "rabbit@localhost")
+            .environment("RABBITMQ_NODE_IP_ADDRESS", "${host}")
+            .environment("RABBITMQ_NODE_PORT", "${port}")
+            .environment("RABBITMQ_DIST_PORT", "${distribution.port}")
+            // By default, all copies would bind their schedulers to the same processors.
+            .environment("RABBITMQ_SCHEDULER_BIND_TYPE", "u")
+            .environment("RABBITMQ_CONF_ENV_FILE", "${data}/rabbitmq-env.conf")
+            .environment("RABBITMQ_CONFIG_FILE", "${data}/rabbitmq")
+            .environment("RABBITMQ_CONFIG_FILES", "${data}/conf.d")
+            .environment("RABBITMQ_ADVANCED_CONFIG_FILE", "${data}/advanced.config")
+            .environment("RABBITMQ_ENABLED_PLUGINS_FILE", "${data}/enabled_plugins")
+            .environment("RABBITMQ_MNESIA_BASE", "${data}/mnesia")
+            .environment("RABBITMQ_LOG_BASE", "${data}")
+            .environment("RABBITMQ_LOGS", "-")
+            .startTimeout(SLOW_START);
+    return known(KnownServer.RABBITMQ, service);
+  }
+
+  private static List<String> rabbitmqCommand(InstalledPrograms programs) {
+    String server = programs.rabbitmq().toString();
+    return List.of("/bin/sh", "-c", WITH_EPMD, programs.epmd().toString(), server);
   }
 
   static Service redis(String name) {
@@ -78,7 +153,7 @@ final class LocalServers {
         Service.process(name, place -> java(classPath, BROKER_CLASS, "server.properties"))
             .port(9092)
             .port("controller", 9093)
-            .startTimeout(Duration.ofSeconds(90));
+            .startTimeout(SLOW_START);
     var spec =
         service
             .spec()

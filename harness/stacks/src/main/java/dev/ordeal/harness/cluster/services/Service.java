@@ -102,6 +102,38 @@ public final class Service {
   }
 
   /**
+   * Returns a service that runs this machine's MariaDB, or else its MySQL. The user {@code root}
+   * has an empty password, and the database {@code test} is empty. {@link #arguments} go to the
+   * server. Windows needs a container instead.
+   */
+  public static Service mysql(String name) {
+    return LocalServers.mysql(name);
+  }
+
+  /**
+   * Returns a service that runs this machine's MongoDB 5 or later, without authentication. Each
+   * node is the only member of a replica set {@code rs0}, so it supports transactions, and the
+   * default write concern is durable. {@link #arguments} go to the server. Windows needs a
+   * container instead.
+   *
+   * <p>The address that drivers discover leads through the links. A client in a container cannot
+   * reach it, and needs {@code directConnection=true}.
+   */
+  public static Service mongodb(String name) {
+    return LocalServers.mongodb(name);
+  }
+
+  /**
+   * Returns a service that runs this machine's RabbitMQ, with user and password {@code guest}.
+   * Confirmed persistent messages in durable queues survive a kill. Configure it with the
+   * {@linkplain #file files} {@code rabbitmq.conf} and {@code enabled_plugins}. Replicas do not
+   * form a cluster. Windows needs a container instead.
+   */
+  public static Service rabbitmq(String name) {
+    return LocalServers.rabbitmq(name);
+  }
+
+  /**
    * Returns a service that runs this machine's Redis, which keeps its data when it is killed.
    * {@link #arguments} go to the server.
    */
@@ -305,9 +337,24 @@ public final class Service {
   /**
    * Returns a copy with a file: in a process's data folder, or at a path in a container. The data
    * archives of a run omit it.
+   *
+   * <p>A restart keeps the node's changes to the file. A {@link #version} can replace it, so use
+   * {@link #initialFile} for data.
    */
   public Service file(String name, String text) {
     return started("files").with(spec.withFile(name, text));
+  }
+
+  /**
+   * Returns a copy whose nodes begin with a file in their data folder. It is written at the first
+   * start and after the node's data is erased, but not at a restart or deployment. The text may
+   * contain placeholders. The data archives of a run omit the file.
+   *
+   * <p>A container also accepts an absolute path. A deployment resets a file outside its
+   * {@linkplain #data data folder}.
+   */
+  public Service initialFile(String name, String text) {
+    return started("files").with(spec.withInitialFile(name, text));
   }
 
   /**

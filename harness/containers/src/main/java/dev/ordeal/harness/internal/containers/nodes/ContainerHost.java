@@ -19,7 +19,6 @@ import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
 import dev.ordeal.harness.internal.containers.sidecars.Sidecars;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
-import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.packets.PacketLinks;
@@ -55,6 +54,7 @@ final class ContainerHost extends StartingHost {
   private final ContainerRunner runner;
   private final Map<String, NodeContainer> containers = new ConcurrentHashMap<>();
   private final Sidecars sidecars = new Sidecars();
+  private final InitialFiles initialFiles;
   private final MappedPorts mappedPorts;
   private volatile @Nullable ContainerNetwork network;
   private final Map<String, Function<NodePlace, ? extends GenericContainer<?>>> factories =
@@ -66,6 +66,7 @@ final class ContainerHost extends StartingHost {
   ContainerHost(ServiceSpec spec, ContainerRunner runner, ClusterParts parts) {
     super(spec, parts);
     this.runner = runner;
+    this.initialFiles = new InitialFiles(spec, parts.data());
     this.mappedPorts = new MappedPorts(spec, parts.advertised());
     capabilities()
         .with(Pressure.class, () -> new ContainerPressure(this::container))
@@ -78,7 +79,7 @@ final class ContainerHost extends StartingHost {
 
   private Storage storage() {
     return has(Option.DISKS)
-        ? new DataFolders(node -> parts().data().folder(node.name()), this::alive)
+        ? parts().data().storage(this::alive)
         : new ContainerStorage(this::container, runner.data());
   }
 
@@ -118,7 +119,8 @@ final class ContainerHost extends StartingHost {
   /** A folder with disk faults is mounted from this machine, and needs no copy. */
   @Override
   protected void versionChanged(Node node) {
-    container(node).replace(Optional.of(runner.data()).filter(any -> !has(Option.DISKS)));
+    var kept = Optional.of(runner.data()).filter(any -> !has(Option.DISKS));
+    initialFiles.keepDuring(node.name(), () -> container(node).replace(kept));
   }
 
   @Override
@@ -135,6 +137,7 @@ final class ContainerHost extends StartingHost {
   @Override
   protected void spawn(Node node) {
     clocks.ifPresent(clock -> clock.starting(node.name()));
+    initialFiles.starting(node.name());
     container(node).start();
   }
 
@@ -169,6 +172,7 @@ final class ContainerHost extends StartingHost {
       SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
     }
     parts().data().withhold(place, files);
+    initialFiles.addTo(container, place);
     return container;
   }
 
