@@ -76,8 +76,7 @@ record InstalledPrograms(Platform platform, Path root) {
   Path mysql() {
     rejectWindows("mysql");
     return target(
-        search("mariadbd", List.of())
-            .or(() -> search("mysqld", COMMON_FOLDERS))
+        search("mysqld", COMMON_FOLDERS)
             .orElseGet(() -> find("mariadbd", installMariadb(), COMMON_FOLDERS)));
   }
 

@@ -102,9 +102,9 @@ public final class Service {
   }
 
   /**
-   * Returns a service that runs this machine's MariaDB, or else its MySQL. The user {@code root}
-   * has an empty password, and the database {@code test} is empty. {@link #arguments} go to the
-   * server. Windows needs a container instead.
+   * Returns a service that runs this machine's MySQL or MariaDB, whichever {@code mysqld} is. The
+   * user {@code root} has an empty password, and the database {@code test} is empty. {@link
+   * #arguments} go to the server. Windows needs a container instead.
    */
   public static Service mysql(String name) {
     return LocalServers.mysql(name);
