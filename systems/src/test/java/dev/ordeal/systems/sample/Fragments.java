@@ -136,6 +136,18 @@ final class Fragments {
 
     abstract List<String> command(NodePlace place);
 
+    Service localServers(Service app) {
+      return app.dependsOn(Service.mysql("db"), Service.mongodb("mongo"), Service.rabbitmq("mq"))
+          .environment("DB_URL", "jdbc:mysql://${db.address}/test?user=root")
+          .environment("MONGO_URL", "mongodb://${mongo.address}/test")
+          .environment("AMQP_URL", "amqp://guest:guest@${mq.address}");
+    }
+
+    Service initialData() {
+      return Service.process("app", "json-server", "--host=${host}", "--port=${port}", "db.json")
+          .initialFile("db.json", "{\"posts\": []}");
+    }
+
     Backend place() {
       return ProcessBackend.of(
               5, "my-server", "--listen=${address}", "--peers=${addresses}", "--data=${data}")
