@@ -26,6 +26,7 @@
     <amqp-client.version>5.38.0</amqp-client.version>
     <hikari.version>5.1.0</hikari.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
+    <mongodb-driver.version>5.13.0</mongodb-driver.version>
     <zookeeper-fixed.version>3.9.6</zookeeper-fixed.version>
     <!-- Matches the slf4j-api that Kafka and ZooKeeper depend on. -->
     <slf4j.version>1.7.36</slf4j.version>
@@ -91,6 +92,12 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mongodb</groupId>
+      <artifactId>mongodb-driver-sync</artifactId>
+      <version>${mongodb-driver.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -8,7 +8,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.History;
 import dev.ordeal.nemesis.Shape;
@@ -29,9 +28,7 @@ class JdbcTimeoutTrial {
   @Requires(program = "mariadbd", debian = "mariadb-server-core")
   @Needs(Need.SHELL)
   void with_mariadb(Trial trial) {
-    // The server responds to any bytes with its greeting.
-    var server = MariaDbTrial.server("ON").probe(Question.saying("?"));
-    assertOperationsEnd(trial.on(server), MariaDbTrial.DATABASE);
+    assertOperationsEnd(trial.on(MariaDbTrial.server("ON")), MariaDbTrial.DATABASE);
   }
 
   @Test

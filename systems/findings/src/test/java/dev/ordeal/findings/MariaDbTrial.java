@@ -7,8 +7,8 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Question;
-import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Registers;
@@ -33,18 +33,8 @@ class MariaDbTrial {
   static final Database DATABASE =
       Database.at("jdbc:mariadb://{node}/test?user=root").isolation(TRANSACTION_REPEATABLE_READ);
 
-  /** Creates the system tables at a node's first start, and then runs the server. */
-  static final String START =
-      """
-      user=--user=$(id -un)
-      [ -d data/mysql ] || mariadb-install-db --no-defaults $user --datadir="$PWD/data"
-      exec "$0" --no-defaults $user --datadir="$PWD/data" --bind-address=${host} \\
-        --port=${port} --socket=socket --skip-grant-tables --innodb-snapshot-isolation="$1"
-      """;
-
-  static ProcessBackend server(String isOfSnapshots) {
-    String program = Programs.find("mariadbd").orElseThrow().toString();
-    return ProcessBackend.of(1, "sh", "-c", START, program, isOfSnapshots).probe(Question.none());
+  static Stack server(String isOfSnapshots) {
+    return Stack.of(Service.mysql("db").arguments("--innodb-snapshot-isolation=" + isOfSnapshots));
   }
 
   static Trial trial(Trial trial, String isOfSnapshots) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,24 @@ class InstalledProgramsTest {
     Files.createDirectories(file.getParent());
     assertThat(Files.createFile(file).toFile().setExecutable(true)).isTrue();
     return file.toRealPath();
+  }
+
+  @Test
+  void a_missing_server_is_reported_with_its_install_command() {
+    var linux = new InstalledPrograms(Platform.of("Linux", "amd64"), root);
+    assertThatThrownBy(linux::mysql).hasMessageContaining("apt-get install mariadb-server");
+    assertThatThrownBy(linux::mongodb).hasMessageContaining("-c conda-forge mongodb");
+    assertThatThrownBy(linux::rabbitmq).hasMessageContaining("apt-get install rabbitmq-server");
+    var mac = new InstalledPrograms(Platform.of("Mac OS X", "aarch64"), root);
+    assertThatThrownBy(mac::rabbitmq).hasMessageContaining("brew install rabbitmq");
+  }
+
+  @Test
+  void rabbitmq_runs_without_the_wrapper_that_needs_root() throws IOException {
+    install("usr/sbin/rabbitmq-server");
+    Path script = install("usr/lib/rabbitmq/bin/rabbitmq-server");
+    assertThat(new InstalledPrograms(Platform.of("Linux", "amd64"), root).rabbitmq())
+        .isEqualTo(script);
   }
 
   @ParameterizedTest

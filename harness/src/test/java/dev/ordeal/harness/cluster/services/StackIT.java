@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,18 @@ import org.testcontainers.containers.wait.strategy.Wait;
 @Tag("engine")
 class StackIT {
   @TempDir private Path folder;
+
+  @Test
+  @Tag("long")
+  @Tag("fuse")
+  void a_container_keeps_its_changes_to_given_files() throws IOException {
+    Fuse.required();
+    var app = Callers.container("app", 8080);
+    ServiceFilesTest.assertChangesAreKept(
+        app, "/data/db/rows", "/app.conf", folder.resolve("plain"));
+    ServiceFilesTest.assertChangesAreKept(
+        app.withDisks(), "/data/db/rows", "/app.conf", folder.resolve("disks"));
+  }
 
   @Test
   void containers_processes_and_running_services_reach_each_other_through_proxies()

@@ -112,10 +112,7 @@ class KnownServersIT {
   @Tag("real")
   void mongodb_understands_its_probe() throws IOException {
     Clusters.assumeInstalled("mongod");
-    var mongod =
-        Service.process("db", "mongod", "--dbpath", ".", "--nounixsocket", "--port", "${port}")
-            .readyWhenLogged("Waiting for connections");
-    assertThat(response(mongod, Question.mongodb())).contains("maxWireVersion");
+    assertThat(response(Service.mongodb("db"), Question.mongodb())).contains("maxWireVersion");
   }
 
   private String response(Service server, Question probe) throws IOException {
