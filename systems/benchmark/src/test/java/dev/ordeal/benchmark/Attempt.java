@@ -1,76 +1,53 @@
 package dev.ordeal.benchmark;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.benchmark.Case.Variant;
+import dev.ordeal.benchmark.Subject.Variant;
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.services.Service;
-import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
-import dev.ordeal.workloads.Actions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.Locale;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One run of a case.
+ * One run of a subject.
  *
  * @param plan {@link #DEFAULT}, {@link #HAND}, or the text of another plan
  * @param time the length of a trial of another plan
  */
-record Attempt(Case bug, Variant variant, String plan, Duration time, long seed) {
+record Attempt(Subject subject, Variant variant, String plan, Duration time, long seed) {
   static final String DEFAULT = "default";
   static final String HAND = "hand";
-
-  private static final int ACTIONS_PER_SECOND = 10;
 
   /** Limits the clusters that start at once, because a start needs far more CPU than the load. */
   private static final Semaphore STARTS = new Semaphore(Runtime.getRuntime().availableProcessors());
 
-  private static final Duration RECOVERY = ofSeconds(20);
-
   /** Applies the plan. The default is the benchmark's one configuration, which knows no case. */
   private Trial configured(Trial trial) {
     return switch (plan) {
-      case DEFAULT -> trial.allExperiments().failFast().recovery(RECOVERY);
-      case HAND -> trial.faults(Plan.parse(bug.plan)).time(bug.time).recovery(RECOVERY);
-      default -> trial.faults(Plan.parse(plan)).time(time).recovery(RECOVERY);
+      case DEFAULT -> subject.withDefaultPlan(trial);
+      case HAND -> subject.withOwnPlan(trial);
+      default -> trial.faults(Plan.parse(plan)).time(time).recovery(Subject.RECOVERY);
     };
   }
 
   Result.Key key() {
-    return new Result.Key(bug.name, "" + variant, plan.replaceAll("\\s+", " "), seed);
+    return new Result.Key(subject.name, "" + variant, plan.replaceAll("\\s+", " "), seed);
   }
 
-  String classPath() {
-    return Libraries.compile(bug.application, bug.artifacts(variant));
-  }
-
-  private Stack stack(Fixture fixture) {
-    var command =
-        Fixture.java(bug.application, classPath())
-            .flags("-Dsafe=" + (variant != Variant.BUGGY), "-Dledger=" + fixture.ledger);
-    var app =
-        Service.java("app", command)
-            .environment("NODE", "${name}")
-            .environment("LISTEN", "${address}")
-            .readyAt("/health")
-            .startTimeout(ofSeconds(30));
-    for (var dependency : bug.dependencies) {
-      Service server = dependency.apply(fixture);
-      app = app.dependsOn(server).environment(server.name(), "${" + server.name() + ".addresses}");
-    }
-    return Stack.of(bug.options.apply(app));
+  void prepare() {
+    subject.prepare(variant);
   }
 
   Result run(RunStore store) throws IOException, InterruptedException {
@@ -86,13 +63,10 @@ record Attempt(Case bug, Variant variant, String plan, Duration time, long seed)
 
   private Result run(RunStore store, Runnable started) throws IOException {
     try (var fixture = new Fixture()) {
-      var actions = Actions.of("do", (http, id) -> http.post("/do/" + id)).rate(ACTIONS_PER_SECOND);
-      var stack = stack(fixture);
       long began = System.nanoTime();
       var trial =
-          Trial.named(bug.name + "." + variant)
-              .on(stack)
-              .workload(bug.invariants.apply(fixture, actions))
+          subject
+              .trial(variant, fixture)
               .setup(nodes -> started.run())
               .seed(seed)
               .store(store)
@@ -103,7 +77,8 @@ record Attempt(Case bug, Variant variant, String plan, Duration time, long seed)
       System.err.println(key() + ": " + failure);
       var outcome =
           failure instanceof SetupFailure ? Outcome.SETUP_FAILURE : Outcome.HARNESS_FAILURE;
-      return new Result(key(), outcome.word(), failure.getClass().getSimpleName(), false, 0, "-");
+      return new Result(
+          key(), outcome.word(), failure.getClass().getSimpleName(), false, 0, "-", "");
     }
   }
 
@@ -113,20 +88,26 @@ record Attempt(Case bug, Variant variant, String plan, Duration time, long seed)
         anomalies.isEmpty()
             ? run.verdict().evidence().causes().stream().map(Gap::code).distinct().toList()
             : anomalies;
-    boolean matches = !Collections.disjoint(anomalies, bug.anomalies) && shows(run.directory());
+    boolean matches = subject.explains(run);
     String folder = "" + run.directory().toAbsolutePath();
     return new Result(
-        key(), run.outcome().word(), String.join(",", codes), matches, seconds, folder);
+        key(),
+        run.outcome().word(),
+        String.join(",", codes),
+        matches,
+        seconds,
+        folder,
+        experiments(run));
   }
 
-  private boolean shows(Path folder) throws IOException {
-    try (var files = Files.list(folder)) {
-      for (Path file : files.filter(one -> ("" + one).matches(".*\\.(log|txt)")).toList()) {
-        if (bug.evidence.matcher(Files.readString(file, ISO_8859_1)).find()) {
-          return true;
-        }
-      }
-      return false;
-    }
+  private static String experiments(Run run) {
+    var counts =
+        run.experiments().stream()
+            .collect(groupingBy(ExperimentResult::status, TreeMap::new, counting()));
+    return counts.entrySet().stream()
+        .map(count -> count.getValue() + " " + count.getKey())
+        .collect(joining(", "))
+        .toLowerCase(Locale.ROOT)
+        .replace('_', ' ');
   }
 }

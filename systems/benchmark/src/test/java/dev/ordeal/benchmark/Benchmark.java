@@ -3,7 +3,7 @@ package dev.ordeal.benchmark;
 import static java.time.Duration.ofSeconds;
 import static java.util.stream.Collectors.toSet;
 
-import dev.ordeal.benchmark.Case.Variant;
+import dev.ordeal.benchmark.Subject.Variant;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.RunStore;
@@ -22,11 +22,14 @@ import picocli.CommandLine.Parameters;
 /** Runs cases, appends their results to a file, and prints the table. */
 @Command(name = "benchmark", mixinStandardHelpOptions = true, showDefaultValues = true)
 public final class Benchmark implements Callable<Integer> {
-  @Parameters(description = "Names of cases, or development, heldout, extra or all.")
+  @Parameters(description = "Names of cases, or development, heldout, extra, applications or all.")
   private List<String> names = List.of("all");
 
-  @Option(names = "--variants", split = ",", description = "Any of buggy, control and current.")
-  private List<Variant> variants = List.of(Variant.BUGGY, Variant.CONTROL);
+  @Option(
+      names = "--variants",
+      split = ",",
+      description = "Any of buggy, control, current, written and accepted.")
+  private List<Variant> variants = List.of(Variant.BUGGY, Variant.CONTROL, Variant.WRITTEN);
 
   @Option(names = "--plan", description = "default, hand, or the text of another plan.")
   private String plan = Attempt.DEFAULT;
@@ -46,14 +49,17 @@ public final class Benchmark implements Callable<Integer> {
   @Option(names = "--again", description = "Repeat the runs that results.tsv already has.")
   private boolean again;
 
-  @Option(names = "--prepare", description = "Only resolve and compile, and print the table.")
+  @Option(names = "--prepare", description = "Only install and compile, and print the table.")
   private boolean prepare;
 
   public static void main(String[] arguments) {
     System.exit(execute(arguments));
   }
 
-  /** Returns 0, or 1 if a control was invalid or a run had no verdict, or 2 for bad arguments. */
+  /**
+   * Returns 0, or 1 if a control was invalid, an accepted variant was not valid or a run had no
+   * verdict, or 2 for bad arguments.
+   */
   static int execute(String... arguments) {
     return new CommandLine(new Benchmark())
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -70,7 +76,7 @@ public final class Benchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    List<Case> cases = Cases.named(names);
+    List<Subject> cases = Cases.named(names);
     if (!List.of(Attempt.DEFAULT, Attempt.HAND).contains(plan)) {
       Plan.parse(plan); // Rejects a mistake before any trial starts.
     }
@@ -79,7 +85,7 @@ public final class Benchmark implements Callable<Integer> {
     List<Attempt> attempts = attempts(cases);
     var open = attempts.stream().filter(attempt -> again || !done.contains(attempt.key())).toList();
     // Compiling in the midst of other trials would slow them down.
-    open.forEach(Attempt::classPath);
+    open.forEach(Attempt::prepare);
     if (!prepare) {
       run(open, file);
     }
@@ -91,17 +97,19 @@ public final class Benchmark implements Callable<Integer> {
 
   private static boolean needsAttention(Result run) {
     return !run.isFinished()
-        || (run.isInvalid() && run.key().variant().equals("" + Variant.CONTROL));
+        || (run.isInvalid() && run.key().variant().equals("" + Variant.CONTROL))
+        || (!run.outcome().equals("valid") && run.key().variant().equals("" + Variant.ACCEPTED));
   }
 
-  private List<Attempt> attempts(List<Case> cases) {
+  private List<Attempt> attempts(List<Subject> cases) {
     var attempts = new ArrayList<Attempt>();
     for (long seed : Seeds.of(seeds).list()) {
       for (Variant variant : variants) {
         cases.stream()
-            .filter(bug -> bug.releases.containsKey(variant))
+            .filter(subject -> subject.has(variant))
             .forEach(
-                bug -> attempts.add(new Attempt(bug, variant, plan, ofSeconds(seconds), seed)));
+                subject ->
+                    attempts.add(new Attempt(subject, variant, plan, ofSeconds(seconds), seed)));
       }
     }
     return attempts;

@@ -1,16 +1,24 @@
 package dev.ordeal.benchmark;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofSeconds;
 
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -20,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Declares one bug: its report, the releases to run, the application, and how to recognise it. */
-public final class Case {
+public final class Case extends Subject {
   /** The anomalies of an application that has stopped working. */
   public static final Set<String> STUCK = Set.of("no-progress", "stalled-effect", "hung-call");
 
@@ -34,37 +42,13 @@ public final class Case {
   /** The anomalies of duplicates. */
   public static final Set<String> REPEATED = Set.of("repeated-effect");
 
-  /** Which release of the library runs, and with which setting. */
-  enum Variant {
-    BUGGY,
-    CONTROL,
-    CURRENT;
+  private static final int ACTIONS_PER_SECOND = 10;
 
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  /** The cases that are counted together. */
-  enum Group {
-    DEVELOPMENT,
-    HELDOUT,
-    EXTRA;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  final String name;
   final String library;
   final String report;
   final Map<Variant, List<String>> releases = new EnumMap<>(Variant.class);
   final List<String> shared = new ArrayList<>();
   final List<Function<Fixture, Service>> dependencies = new ArrayList<>();
-  Group group = Group.DEVELOPMENT;
   String application;
   UnaryOperator<Service> options = UnaryOperator.identity();
   BiFunction<Fixture, Actions, Actions> invariants;
@@ -72,11 +56,10 @@ public final class Case {
   Duration time;
   Set<String> anomalies;
   Pattern evidence;
-  boolean established = true;
 
   /** Begins a case. The report is a path on GitHub, such as {@code redis/jedis/issues/3864}. */
   public Case(String name, String library, String report) {
-    this.name = name;
+    super(name, Group.DEVELOPMENT);
     this.library = library;
     this.report = report;
   }
@@ -161,6 +144,72 @@ public final class Case {
   Case in(Group newGroup) {
     group = newGroup;
     return this;
+  }
+
+  @Override
+  boolean has(Variant variant) {
+    return releases.containsKey(variant);
+  }
+
+  @Override
+  void prepare(Variant variant) {
+    classPath(variant);
+  }
+
+  @Override
+  Trial trial(Variant variant, Fixture fixture) {
+    var actions = Actions.of("do", (http, id) -> http.post("/do/" + id)).rate(ACTIONS_PER_SECOND);
+    return Trial.named(name + "." + variant)
+        .on(stack(variant, fixture))
+        .workload(invariants.apply(fixture, actions));
+  }
+
+  @Override
+  Trial withDefaultPlan(Trial trial) {
+    return trial.allExperiments().failFast().recovery(RECOVERY);
+  }
+
+  @Override
+  Trial withOwnPlan(Trial trial) {
+    return trial.faults(Plan.parse(plan)).time(time).recovery(RECOVERY);
+  }
+
+  @Override
+  boolean explains(Run run) throws IOException {
+    return !Collections.disjoint(run.verdict().counts().keySet(), anomalies)
+        && shows(run.directory());
+  }
+
+  private boolean shows(Path folder) throws IOException {
+    try (var files = Files.list(folder)) {
+      for (Path file : files.filter(one -> ("" + one).matches(".*\\.(log|txt)")).toList()) {
+        if (evidence.matcher(Files.readString(file, ISO_8859_1)).find()) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  private String classPath(Variant variant) {
+    return Libraries.compile(application, artifacts(variant));
+  }
+
+  private Stack stack(Variant variant, Fixture fixture) {
+    var command =
+        Fixture.java(application, classPath(variant))
+            .flags("-Dsafe=" + (variant != Variant.BUGGY), "-Dledger=" + fixture.ledger);
+    var app =
+        Service.java("app", command)
+            .environment("NODE", "${name}")
+            .environment("LISTEN", "${address}")
+            .readyAt("/health")
+            .startTimeout(ofSeconds(30));
+    for (var dependency : dependencies) {
+      Service server = dependency.apply(fixture);
+      app = app.dependsOn(server).environment(server.name(), "${" + server.name() + ".addresses}");
+    }
+    return Stack.of(options.apply(app));
   }
 
   /** Returns the artifacts of a variant. Its own versions replace the shared ones. */

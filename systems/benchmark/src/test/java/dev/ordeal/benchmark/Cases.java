@@ -1,6 +1,6 @@
 package dev.ordeal.benchmark;
 
-import dev.ordeal.benchmark.Case.Group;
+import dev.ordeal.benchmark.Subject.Group;
 import dev.ordeal.benchmark.heldout.HeldOutCases;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,13 +20,17 @@ final class Cases {
         .toList();
   }
 
-  /** Returns the named cases. The name of a group, or "all", stands for its established cases. */
-  static List<Case> named(List<String> names) {
-    List<Case> all = all();
+  /**
+   * Returns the named cases and applications. The name of a group, or "all", stands for its
+   * established ones.
+   */
+  static List<Subject> named(List<String> names) {
+    List<Subject> all =
+        Stream.<Subject>concat(all().stream(), Applications.all().stream()).toList();
     return names.stream().flatMap(name -> named(name, all).stream()).distinct().toList();
   }
 
-  private static List<Case> named(String name, List<Case> all) {
+  private static List<Subject> named(String name, List<Subject> all) {
     var found =
         all.stream()
             .filter(

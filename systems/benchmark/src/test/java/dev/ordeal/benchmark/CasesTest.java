@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.ordeal.benchmark.Case.Group;
-import dev.ordeal.benchmark.Case.Variant;
+import dev.ordeal.benchmark.Subject.Group;
+import dev.ordeal.benchmark.Subject.Variant;
 import dev.ordeal.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,9 +77,27 @@ class CasesTest {
         .contains("| tape-67 | 2 of 4 (50 %) | 1 | 40 s | 1 valid | - |");
   }
 
+  @Test
+  void the_trial_of_an_application_has_at_most_30_lines() {
+    assertThat(Applications.all())
+        .allSatisfy(one -> assertThat(one.lines()).as(one.name).isBetween(10L, 30L));
+  }
+
+  @Test
+  void the_table_shows_the_first_run_of_an_application(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("results.tsv");
+    var written = new Result.Key("json-server", "written", Attempt.DEFAULT, 1);
+    var accepted = new Result.Key("json-server", "accepted", Attempt.DEFAULT, 1);
+    new Result(written, "invalid", "lost-effect", true, 80, "-", "5 passed, 1 failed")
+        .appendTo(file);
+    new Result(accepted, "valid", "", false, 90, "-", "5 passed, 1 accepted").appendTo(file);
+    assertThat(Table.of(Cases.named(List.of("applications")), Result.read(file)))
+        .contains("| invalid | 5 passed, 1 failed | 80 s | lost-effect | 1 valid |");
+  }
+
   private static Result result(
       String variant, long seed, String outcome, boolean cause, double seconds) {
     var key = new Result.Key("tape-67", variant, Attempt.DEFAULT, seed);
-    return new Result(key, outcome, "", cause, seconds, "-");
+    return new Result(key, outcome, "", cause, seconds, "-", "");
   }
 }

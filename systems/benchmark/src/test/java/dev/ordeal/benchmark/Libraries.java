@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 
 /** Resolves releases with Maven, and compiles applications against them. Both are cached. */
 final class Libraries {
-  private static final Path CACHE =
+  static final Path CACHE =
       Path.of(System.getProperty("ordeal.cache", System.getProperty("user.home") + "/.cache"))
           .resolve("ordeal-benchmark");
 
@@ -38,8 +38,7 @@ final class Libraries {
       <classifier>%s</classifier></dependency>
       """;
 
-  private static final String GOAL =
-      "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath";
+  static final String PLUGIN = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0";
 
   private Libraries() {}
 
@@ -70,22 +69,29 @@ final class Libraries {
             .map(artifact -> DEPENDENCY.formatted((Object[]) (artifact + ":").split(":", -1)))
             .collect(joining());
     Files.writeString(folder.resolve("pom.xml"), POM.formatted(dependencies));
-    Path log = folder.resolve("maven.log");
+    execute(
+        folder,
+        List.of("mvn", "-B", "-q", PLUGIN + ":build-classpath", "-Dmdep.outputFile=classpath"));
+    return folder.resolve("classpath");
+  }
+
+  /** Runs the client of a registry in a folder, which also receives its log. */
+  static void execute(Path folder, List<String> words) throws IOException, InterruptedException {
+    Path log = folder.resolve(words.get(0) + ".log");
     var command =
-        new ProcessBuilder("mvn", "-B", "-q", GOAL, "-Dmdep.outputFile=classpath")
+        new ProcessBuilder(words)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     command.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    Process maven = command.start();
+    Process client = command.start();
     try {
-      if (!maven.waitFor(10, MINUTES) || maven.exitValue() != 0) {
-        throw new IOException("Maven failed or took more than 10 minutes: see " + log);
+      if (!client.waitFor(10, MINUTES) || client.exitValue() != 0) {
+        throw new IOException(words.get(0) + " failed or took more than 10 minutes: see " + log);
       }
     } finally {
-      maven.destroyForcibly();
+      client.destroyForcibly();
     }
-    return folder.resolve("classpath");
   }
 
   /** Compiles an application with the scaffold that it uses, and returns its class path. */

@@ -16,11 +16,18 @@ import java.util.Locale;
  * @param codes the anomalies of an invalid run, or else the findings
  * @param causeMatches whether the run is invalid for the published cause
  * @param seconds the time from the start of the load to the verdict
+ * @param experiments the number of experiments with each status, such as "30 passed, 2 failed"
  */
 record Result(
-    Key key, String outcome, String codes, boolean causeMatches, double seconds, String folder) {
+    Key key,
+    String outcome,
+    String codes,
+    boolean causeMatches,
+    double seconds,
+    String folder,
+    String experiments) {
   private static final String HEADER =
-      "case\tvariant\tplan\tseed\toutcome\tcodes\tcause\tseconds\tfolder";
+      "case\tvariant\tplan\tseed\toutcome\tcodes\tcause\tseconds\tfolder\texperiments";
 
   record Key(String name, String variant, String plan, long seed) {}
 
@@ -44,7 +51,8 @@ record Result(
         codes.isEmpty() ? "-" : codes,
         causeMatches ? "yes" : "no",
         String.format(Locale.ROOT, "%.1f", seconds),
-        folder);
+        folder,
+        experiments.isEmpty() ? "-" : experiments);
   }
 
   void appendTo(Path file) throws IOException {
@@ -66,7 +74,9 @@ record Result(
         var key = new Key(cells[0], cells[1], cells[2], Long.parseLong(cells[3]));
         double seconds = Double.parseDouble(cells[7]);
         results.put(
-            key, new Result(key, cells[4], cells[5], cells[6].equals("yes"), seconds, cells[8]));
+            key,
+            new Result(
+                key, cells[4], cells[5], cells[6].equals("yes"), seconds, cells[8], cells[9]));
       }
     }
     return List.copyOf(results.values());

@@ -2,16 +2,58 @@ package dev.ordeal.benchmark;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.benchmark.Case.Group;
-import dev.ordeal.benchmark.Case.Variant;
+import dev.ordeal.benchmark.Subject.Group;
+import dev.ordeal.benchmark.Subject.Variant;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 
-/** Renders the results of one plan as Markdown, with a row for each case and each group. */
+/** Renders the results of one plan as Markdown, with a row for each subject and each group. */
 final class Table {
   private Table() {}
 
-  static String of(List<Case> cases, List<Result> results) {
+  static String of(List<Subject> subjects, List<Result> results) {
+    var cases = only(Case.class, subjects);
+    var applications = only(Application.class, subjects);
+    var tables = new StringJoiner("\n");
+    if (!cases.isEmpty()) {
+      tables.add(ofCases(cases, results));
+    }
+    if (!applications.isEmpty()) {
+      tables.add(ofApplications(applications, results));
+    }
+    return tables.toString();
+  }
+
+  private static <T> List<T> only(Class<T> type, List<Subject> subjects) {
+    return subjects.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Returns a row for each application, with the details of its first run as written. */
+  private static String ofApplications(List<Application> applications, List<Result> all) {
+    var text = new StringBuilder();
+    text.append("| application | lines | result | experiments | time | findings | accepted |\n");
+    text.append("|---|---|---|---|---|---|---|\n");
+    for (Application application : applications) {
+      var results = all.stream().filter(run -> application.name.equals(run.key().name())).toList();
+      var first = runsOf(Variant.WRITTEN, results).stream().findFirst();
+      text.append(
+          "| %s | %s | %s | %s |\n"
+              .formatted(
+                  application.name,
+                  application.lines(),
+                  first.map(Table::details).orElse("- | - | - | -"),
+                  outcomes(runsOf(Variant.ACCEPTED, results))));
+    }
+    return text.toString();
+  }
+
+  private static String details(Result run) {
+    return String.join(
+        " | ", run.outcome(), run.experiments(), Math.round(run.seconds()) + " s", run.codes());
+  }
+
+  private static String ofCases(List<Case> cases, List<Result> results) {
     var text = new StringBuilder();
     text.append("| case | found | invalid for another cause | median | control | current |\n");
     text.append("|---|---|---|---|---|---|\n");
