@@ -64,12 +64,16 @@ record FinalPoller(Goal goal, Schedule schedule, Map<Integer, Op> inFlight) impl
   @Override
   public Generator update(Context context, Op event) {
     Op invocation = inFlight.get(event.process());
-    if (invocation == null || !event.type().completes()) {
+    if (invocation == null) {
       return this;
     }
-    var fewer = new HashMap<>(inFlight);
-    fewer.remove(event.process());
-    return new FinalPoller(goal.after(invocation, event, schedule), schedule, fewer);
+    var busy = new HashMap<>(inFlight);
+    if (!event.type().completes()) {
+      busy.put(event.process(), invocation.withIndex(event.index()));
+      return new FinalPoller(goal, schedule, busy);
+    }
+    busy.remove(event.process());
+    return new FinalPoller(goal.after(invocation, event, schedule), schedule, busy);
   }
 
   @Override

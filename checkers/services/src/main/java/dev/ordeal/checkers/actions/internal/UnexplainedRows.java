@@ -211,7 +211,7 @@ public final class UnexplainedRows {
     return IntStream.range(1, arrivals.size())
             .filter(
                 i ->
-                    2 * (arrivals.get(i).result.time() - arrivals.get(i - 1).result.time())
+                    2 * (arrivals.get(i).before.time() - arrivals.get(i - 1).result.time())
                         >= uptime)
             .filter(i -> faults.stream().noneMatch(fault -> isNear(fault, arrivals.get(i))))
             .count()
