@@ -108,11 +108,10 @@ class HttpJsonTest {
   }
 
   @Test
-  void a_link_to_the_next_page_is_named() throws Exception {
-    var page = okJson("[]").withHeader("Link", "</orders?page=2>; rel=\"next\"");
-    SERVER.stubFor(get("/orders?all=true").willReturn(page));
-
-    assertThat(whyPartial(ORDERS).orElseThrow()).contains("only one page", "Link header");
+  void a_total_above_the_number_of_items_is_named() throws Exception {
+    SERVER.stubFor(
+        get("/orders?all=true").willReturn(okJson("[]").withHeader("X-Total-Count", "3")));
+    assertThat(whyPartial(ORDERS).orElseThrow()).contains("only 0 of 3 items", "pages(...)");
   }
 
   private static Optional<String> whyPartial(HttpJson source) throws Exception {
@@ -205,8 +204,8 @@ class HttpJsonTest {
         .hasMessageContaining("no JSON array")
         .hasMessageContaining("items(...)");
     HttpJson content = ORDERS.items("content");
-    assertThatThrownBy(() -> read(content.fields("id")))
-        .hasMessage("there is no field 'id' in [{key 2}]");
+    assertThatThrownBy(() -> read(content.fields("di")))
+        .hasMessage("there is no field 'di' in [{id 1}]");
     assertThatThrownBy(() -> read(content.where("kye", 2).fields("id")))
         .hasMessageContaining("no field 'kye'");
     assertThatThrownBy(() -> ORDERS.fields()).hasMessageContaining("at least one");

@@ -1,0 +1,88 @@
+package dev.ordeal.workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how {@link HttpJson} reads a list that has pages. */
+class PagesTest extends NotesFixture {
+  private List<Object> ids(HttpJson list) throws Exception {
+    return List.copyOf(list.fields("id").observe(server.node()));
+  }
+
+  private void fill(int count) {
+    server.pageSize = 4;
+    IntStream.range(0, count).forEach(n -> server.add(Map.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "skip=${offset}, 0",
+    "page=${page}, 0",
+    "page=${page}, 1",
+    "after=${last.id}, 0",
+    "after=${marker}, 0",
+    ", 0"
+  })
+  void each_convention_returns_every_item_once(String query, int firstPage) throws Exception {
+    server.firstPage = firstPage;
+    server.hasLinks = query == null;
+    for (int size = 1; size < 10; size++) {
+      fill(1);
+      assertThat(ids(query == null ? LIST : LIST.pages(query)))
+          .containsExactlyElementsOf(server.notes.keySet());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_shift_during_a_read_neither_loses_nor_repeats_an_item(boolean isInsert) throws Exception {
+    fill(10);
+    server.isNewestFirst = true;
+    server.afterPage =
+        () -> {
+          server.afterPage = () -> {};
+          if (isInsert) {
+            fill(1);
+          } else {
+            server.notes.pollLastEntry();
+          }
+        };
+    assertThat(ids(LIST.pages("skip=${offset}")))
+        .containsExactlyElementsOf(server.notes.descendingKeySet());
+  }
+
+  @Test
+  void a_wrong_parameter_is_an_error() {
+    fill(10);
+    assertThatThrownBy(() -> ids(LIST.pages("start=${offset}")))
+        .hasMessageContaining("check the parameter");
+    assertThatThrownBy(() -> LIST.pages("skip")).hasMessageContaining("skip=${offset}");
+  }
+
+  @Test
+  void a_trial_with_pages_and_deletes_is_valid() {
+    server.pageSize = 10;
+    run(matched(LIST.pages("skip=${offset}")).then(delete())).assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_list_that_is_cut_off_silently_shows_no_loss(boolean isNewestFirst) {
+    server.pageSize = 20;
+    server.isNewestFirst = isNewestFirst;
+    assertInconclusive(matched(LIST).then(delete()), "pages");
+  }
+
+  @Test
+  void a_misspelt_array_is_not_an_empty_one() {
+    assertInconclusive(matched(LIST.items("ntoes")), "items(...)");
+  }
+}

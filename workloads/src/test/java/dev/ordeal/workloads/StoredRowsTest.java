@@ -1,0 +1,137 @@
+package dev.ordeal.workloads;
+
+import static dev.ordeal.workloads.Effect.exactlyOnce;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.Run;
+import dev.ordeal.history.Op;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the rows that no action explains, the content of rows, and the witness of a duplicate key.
+ */
+class StoredRowsTest extends NotesFixture {
+  @Test
+  void an_empty_row_after_a_fault_is_unexplained_beside_seed_data_and_a_heartbeat() {
+    server.add(Map.of("title", "welcome"));
+    every(1, 0);
+    fault = () -> server.add(Map.of());
+    assertThat(because(run(matched(LIST)), "unexplained-effect"))
+        .contains("nil", "kill n1", "otherWriters()");
+  }
+
+  @Test
+  void a_chosen_id_that_no_action_sent_is_unexplained() {
+    fault = () -> server.add(Map.of("n", 0));
+    var actions =
+        Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(Map.of("n", n)))
+            .observerTimeout(ofSeconds(60));
+    because(run(actions.eventually(exactlyOnce(LIST.fields("n")))), "unexplained-effect");
+  }
+
+  @Test
+  void declared_writers_may_add_rows() {
+    fault = () -> server.add(Map.of());
+    run(matched(LIST).otherWriters()).assertValid();
+  }
+
+  @Test
+  void rows_that_every_start_writes_are_valid() {
+    fault =
+        () -> {
+          server.add(Map.of());
+          server.add(Map.of("title", "started as " + UUID.randomUUID()));
+        };
+    fault.run();
+    run(matched(LIST)).assertValid();
+  }
+
+  @Test
+  void a_periodic_job_that_first_writes_after_the_fault_is_valid() {
+    every(6, 6);
+    trial(matched(LIST)).run().assertValid();
+    assertThat(server.notes.values()).anyMatch(note -> note.containsValue("heartbeat"));
+  }
+
+  private void every(int period, int first) {
+    var next = new AtomicLong(first);
+    clock =
+        seconds -> {
+          if (seconds >= next.get()) {
+            next.addAndGet(period);
+            server.add(Map.of("title", "heartbeat"));
+          }
+        };
+  }
+
+  @Test
+  void rows_that_keep_coming_since_the_fault_do_not_pass() {
+    fault = () -> clock = seconds -> server.add(Map.of());
+    assertInconclusive(matched(LIST), "no action explains");
+  }
+
+  @Test
+  void a_changed_field_is_wrong_content() {
+    fault = () -> server.notes.get(1L).put("price", 15);
+    Run run =
+        run(
+            matched(LIST)
+                .stores(
+                    LIST.fields("id", "seat", "price"),
+                    n -> List.of("s" + n / 2, new BigDecimal("1.50"))));
+    assertThat(because(run, "wrong-content"))
+        .containsPattern("create \\d+ sent .*1.5.*but its row has .*15");
+    assertThat(run.verdict().anomalies().get(0).witness()).anyMatch(op -> op.f().equals("create"));
+  }
+
+  @Test
+  void an_empty_row_that_the_count_allows_is_wrong_content() {
+    fault = () -> server.add(Map.of());
+    Run run =
+        run(
+            create(HTTP)
+                .eventually(exactlyOnce(LIST.fields("id")))
+                .stores(LIST.fields("id", ""), NotesFixture::note));
+    assertThat(because(run, "wrong-content")).contains("which no request sent");
+  }
+
+  @Test
+  void content_that_never_matches_or_has_no_rows_decides_nothing() {
+    assertInconclusive(
+        matched(LIST).stores(LIST.fields("id", "title"), n -> "NOTE-" + n),
+        "ever had the expected content");
+    assertInconclusive(matched(LIST).stores(node -> List.of(), n -> n), "never returned the row");
+  }
+
+  @Test
+  void the_witness_of_a_duplicate_key_has_the_requests_that_sent_it() {
+    Observer taken =
+        node -> {
+          var seats = List.copyOf(LIST.fields("seat").observe(node));
+          return seats.stream()
+              .filter(seat -> Collections.frequency(seats, seat) > 1)
+              .map(seat -> List.of(seat, 2))
+              .toList();
+        };
+    server.add(Map.of("seat", "s0"));
+    Run run = run(matched(LIST).always("seats", taken));
+    var requests =
+        run.verdict().anomalies().get(0).witness().stream()
+            .filter(op -> op.f().equals("create") && op.type() == Op.Type.INVOKE)
+            .map(op -> (Long) op.value())
+            .toList();
+    assertThat(requests)
+        .hasSize(2)
+        .allMatch(
+            n ->
+                because(run, "invariant-violation").contains("s" + n / 2)
+                    && because(run, "invariant-violation").contains("create " + n));
+  }
+}
