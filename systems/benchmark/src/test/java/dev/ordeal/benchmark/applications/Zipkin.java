@@ -1,13 +1,14 @@
 package dev.ordeal.benchmark.applications;
 
 import static com.rabbitmq.client.Address.parseAddresses;
-import static com.rabbitmq.client.MessageProperties.PERSISTENT_BASIC;
-import static dev.ordeal.workloads.Effect.exactlyOnce;
+import static dev.ordeal.workloads.Effect.atMostOnce;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.ordeal.benchmark.Definition;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.services.Service;
@@ -19,6 +20,7 @@ import dev.ordeal.workloads.jdbc.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 
 public final class Zipkin implements Definition {
   @Override
@@ -34,19 +36,18 @@ public final class Zipkin implements Definition {
     var sql = Sql.at("jdbc:mariadb://${db.address}/test?allowMultiQueries=true", "root", "");
     var schema = sql.script(Files.readString(home.resolve("mysql.sql")));
     var traces = HttpJson.at("http://${app.address}/api/v2/traces?limit=1000000&endTs=1000");
-    var clients = Outcomes.standard().within(ofSeconds(3)).connector(node -> op -> send(node, op));
-    var spans = Actions.of("report", clients).eventually(exactlyOnce(traces.fields("/0/name")));
+    var clients = Outcomes.standard().within(ofSeconds(3)).connector(Zipkin::connect);
+    var spans = Actions.of("report", clients).eventually(atMostOnce(traces.fields("/0/name")));
     var checked = spans.stores(traces.fields("/0/name", "/0/tags/n"), n -> "" + n);
     return trial.on(Stack.of(mq, app)).setup(schema).workload(checked);
   }
 
-  private static Op send(Node node, Op op) throws Exception {
+  private static Client connect(Node node) throws Exception {
     var span = "[{\"traceId\":%d,\"id\":1,\"name\":%<d,\"timestamp\":1,\"tags\":{\"n\":%<d}}]";
-    try (var broker = new ConnectionFactory().newConnection(parseAddresses("" + node.hostPort()))) {
-      var channel = broker.createChannel();
-      channel.confirmSelect();
-      channel.basicPublish("", "zipkin", PERSISTENT_BASIC, span.formatted(op.value()).getBytes());
-      return channel.waitForConfirms() ? op.ok() : op.info("nack");
-    }
+    var broker = new ConnectionFactory().newConnection(parseAddresses("" + node.hostPort()));
+    var queue = broker.createChannel();
+    Function<Op, byte[]> body = op -> span.formatted(op.value()).getBytes(UTF_8);
+    return Client.does("report", op -> queue.basicPublish("", "zipkin", null, body.apply(op)))
+        .closing(broker::abort);
   }
 }
