@@ -1,0 +1,69 @@
+package dev.ordeal.workloads.internal.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs the default load against a model of a server that works off one queue, also after its
+ * clients have given up.
+ */
+class PaceTest {
+  private static final long SECOND = 1_000_000_000L;
+  private static final int CLIENTS = 10;
+
+  /** Returns the completions in the second minute. */
+  private static List<Op> completions(long serviceTime, boolean isAdaptive) {
+    Generator load =
+        Pace.of(new ActionKind(Flows.Kind.plain("order"), node -> Op::ok, 50, isAdaptive));
+    var all = ProcessSet.of(CLIENTS, false);
+    var pending = new ArrayList<Op>();
+    var done = new ArrayList<Op>();
+    long idleAt = 0;
+    for (long now = 0; now < 120 * SECOND; now += SECOND / 200) {
+      var free = all;
+      for (Op op : pending) {
+        free = free.without(op.process());
+      }
+      var context = new Context(now, all, free, 1);
+      while (!pending.isEmpty() && pending.get(0).time() <= now) {
+        load = load.update(context, pending.get(0));
+        done.add(pending.remove(0));
+      }
+      if (load.next(context) instanceof Generator.Emit emit) {
+        Op op = emit.op();
+        load = emit.rest().update(context, op);
+        idleAt = Math.max(now, idleAt) + serviceTime;
+        long timeout = now + 3 * SECOND;
+        pending.add(
+            idleAt <= timeout
+                ? op.ok().withTime(idleAt)
+                : op.info(FailureCause.NO_RESPONSE, "timeout").withTime(timeout));
+      }
+    }
+    return done.stream().filter(op -> op.time() >= 60 * SECOND).toList();
+  }
+
+  @Test
+  void a_server_that_the_fixed_rate_overloads_gets_what_it_can_serve() {
+    assertThat(completions(SECOND / 2, false))
+        .isNotEmpty()
+        .noneMatch(op -> op.type() == Op.Type.OK);
+    assertThat(completions(SECOND / 2, true))
+        .hasSizeGreaterThan(60)
+        .allMatch(op -> op.type() == Op.Type.OK);
+  }
+
+  @Test
+  void a_fast_server_gets_the_full_rate() {
+    assertThat(completions(SECOND / 200, true)).isEqualTo(completions(SECOND / 200, false));
+  }
+}
