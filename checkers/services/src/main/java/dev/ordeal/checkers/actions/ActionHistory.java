@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Declaration;
@@ -13,6 +14,7 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -239,6 +241,15 @@ final class ActionHistory {
             .min()
             .orElse(0);
     return end.map(one -> one.isSlow() || last <= one.deadline() ? one : one.until(last, false));
+  }
+
+  /**
+   * Returns whether a verdict has an anomaly other than those that an observer has shown even
+   * without faults.
+   */
+  boolean hasNewAnomaly(Verdict verdict) {
+    var known = end.map(one -> one.settings().known()).orElse(List.of());
+    return verdict.anomalies().stream().anyMatch(one -> !known.contains(Symptom.of(one).text()));
   }
 
   /** Returns when the system last passed a check, or 0. */

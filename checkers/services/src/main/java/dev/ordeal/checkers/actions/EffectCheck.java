@@ -72,7 +72,7 @@ final class EffectCheck {
   boolean hasCertainViolation() {
     long now = run.history().time(run.history().size() - 1);
     return run.end().filter(end -> now >= end.start() + end.stability()).isPresent()
-        && !verdict().anomalies().isEmpty();
+        && run.hasNewAnomaly(verdict());
   }
 
   Verdict verdict() {

@@ -57,7 +57,7 @@ final class InvariantCheck {
     run.observers().stream()
         .filter(one -> one.declared().rule() == Rule.ALWAYS)
         .forEach(this::always);
-    return !findings.isEmpty();
+    return run.hasNewAnomaly(findings.verdict());
   }
 
   /**
@@ -204,8 +204,7 @@ final class InvariantCheck {
     }
     if (observer.declared().rule() == Rule.CONTENT) {
       String text =
-          "in %s, %s. Rows with wrong content: %d"
-              .formatted(name, difference(left.get(0)), left.size());
+          "%s. Wrong rows in %s: %d".formatted(difference(left.get(0)), name, left.size());
       report(
           "wrong-content",
           observer,

@@ -73,7 +73,7 @@ final class LogCheck {
         .filter(
             log -> log.declared().rule() == Rule.ORDER || log.declared().rule() == Rule.RECURRENCE)
         .forEach(this::report);
-    return !findings.isEmpty();
+    return run.hasNewAnomaly(findings.verdict());
   }
 
   private void report(Observed log) {

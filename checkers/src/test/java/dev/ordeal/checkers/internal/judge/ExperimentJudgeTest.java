@@ -150,6 +150,23 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void experiments_that_pass_their_checks_beside_a_known_anomaly_pass() {
+    session(found(1, 5, "repeated-effect in users"));
+    session(Verdict.valid(), "a", "b");
+    verdicts.put(2, found(21, 25, "repeated-effect in users"));
+    assertThat(judge().baselineSymptoms()).containsExactly("repeated-effect in users");
+    assertThat(judge().mayPassBaseline()).isTrue();
+    assertThat(names(Status.PASSED)).containsExactly("a", "b");
+    assertThat(outcome()).isEqualTo(Validity.INVALID);
+
+    accept(BASELINE, "repeated-effect");
+    assertThat(outcome()).isEqualTo(Validity.VALID);
+
+    session(found(1, 5, "repeated-effect in users"));
+    assertThat(judge().mayPassBaseline()).isFalse();
+  }
+
+  @Test
   void an_acceptance_covers_only_its_experiment_and_symptom() {
     accept("a", "lost-effect in mails");
     accept("b", "stalled-effect");

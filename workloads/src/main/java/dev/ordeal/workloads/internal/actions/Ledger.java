@@ -240,7 +240,7 @@ final class Ledger {
       for (Violation one :
           rules.computeIfAbsent(entity.flow(), this::rules).violations(entity, counts(entity))) {
         if (one.isCertain()) {
-          hasDuplicates = true;
+          hasDuplicates |= !start.window.settings().known().contains(one.duplicateSymptom());
         } else {
           waiting.merge(List.of(one.effect(), one.isMissing()), entity.ended(), Math::min);
         }

@@ -155,7 +155,8 @@ final class EventReader {
             cap,
             timeout,
             in.maybeTexts("standbys"),
-            in.flag("isolated")));
+            in.flag("isolated"),
+            in.texts("known")));
   }
 
   private static RunEvent agenda(PlainFields in) {

@@ -139,7 +139,8 @@ final class EventWriter {
     putIf(!heal.cap().equals(heal.recovery()), "cap-ms", heal.cap().toMillis());
     putIf(!timeout.equals(Thresholds.LONGEST_TIMEOUT), "timeout-ms", timeout.toMillis());
     maybe("standbys", heal.standbys());
-    putIf(heal.isIsolated(), "isolated", true);
+    putIf(heal.isIsolated(), "isolated", true)
+        .putIf(!heal.known().isEmpty(), "known", heal.known());
   }
 
   private void agenda(Agenda agenda) {

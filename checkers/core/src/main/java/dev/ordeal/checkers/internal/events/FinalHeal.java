@@ -27,6 +27,8 @@ import java.util.OptionalInt;
  * @param longestTimeout how long the system may wait in a timeout, without any progress
  * @param standbys the nodes that may reject every request, if the user declared them
  * @param isIsolated whether this run started every node, so that the system has no other clients
+ * @param known the symptoms that the system has even without faults. A certain violation with one
+ *     of them fails no check.
  */
 public record FinalHeal(
     List<String> nodes,
@@ -34,7 +36,8 @@ public record FinalHeal(
     Duration cap,
     Duration longestTimeout,
     Optional<List<String>> standbys,
-    boolean isIsolated) {
+    boolean isIsolated,
+    List<String> known) {
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
@@ -42,7 +45,7 @@ public record FinalHeal(
 
   /** Creates the settings of a final phase that is never extended. */
   public FinalHeal(List<String> nodes, Duration recovery) {
-    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty(), false);
+    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty(), false, List.of());
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +44,45 @@ public record Blame(
   static List<Blame> in(ExperimentLog log, Map<Integer, Verdict> verdicts) {
     var all = new ArrayList<Blame>();
     for (Session session : log.sessions()) {
-      anomalies(session, verdicts).stream()
-          .collect(Collectors.groupingBy(Symptom::of, LinkedHashMap::new, Collectors.toList()))
-          .values()
-          .forEach(alike -> all.add(of(alike, session, log, verdicts)));
+      var known = all.stream().filter(Blame::isOfBaseline).map(Blame::symptom).toList();
+      var bySymptom =
+          anomalies(session, verdicts).stream()
+              .collect(Collectors.groupingBy(Symptom::of, LinkedHashMap::new, Collectors.toList()));
+      // A symptom of the baseline concerns an experiment only if nothing else has failed its check.
+      boolean isIncidental =
+          !known.containsAll(bySymptom.keySet())
+              || session.attempts().stream().noneMatch(one -> one.ending() == Ending.UNFINISHED);
+      bySymptom.forEach(
+          (symptom, alike) ->
+              all.add(
+                  isIncidental && known.contains(symptom) && isObserved(alike.get(0))
+                      ? new Blame(
+                          BASELINE, session, session.attempts().get(0), alike, "", Optional.empty())
+                      : of(alike, session, log, verdicts)));
     }
     return all;
+  }
+
+  /**
+   * Returns whether the anomalies of the baseline are all of observers, and none has ended two
+   * sessions.
+   */
+  static boolean mayPassBaseline(List<Blame> all) {
+    var ended = new HashSet<Symptom>();
+    return all.stream()
+        .filter(Blame::isOfBaseline)
+        .allMatch(
+            one ->
+                isObserved(one.anomalies.get(0))
+                    && (one.session.attempts().size() > 1 || ended.add(one.symptom())));
+  }
+
+  private boolean isOfBaseline() {
+    return experiment.equals(BASELINE);
+  }
+
+  private Symptom symptom() {
+    return Symptom.of(anomalies.get(0));
   }
 
   private static List<Anomaly> anomalies(Session session, Map<Integer, Verdict> verdicts) {

@@ -72,14 +72,14 @@ public final class ExperimentJudge {
             .filter(one -> one.attempts().size() > 1)
             .filter(
                 one -> one.attempts().stream().noneMatch(any -> any.ending() == Ending.UNFINISHED));
+    blames = Blame.in(log, verdicts);
     evidence =
         new SessionEvidence(
             log.sessions().stream().flatMap(one -> verdict(one).stream()).toList(),
             complete
                 .flatMap(one -> verdict(one).stream())
-                .filter(one -> one.anomalies().isEmpty())
+                .filter(one -> ofBaseline().toList().containsAll(one.anomalies()))
                 .toList());
-    blames = Blame.in(log, verdicts);
     blames.forEach(blame -> blame.suspect().ifPresent(unresolved::add));
     log.entries().forEach(entry -> rows.add(row(entry)));
     if (blames.stream().anyMatch(one -> one.experiment().equals(SEQUENCE))) {
@@ -116,6 +116,16 @@ public final class ExperimentJudge {
   public boolean failsEveryCheck() {
     return ofBaseline()
         .anyMatch(one -> VerdictPolicy.mayBeDueToHang(one) && !accepts(BASELINE, one));
+  }
+
+  /** Returns the symptoms that the system has even without faults. */
+  public List<String> baselineSymptoms() {
+    return ofBaseline().map(one -> Symptom.of(one).text()).distinct().toList();
+  }
+
+  /** Returns false if the baseline has an anomaly that fails a check even when it is known. */
+  public boolean mayPassBaseline() {
+    return Blame.mayPassBaseline(blames);
   }
 
   private Stream<Anomaly> ofBaseline() {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions.internal;
 
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.Op.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,6 +70,11 @@ public final class EffectRules {
      */
     public boolean isCertain() {
       return kind == Kind.REPEATED && isIrreparable() && effect.observer.rule() != Rule.STATE;
+    }
+
+    /** Returns the text of the symptom of a {@linkplain #isCertain certain} violation. */
+    public String duplicateSymptom() {
+      return new Symptom("repeated-effect", effect.observer.name()).text();
     }
 
     /** Returns whether the effect is absent although it is required. */

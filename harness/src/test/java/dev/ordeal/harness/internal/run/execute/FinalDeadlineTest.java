@@ -34,7 +34,8 @@ class FinalDeadlineTest {
             ofSeconds(cap),
             Thresholds.LONGEST_TIMEOUT,
             Optional.empty(),
-            false);
+            false,
+            List.of());
     var deadline =
         new FinalDeadline(
             History.of(List.of()),

@@ -16,6 +16,11 @@ public interface ExperimentQueue {
   /** Returns whether the list is still unknown, so that the baseline must discover it. */
   boolean needsList();
 
+  /** Returns the symptoms that earlier stacks had even without faults. */
+  default List<String> knownSymptoms() {
+    return List.of();
+  }
+
   /** Returns false if the system is known to fail a check even without faults. */
   default boolean checksBaseline() {
     return true;

@@ -55,7 +55,11 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
         cap,
         timeout,
         standbys,
-        settings.cluster().isEmpty() && wasStarted(cluster));
+        settings.cluster().isEmpty() && wasStarted(cluster),
+        cluster
+            .capability(ExperimentQueue.class)
+            .map(ExperimentQueue::knownSymptoms)
+            .orElse(List.of()));
   }
 
   private static boolean wasStarted(Cluster cluster) {

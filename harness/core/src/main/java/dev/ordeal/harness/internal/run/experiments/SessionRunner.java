@@ -6,6 +6,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Waivers;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.ForwardingCluster;
@@ -38,6 +39,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final boolean isCopy;
   private final int number;
   private final boolean checksBaseline;
+  private final List<String> knownSymptoms;
   private final List<Experiment> taken = new ArrayList<>();
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
@@ -61,7 +63,9 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     this.assignment = assignment;
     this.isCopy = isCopy;
     this.number = shared.board.begin();
-    this.checksBaseline = shared.board.judge().rows().get(0).anomalies().isEmpty();
+    ExperimentJudge judge = shared.board.judge();
+    this.checksBaseline = judge.mayPassBaseline();
+    this.knownSymptoms = judge.baselineSymptoms();
     this.attempts =
         new Attempts(
             assignment.crash().map(Experiment::name).orElse(BASELINE),
@@ -124,6 +128,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   @Override
   public boolean checksBaseline() {
     return checksBaseline;
+  }
+
+  @Override
+  public List<String> knownSymptoms() {
+    return knownSymptoms;
   }
 
   private List<Experiment> withFirstStart(List<? extends Experiment> found) {
