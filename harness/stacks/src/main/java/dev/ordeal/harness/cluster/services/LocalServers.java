@@ -60,6 +60,13 @@ final class LocalServers {
       "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"
           + " +S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
 
+  /**
+   * The monitor connects to the port mapper every minute, which would look like traffic past the
+   * links.
+   */
+  private static final String WITHOUT_EPMD_MONITOR =
+      "-eval catch(supervisor:terminate_child(rabbit_sup,rabbit_epmd_monitor_sup))";
+
   private LocalServers() {}
 
   static Service postgres(String name) {
@@ -119,6 +126,7 @@ final class LocalServers {
             .environment("RABBITMQ_MNESIA_BASE", "${data}/mnesia")
             .environment("RABBITMQ_LOG_BASE", "${data}")
             .environment("RABBITMQ_LOGS", "-")
+            .environment("RABBITMQ_SERVER_START_ARGS", WITHOUT_EPMD_MONITOR)
             .startTimeout(SLOW_START);
     return known(KnownServer.RABBITMQ, service);
   }
