@@ -36,8 +36,9 @@ import java.util.regex.Pattern;
  */
 final class RecordedArchive implements LaunchSteps {
   private static final System.Logger LOG = System.getLogger(RecordedArchive.class.getName());
-  private static final String ARCHIVE = "recorded.jsa";
+  private static final String ARCHIVE = "shared.jsa";
 
+  private static final String UNSAFE = "unsafe";
   private static final Duration OPENING = Duration.ofMinutes(1);
 
   /** How long a cluster that closes waits for an archive, before it gives that up. */
@@ -84,7 +85,12 @@ final class RecordedArchive implements LaunchSteps {
       Path folder = folder();
       BootJar.in(folder)
           .ifPresent(jar -> Collections.replaceAll(words, program.classPath(), jar.toString()));
-      if (Files.exists(folder.resolve(ARCHIVE))) {
+      if (hasCrashedOnArchive(data)) {
+        Files.writeString(folder.resolve(UNSAFE), "");
+      }
+      if (Files.exists(folder.resolve(UNSAFE))) {
+        return words;
+      } else if (Files.exists(folder.resolve(ARCHIVE))) {
         // With an agent, newer JVMs log it as an error that they use only a part of the archive.
         words.addAll(
             1, List.of("-XX:SharedArchiveFile=" + folder.resolve(ARCHIVE), "-Xlog:cds=off"));
@@ -107,6 +113,21 @@ final class RecordedArchive implements LaunchSteps {
     if (started.add(data) && !creations.containsKey(data.resolveSibling(""))) {
       creations.values().forEach(creation -> await(creation, OPENING));
     }
+  }
+
+  /** The next launch does without the archive, so that a defect of the JVM is no failed restart. */
+  private static boolean hasCrashedOnArchive(Path data) throws IOException {
+    if (!Files.isDirectory(data)) {
+      return false;
+    }
+    try (var reports = Files.newDirectoryStream(data, "hs_err_pid*.log")) {
+      for (Path report : reports) {
+        if (Files.readString(report, StandardCharsets.ISO_8859_1).contains("_shared_class")) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static void await(Thread creation, Duration limit) {
@@ -148,6 +169,8 @@ final class RecordedArchive implements LaunchSteps {
             text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
                 .filter(line -> !line.contains(" source: "))
+                // With an agent, a JVM crashes on an archived class that has no class file.
+                .filter(line -> !line.startsWith("@lambda-form-invoker"))
                 .toList();
         Thread creation =
             Daemons.thread(
