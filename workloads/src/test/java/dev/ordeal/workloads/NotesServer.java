@@ -157,6 +157,9 @@ final class NotesServer implements AutoCloseable {
           case "skip" -> number;
           case "page" -> (number - firstPage) * pageSize;
           case "after" -> all.headMap(number, true).size();
+          case "from" -> all.headMap(number, false).size();
+          case "clamped" -> Math.min(number, (all.size() - 1) / pageSize) * pageSize;
+          case "strict" -> number;
           default -> 0;
         };
     var page = all.values().stream().skip(skip).limit(pageSize).toList();
@@ -176,7 +179,7 @@ final class NotesServer implements AutoCloseable {
       }
     }
     afterPage.run();
-    return new Response(200, body);
+    return new Response(page.isEmpty() && query[0].equals("strict") ? 400 : 200, body);
   }
 
   @Override

@@ -29,6 +29,9 @@ class PagesTest extends NotesFixture {
     "page=${page}, 1",
     "after=${last.id}, 0",
     "after=${marker}, 0",
+    "from=${last.id}, 0",
+    "clamped=${page}, 0",
+    "strict=${offset}, 0",
     ", 0"
   })
   void each_convention_returns_every_item_once(String query, int firstPage) throws Exception {
@@ -79,6 +82,13 @@ class PagesTest extends NotesFixture {
     server.pageSize = 20;
     server.isNewestFirst = isNewestFirst;
     assertInconclusive(matched(LIST).then(delete()), "pages");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"after=${makrer}", "pgae=${page}"})
+  void a_misspelt_query_shows_no_loss(String query) {
+    server.pageSize = 12;
+    assertInconclusive(matched(LIST.pages(query)), "pages(...)");
   }
 
   @Test

@@ -28,6 +28,28 @@ class StoredRowsTest extends NotesFixture {
   }
 
   @Test
+  void the_rows_of_a_start_and_of_a_job_hide_no_other_text() {
+    server.add(Map.of("title", "started"));
+    every(1, 0);
+    fault =
+        () -> {
+          server.add(Map.of("title", "started"));
+          server.add(Map.of("title", "note-"));
+        };
+    assertThat(because(run(matched(LIST)), "unexplained-effect"))
+        .contains("note-")
+        .doesNotContain("heartbeat");
+  }
+
+  @Test
+  void a_server_may_omit_zero_values() {
+    run(matched(LIST)
+            .stores(
+                LIST.fields("id", ""), n -> Map.of("price", 1.5, "stars", 0, "labels", List.of())))
+        .assertValid();
+  }
+
+  @Test
   void a_chosen_id_that_no_action_sent_is_unexplained() {
     fault = () -> server.add(Map.of("n", 0));
     var actions =

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.SentBy;
 import dev.ordeal.history.Op;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ record Contenders(String relation, List<Action> actions) {
 
   /** Finds the actions that sent the item's values, or else those whose ids it contains. */
   static Contenders of(ActionHistory run, Op result, @Nullable Object item) {
+    String shown = ObservedIds.excerpt(Collections.singletonList(item));
     var requests = SentBy.requests(result, item);
     var senders =
         run.actions().stream()
@@ -29,14 +31,15 @@ record Contenders(String relation, List<Action> actions) {
             .toList();
     if (senders.stream().map(Action::id).distinct().count() > 1) {
       return new Contenders(
-          "sent a value of", senders.subList(Math.max(0, senders.size() - SHOWN), senders.size()));
+          "competed for " + shown,
+          senders.subList(Math.max(0, senders.size() - SHOWN), senders.size()));
     }
     var named =
         ObservedIds.numbersIn(item)
             .distinct()
             .flatMap(id -> Stream.ofNullable(run.action(id)))
             .limit(SHOWN);
-    return new Contenders("are named in", named.toList());
+    return new Contenders("are named in " + shown, named.toList());
   }
 
   Stream<Op> ops() {
@@ -47,7 +50,7 @@ record Contenders(String relation, List<Action> actions) {
   String text() {
     return actions.size() < 2
         ? ""
-        : ". These requests %s the first item: %s"
+        : ". These requests %s: %s"
             .formatted(
                 relation, actions.stream().map(Action::title).collect(Collectors.joining(", ")));
   }

@@ -68,7 +68,8 @@ record DeleteTrust(ActionHistory run, Observed observer) {
                             && observer.counts(observer.last()).containsKey(one.id()))
             && deletes.stream().noneMatch(this::wasAbsent);
     return Optional.of(
-            "the observer %s still has every deleted entity. If that is intended, declare the effect permanent(), or filter out the rows that are marked as deleted"
+            ("the observer %s still has every deleted entity. If that is intended, declare the"
+                    + " effect permanent(), or filter out the rows that are marked as deleted")
                 .formatted(declared.name()))
         .filter(any -> isKept);
   }

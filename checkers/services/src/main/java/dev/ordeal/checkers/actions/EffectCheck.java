@@ -130,7 +130,12 @@ final class EffectCheck {
             Comparator.comparing((Entity entity) -> entity.ended() < passed)
                 .thenComparing(entity -> !metFault(entity)))
         .forEach(entity -> check(entity, rules.apply(entity.flow()), end));
-    suspected.keySet().removeIf(this::isReported);
+    suspected
+        .keySet()
+        .removeIf(
+            one ->
+                isReported(one)
+                    || run.observer(one.effect().observer()).lateFailure(end).isPresent());
     suspected.values().forEach(this::unsettled);
   }
 

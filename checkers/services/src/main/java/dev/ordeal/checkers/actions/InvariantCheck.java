@@ -97,7 +97,8 @@ final class InvariantCheck {
         Gap.Cause.OBSERVER_MISMATCH,
         name,
         wrong.isEmpty()
-            ? "the observer %s never returned the row of any action. Make it return the id, and then the content"
+            ? ("the observer %s never returned the row of any action. Make it return"
+                    + " the id, and then the content")
                 .formatted(name)
             : "no row of %s ever had the expected content: %s. Check the columns and their formats"
                 .formatted(name, difference(wrong.get(0))));

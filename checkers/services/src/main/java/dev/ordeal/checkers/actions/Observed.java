@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -117,6 +118,14 @@ final class Observed {
       first--;
     }
     return first < 0 ? List.of() : finals.subList(first, finals.size());
+  }
+
+  /** Returns the first failure that shows that the observer has stopped working. */
+  Optional<Op> lateFailure(FinalWindow end) {
+    long tolerated = last().time() + end.stability();
+    return failures.stream()
+        .filter(failure -> Math.min(failure.time(), end.deadline()) > tolerated)
+        .findFirst();
   }
 
   /** Returns whether an earlier result had an id that the last one lacks. */

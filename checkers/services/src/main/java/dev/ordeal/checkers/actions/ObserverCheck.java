@@ -66,10 +66,8 @@ final class ObserverCheck {
                   + " reads has restarted, or raise the recovery time")
               .formatted(name, observer.lastError()));
     }
-    long tolerated = observer.last().time() + end.stability();
-    return observer.failures().stream()
-        .filter(failure -> Math.min(failure.time(), end.deadline()) > tolerated)
-        .findFirst()
+    return observer
+        .lateFailure(end)
         .map(
             any ->
                 ("the observer %s stopped working, so a late change may have been missed: %s,"

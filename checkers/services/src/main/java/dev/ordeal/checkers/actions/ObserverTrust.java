@@ -3,6 +3,7 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
@@ -149,7 +150,7 @@ final class ObserverTrust {
       notes.put(
           declared,
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
-              .formatted(name, ObservedIds.excerpt(foreign)));
+              .formatted(name, ObservedIds.excerpt(rowsOf(observer, foreign))));
     }
   }
 
@@ -196,6 +197,21 @@ final class ObserverTrust {
                     effect ->
                         effect.results().stream()
                             .anyMatch(result -> effect.counts(result).containsKey(id))));
+  }
+
+  /** A generated id alone does not show what wrote its row. */
+  private static List<?> rowsOf(Observed observer, List<Object> ids) {
+    var wanted = Set.copyOf(ids);
+    return observer.declared().rule() != Rule.IDENTITY
+        ? ids
+        : ObservedIds.items(observer.last().value()).stream()
+            .filter(
+                row ->
+                    wanted.contains(
+                        new Entities.Unmatched(
+                            observer.declared().subject(),
+                            ObservedIds.normalized(ObservedRows.cell(row, 0)))))
+            .toList();
   }
 
   private static List<?> shown(Observed observer, List<Object> unknown) {

@@ -5,7 +5,6 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.json.PlainJson;
 import dev.ordeal.results.internal.secrets.Secrets;
-import dev.ordeal.workloads.internal.JsonFields;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public record Contents(
     String flow, ActionConnector.Source rows, LongFunction<?> sent, boolean isCounted)
     implements ActionConnector.Source {
+  /** The values that Go and Protocol Buffers leave out of JSON. */
+  private static final Set<String> OMITTED = Set.of("", "0", "0.0", "false", "[]", "{}");
+
   /** The ids from before the first action. */
   private record Seed(Set<Object> ids) {}
 
@@ -53,12 +55,13 @@ public record Contents(
         results.add(
             matches(wanted, stored)
                 ? owner
-                : Arrays.asList(owner, shown(relevant(wanted, stored)), shown(wanted)));
+                : Arrays.asList(
+                    owner, differing(stored, wanted, stored), differing(wanted, wanted, stored)));
       } else if (isCounted && !seed.ids.contains(key)) {
         var possible =
             context.issued().possibleOwners(flow, key).stream().map(sent::apply).toList();
         if (!possible.isEmpty() && possible.stream().noneMatch(wanted -> matches(wanted, stored))) {
-          results.add(Arrays.asList(key, shown(relevant(possible.get(0), stored)), null));
+          results.add(Arrays.asList(key, differing(stored, possible.get(0), stored), null));
         }
       }
     }
@@ -71,19 +74,31 @@ public record Contents(
     return Secrets.redact(json).equals(json) ? plain : Secrets.redact(json);
   }
 
-  /** Leaves out the fields that the server added, which may change with every read. */
-  private static @Nullable Object relevant(@Nullable Object wanted, @Nullable Object stored) {
-    if (wanted instanceof Map<?, ?> fields && JsonFields.parsed(stored) instanceof Map<?, ?> all) {
+  /**
+   * Returns the fields of one side that do not match. Those that the server added may change with
+   * every read.
+   */
+  private static @Nullable Object differing(
+      @Nullable Object side, @Nullable Object wanted, @Nullable Object stored) {
+    if (wanted instanceof Map<?, ?> fields
+        && JsonFields.parsed(stored) instanceof Map<?, ?> all
+        && JsonFields.parsed(side) instanceof Map<?, ?> own) {
       var some = new TreeMap<String, @Nullable Object>();
       fields.forEach(
-          (name, value) -> some.put(String.valueOf(name), relevant(value, all.get(name))));
-      return some;
+          (name, value) -> {
+            if (!matches(value, all.get(name))) {
+              some.put(String.valueOf(name), differing(own.get(name), value, all.get(name)));
+            }
+          });
+      return shown(some);
     }
-    return stored;
+    return shown(side);
   }
 
   private static boolean matches(@Nullable Object wanted, @Nullable Object stored) {
-    if (wanted instanceof Map<?, ?> fields) {
+    if (stored == null) {
+      return wanted == null || OMITTED.contains(wanted.toString());
+    } else if (wanted instanceof Map<?, ?> fields) {
       return JsonFields.parsed(stored) instanceof Map<?, ?> all
           && fields.entrySet().stream()
               .allMatch(one -> matches(one.getValue(), all.get(one.getKey())));
@@ -94,8 +109,8 @@ public record Contents(
               : Collections.singletonList(stored);
       return all.size() == items.size()
           && IntStream.range(0, all.size()).allMatch(i -> matches(items.get(i), all.get(i)));
-    } else if (wanted == null || stored == null) {
-      return wanted == null && stored == null;
+    } else if (wanted == null) {
+      return false;
     }
     return wanted.toString().equals(stored.toString())
         || (wanted instanceof Number && isSameNumber(wanted, stored));

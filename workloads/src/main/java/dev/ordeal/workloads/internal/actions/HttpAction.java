@@ -9,7 +9,6 @@ import dev.ordeal.harness.client.http.HttpSession;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.secrets.Secrets;
-import dev.ordeal.workloads.internal.JsonFields;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

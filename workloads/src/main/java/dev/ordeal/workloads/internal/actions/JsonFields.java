@@ -1,8 +1,8 @@
-package dev.ordeal.workloads.internal;
+package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.harness.internal.json.PlainJson;
-import dev.ordeal.workloads.internal.actions.ObserverContext;
+import dev.ordeal.workloads.internal.RowList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -50,7 +50,7 @@ record Pace(
       boolean isOk = completion.type() == Op.Type.OK;
       long best = isOk ? Math.min(fastest, latency) : fastest;
       if (isOk && latency <= Math.max(SLOW, 2 * best)) {
-        return new Control(Math.min(pause - pause / 8, 2 * latency), raised, best);
+        return new Control(Math.min(pause - pause / 32, 2 * latency), raised, best);
       }
       return start < raised
           ? this

@@ -21,28 +21,29 @@ public record Endpoint(Http http, Map<String, String> headers, Optional<HttpClie
     return http.at(uri.getScheme() + "://" + uri.getRawAuthority(), client);
   }
 
-  /** Returns a successful response, or one with the status 404 or 410. */
-  Page get(URI uri) throws IOException, InterruptedException {
+  /**
+   * Returns a successful response, or one with a status that means that there is no such item or
+   * page.
+   */
+  Page get(URI uri, int... missing) throws IOException, InterruptedException {
     String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
     var request =
         session(uri)
             .get(uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery())
             .header("Accept", "application/json")
-            .ok(404, 410);
+            .fail(404, 410)
+            .ok(missing);
     headers.forEach(request::header);
     try {
       HttpAnswer response = request.send();
       return new Page(uri, response, response.value());
     } catch (RpcException failure) {
+      String detail = String.valueOf(failure.getMessage()).replaceFirst("^GET \\S+: ", "");
       String problem =
           failure.code() < 100
               ? " got no response: "
-              : " returned the status " + failure.code() + ": ";
-      throw new IOException(
-          Page.call(uri)
-              + problem
-              + String.valueOf(failure.getMessage()).replaceFirst("^GET \\S+: (\\d{3} )?", ""),
-          failure);
+              : detail.startsWith(String.valueOf(failure.code())) ? " returned the status " : ": ";
+      throw new IOException(Page.call(uri) + problem + detail, failure);
     }
   }
 }

@@ -3,8 +3,8 @@ package dev.ordeal.workloads.internal.http;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.internal.DirectAddresses;
-import dev.ordeal.workloads.internal.JsonFields;
 import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.actions.JsonFields;
 import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.io.IOException;
 import java.net.URI;
@@ -68,12 +68,13 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
     var context = ObserverContext.current();
     Memory memory = context.remembered(List.of(url, array, key), Memory.class, Memory::new);
     URI uri = uri(node, "");
+    boolean isRenewed = false;
     for (int pass = 1; pass <= MOST_PASSES; pass++) {
       Listing listing =
           url.contains(ID)
               ? Listing.ofLookups(
                   this, context.ids().stream().map(id -> uri(node, id)).toList(), context)
-              : Listing.ofPages(this, uri, context.mustShowRows() || memory.largest > 0, context);
+              : new PageWalk(this).read(uri, context.mustShowRows() || memory.largest > 0, context);
       Set<Object> before = memory.keys;
       Set<Object> keys =
           listing.items().stream()
@@ -84,11 +85,13 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
               || (listing.pages() > 1 && (before == null || !keys.containsAll(before)));
       boolean mayBeHidden =
           before != null
+              && !isRenewed
               && !listing.overlaps()
               && keys.size() < before.size()
               && !context.areDeleted(before, keys)
               && endpoint.session(uri).discardLogin();
-      memory.keys = listing.overlaps() ? before : keys;
+      isRenewed |= mayBeHidden;
+      memory.keys = listing.overlaps() || mayBeHidden ? before : keys;
       if (!mayHaveShifted && !mayBeHidden) {
         RowList rows = select.apply(listing.items());
         return rows.partial(
@@ -98,7 +101,8 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
       }
     }
     throw new IOException(
-        "the pages of %s overlapped or shifted in %d passes. Sort the list by a unique field, oldest first, and check the parameter in pages(...)"
+        ("the pages of %s overlapped or shifted in %d passes. Sort the list by a"
+                + " unique field, oldest first, and check the parameter in pages(...)")
             .formatted(Page.call(uri), MOST_PASSES));
   }
 
@@ -114,7 +118,8 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
             && listing.mayBeCut()
             && context.lacksLaterThan(memory.acknowledged, rows)
         ? Optional.of(
-            " stays at %d items, and lacks newer ones, so it may be cut off. %s. If it is complete, the effect has stalled"
+            (" stays at %d items, and lacks newer ones, so it may be cut off. %s. If"
+                    + " it is complete, the effect has stalled")
                 .formatted(size, ADVICE))
         : Optional.empty();
   }

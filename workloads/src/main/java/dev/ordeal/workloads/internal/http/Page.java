@@ -3,7 +3,7 @@ package dev.ordeal.workloads.internal.http;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.harness.client.http.HttpAnswer;
 import dev.ordeal.results.internal.secrets.Secrets;
-import dev.ordeal.workloads.internal.JsonFields;
+import dev.ordeal.workloads.internal.actions.JsonFields;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -75,8 +75,7 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
    */
   List<?> items(String array, boolean mayBeOmitted) throws IOException {
     if (!response.isFound()) {
-      throw new IOException(
-          "%s returned the status %d: %s".formatted(call(uri), response.status(), excerpt()));
+      return List.of();
     }
     Object value = JsonFields.value(body, array);
     if (value instanceof List<?> items) {

@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.internal.http;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
-import dev.ordeal.workloads.internal.JsonFields;
+import dev.ordeal.workloads.internal.actions.JsonFields;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +32,12 @@ public record PageQuery(String template) {
     }
   }
 
-  /**
-   * Returns whether the second request may be for the first page again, because pages count from 0
-   * or from 1.
-   */
-  boolean mayRepeatFirstPage() {
+  boolean hasPageNumber() {
     return template.contains("${page}");
+  }
+
+  boolean hasKey() {
+    return template.contains("${last.");
   }
 
   /** Returns the URL of the page after one, or empty if that was the last. */

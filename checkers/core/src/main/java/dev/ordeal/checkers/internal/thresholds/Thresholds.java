@@ -292,6 +292,12 @@ public final class Thresholds {
   public static final int REGULAR_DIVISOR = 3;
 
   /**
+   * Rows of no action are the application's own once they were seen this often without a fault. Can
+   * cause {@code unexplained-effect}.
+   */
+  public static final int BACKGROUND_WRITES = 2;
+
+  /**
    * How long after its successor a deposed leader may first respond: ten polling intervals. Can
    * cause an inconclusive check of elections.
    */

@@ -8,20 +8,24 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the new rows of an observer that no action explains, in a system without other clients.
  *
- * <p>A row's id is empty, a number or a text. Rows are the application's own if it also writes that
- * type without faults:
+ * <p>Rows are alike if their ids are all empty, all numbers, or texts. A text that repeats or has a
+ * number is like only those that differ in numbers, unless the application writes free text. Rows
+ * are the application's own if it also writes their like without faults:
  *
  * <ul>
  *   <li>It did so before the first fault.
@@ -33,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class UnexplainedRows {
   private static final Pattern NUMBERED_WORD =
       Pattern.compile("[\\p{XDigit}-]{32,}|\\p{Alnum}*\\d\\p{Alnum}*");
-  private static final int REPETITIONS = 2;
 
   private enum IdType {
     EMPTY,
@@ -52,6 +55,9 @@ public final class UnexplainedRows {
    */
   public record Finding(
       List<?> rows, Arrival first, Arrival last, boolean hasControl, long decidedAt) {}
+
+  /** All results of the observer, those from before the first fault, and the faults. */
+  private record Run(List<Op> results, List<Op> control, List<AppliedFault> faults) {}
 
   private final Declaration observer;
   private final Entities entities;
@@ -118,33 +124,67 @@ public final class UnexplainedRows {
   /** Returns the unexplained rows in the last of the observer's results, if there are any. */
   public Optional<Finding> in(List<Op> results, History history) {
     List<?> all = candidates(results.get(results.size() - 1));
-    var faults = all.isEmpty() ? List.<AppliedFault>of() : FaultTimeline.inferred(history).faults();
-    for (IdType type : IdType.values()) {
-      var rows = all.stream().filter(row -> type(row) == type).toList();
-      var found = rows.isEmpty() ? Optional.<Finding>empty() : ofType(type, rows, results, faults);
-      if (found.isPresent()) {
-        return found;
-      }
+    if (all.isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private Optional<Finding> ofType(
-      IdType type, List<?> rows, List<Op> results, List<AppliedFault> faults) {
+    var faults = FaultTimeline.inferred(history).faults();
     long firstFault =
         faults.stream().mapToLong(one -> one.began().time()).min().orElse(Long.MAX_VALUE);
-    var control = results.stream().takeWhile(one -> one.time() < firstFault).toList();
+    var run =
+        new Run(
+            results, results.stream().takeWhile(one -> one.time() < firstFault).toList(), faults);
+    var own = new HashSet<String>();
+    var texts = patterns(all);
+    if (run.control.isEmpty()
+        || patterns(candidates(run.control.get(run.control.size() - 1))).size()
+            <= Thresholds.BACKGROUND_WRITES) {
+      texts.forEach(
+          (text, count) -> {
+            if ((count > 1 || text.contains("#"))
+                && among(all, row -> type(row) == IdType.TEXT && pattern(row).equals(text), run)
+                    .isEmpty()) {
+              own.add(text);
+            }
+          });
+    }
+    return Stream.of(IdType.values())
+        .flatMap(
+            type ->
+                among(
+                    all,
+                    row ->
+                        type(row) == type && !(type == IdType.TEXT && own.contains(pattern(row))),
+                    run)
+                    .stream())
+        .findFirst();
+  }
+
+  private Map<String, Long> patterns(List<?> rows) {
+    return rows.stream()
+        .filter(row -> type(row) == IdType.TEXT)
+        .collect(Collectors.groupingBy(this::pattern, Collectors.counting()));
+  }
+
+  private Optional<Finding> among(List<?> all, Predicate<@Nullable Object> isAlike, Run run) {
+    var rows = all.stream().filter(isAlike).toList();
+    var control = run.control;
+    var faults = run.faults;
+    int needed = Thresholds.BACKGROUND_WRITES;
     // One sample may show a row that an action has yet to complete.
-    if (control.size() > REPETITIONS
-        && control.stream()
-            .skip(control.size() - REPETITIONS)
-            .allMatch(one -> candidates(one).stream().anyMatch(row -> type(row) == type))) {
+    if (rows.isEmpty()
+        || (control.size() > needed
+            && control.stream()
+                .skip(control.size() - needed)
+                .allMatch(one -> candidates(one).stream().anyMatch(isAlike)))) {
       return Optional.empty();
     }
     var restarts = faults.stream().filter(AppliedFault::isCrash).toList();
-    var arrivals = arrivals(rows, results);
-    arrivals.removeIf(one -> repeatsSeed(one, type, restarts));
-    if (arrivals.isEmpty() || arrivals.get(0).result.time() < firstFault) {
+    var arrivals = arrivals(rows, run.results);
+    var shapes = rows.stream().map(this::pattern).collect(Collectors.toSet());
+    long seeded =
+        seed.stream().filter(row -> isAlike.test(row) && shapes.contains(pattern(row))).count();
+    arrivals.removeIf(one -> repeatsSeed(one, seeded, restarts));
+    if (arrivals.isEmpty() || control.contains(arrivals.get(0).result)) {
       return Optional.empty();
     }
     long uptime = longestUptime(restarts, arrivals.get(0).before.time());
@@ -155,7 +195,8 @@ public final class UnexplainedRows {
     long period = Math.min(Thresholds.LONGEST_TIMEOUT.toNanos(), uptime + window.recovery());
     long since =
         Math.min(
-            Math.max(window.start(), last.result.time()), window.start() + REPETITIONS * period);
+            Math.max(window.start(), last.result.time()),
+            window.start() + Thresholds.BACKGROUND_WRITES * period);
     return Optional.of(
         new Finding(
             rows,
@@ -183,8 +224,7 @@ public final class UnexplainedRows {
     return arrivals;
   }
 
-  private boolean repeatsSeed(Arrival arrival, IdType type, List<AppliedFault> restarts) {
-    long seeded = seed.stream().filter(row -> type(row) == type).count();
+  private boolean repeatsSeed(Arrival arrival, long seeded, List<AppliedFault> restarts) {
     long starts = restarts.stream().filter(one -> isNear(one, arrival)).count();
     return arrival.size <= starts * seeded
         && seeded <= (long) arrival.size * Math.max(1, window.settings().nodes().size());
@@ -215,6 +255,6 @@ public final class UnexplainedRows {
                         >= uptime)
             .filter(i -> faults.stream().noneMatch(fault -> isNear(fault, arrivals.get(i))))
             .count()
-        >= REPETITIONS;
+        >= Thresholds.BACKGROUND_WRITES;
   }
 }

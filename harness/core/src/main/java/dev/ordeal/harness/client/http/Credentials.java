@@ -89,7 +89,8 @@ final class Credentials {
         .orElseThrow(
             () ->
                 new NoSuchElementException(
-                    "its response has no field, header or cookie '%s', but the fields %s and the cookies %s"
+                    ("its response has no field, header or cookie '%s', but the fields %s and"
+                            + " the cookies %s")
                         .formatted(
                             field,
                             granted.value() instanceof Map<?, ?> object
