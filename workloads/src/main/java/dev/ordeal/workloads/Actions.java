@@ -49,7 +49,6 @@ import java.util.stream.Stream;
 public final class Actions implements Workload.Builder {
   private static final double RATE = 50;
   private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration OBSERVER_TIMEOUT = Duration.ofSeconds(5);
 
   /** Creates the HTTP request of an action. */
   @FunctionalInterface
@@ -556,8 +555,9 @@ public final class Actions implements Workload.Builder {
   }
 
   /**
-   * Returns a copy that abandons an observation after this time. The default is 5 s. One of {@link
-   * HttpJson} gets up to twelve times as long while responses keep arriving.
+   * Returns a copy that abandons an observation after this time. The default is 5 s, and up to 20 s
+   * on a busy machine. One of {@link HttpJson} gets up to twelve times as long while responses keep
+   * arriving.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */
@@ -666,7 +666,7 @@ public final class Actions implements Workload.Builder {
     var declared = List.copyOf(observers.keySet());
     return new Workload(
         "actions",
-        new ActionConnector(actions, observers, observerTimeout.orElse(OBSERVER_TIMEOUT)),
+        new ActionConnector(actions, observers, observerTimeout),
         Baseline.before(actions, declared),
         Settling.of(actions, declared, quietPeriod),
         "actions",

@@ -13,7 +13,7 @@ import com.sun.jdi.event.ClassPrepareEvent;
 import com.sun.jdi.request.EventRequest;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
-import dev.ordeal.harness.internal.run.execute.CpuShare;
+import dev.ordeal.harness.internal.time.CpuShare;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

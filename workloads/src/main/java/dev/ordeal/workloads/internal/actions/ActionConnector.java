@@ -8,6 +8,7 @@ import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
@@ -22,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +37,11 @@ import java.util.stream.Stream;
  * first use, so that observers also work while a node is down.
  */
 public final class ActionConnector implements RunConnector {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
   /**
-   * An observation of several requests may take this many timeouts, while responses keep arriving.
+   * An observation may take this many timeouts while responses keep arriving, or the machine is
+   * busy.
    */
   private static final int MOST_TIMEOUTS = 12;
 
@@ -49,13 +54,13 @@ public final class ActionConnector implements RunConnector {
 
   private final List<ActionKind> kinds;
   private final Map<Declaration, Source> observers;
-  private final Duration timeout;
+  private final Optional<Duration> timeout;
   private final IssuedIds issued;
   private final Map<Declaration, ObserverContext> contexts = new HashMap<>();
 
-  /** Creates a connector, given the timeout of an observation. */
+  /** Creates a connector, given the timeout of an observation if the user has set one. */
   public ActionConnector(
-      List<ActionKind> kinds, Map<Declaration, Source> observers, Duration timeout) {
+      List<ActionKind> kinds, Map<Declaration, Source> observers, Optional<Duration> timeout) {
     this.kinds = kinds;
     this.observers = observers;
     this.timeout = timeout;
@@ -104,7 +109,9 @@ public final class ActionConnector implements RunConnector {
     } catch (TimeoutException late) {
       return op.fail(
           FailureCause.NO_RESPONSE,
-          "no result within the observerTimeout of " + timeout.toMillis() / 1e3 + " s");
+          "no result within the observerTimeout of "
+              + timeout.orElse(TIMEOUT).toMillis() / 1e3
+              + " s");
     } catch (ExecutionException failure) {
       return op.fail(FailureCause.ERROR, text(Objects.requireNonNull(failure.getCause())));
     } finally {
@@ -131,16 +138,23 @@ public final class ActionConnector implements RunConnector {
 
   private Op await(FutureTask<Op> task, ObserverContext context)
       throws InterruptedException, ExecutionException, TimeoutException {
+    int idle = 0;
     for (int round = 1; ; round++) {
       long before = context.responses();
       try {
-        return RunClock.get(task, timeout.toNanos());
+        return RunClock.get(task, timeout.orElse(TIMEOUT).toNanos());
       } catch (TimeoutException late) {
-        if (round == MOST_TIMEOUTS || context.responses() == before) {
+        idle = context.responses() == before ? idle + 1 : 0;
+        if (round == MOST_TIMEOUTS || (idle > 0 && !isExcused(idle))) {
           throw late;
         }
       }
     }
+  }
+
+  /** An abandoned observation would only add to the work of a server that gets too little CPU. */
+  private boolean isExcused(int timeouts) {
+    return timeout.isEmpty() && CpuShare.stretchedModerately(TIMEOUT).dividedBy(TIMEOUT) > timeouts;
   }
 
   private static String text(Throwable thrown) {

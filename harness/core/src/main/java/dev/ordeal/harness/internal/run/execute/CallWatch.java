@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections.Pend
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.diagnosis.BlockedThreads;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
+import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;

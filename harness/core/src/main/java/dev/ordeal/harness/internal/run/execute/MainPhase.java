@@ -14,6 +14,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.LoadDeadline.Extension;
+import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.results.internal.environment.Daemons;

@@ -18,6 +18,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.capabilities.Assertions;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.Supervision;
+import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;

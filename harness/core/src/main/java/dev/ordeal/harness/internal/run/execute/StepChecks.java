@@ -18,6 +18,7 @@ import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.run.execute;
+package dev.ordeal.harness.internal.time;
 
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import java.lang.management.ManagementFactory;
@@ -13,7 +13,7 @@ public final class CpuShare {
   private CpuShare() {}
 
   /** Returns whether the machine is busy now. */
-  static boolean isBusy() {
+  public static boolean isBusy() {
     return slowdown() >= Thresholds.BUSY_SLOWDOWN;
   }
 
@@ -26,7 +26,7 @@ public final class CpuShare {
   }
 
   /** Like {@link #stretched}, for a timeout that the user has set, and so with a limit. */
-  static Duration stretchedModerately(Duration timeout) {
+  public static Duration stretchedModerately(Duration timeout) {
     return Collections.min(
         List.of(stretched(timeout), timeout.multipliedBy(Thresholds.MOST_STRETCH)));
   }
