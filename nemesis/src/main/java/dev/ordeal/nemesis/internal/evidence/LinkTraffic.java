@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks that a network fault affects the system's own traffic. The system must use at least one of
@@ -38,6 +39,12 @@ public final class LinkTraffic {
   private final Optional<Traffic> traffic;
   private final Set<Link> used;
   private volatile boolean mayBeHandshake;
+
+  /**
+   * Whether the fault ends the connections of services, and so also stops what a broker pushes to
+   * its consumer.
+   */
+  private volatile boolean affectsBothWays;
 
   private LinkTraffic(Cluster cluster, Optional<Traffic> traffic, boolean mayBeHandshake) {
     this.cluster = cluster;
@@ -73,6 +80,7 @@ public final class LinkTraffic {
     boolean closes =
         disturbance instanceof Resetting
             || (disturbance instanceof Severed severed && severed.style() == Cut.REFUSE);
+    affectsBothWays = closes && cluster.capability(Services.class).isPresent();
     if (closes && isUsedAgain(disturbed, Duration.ZERO, BEFORE_FAULT)) {
       mayBeHandshake = false;
     }
@@ -83,7 +91,7 @@ public final class LinkTraffic {
    */
   private boolean isUsedAgain(Set<Link> disturbed, Duration ago, Duration timeout)
       throws InterruptedException {
-    var doubtful = disturbed.stream().filter(used::contains).toList();
+    var doubtful = affected(disturbed).filter(used::contains).toList();
     if (!mayBeHandshake || doubtful.isEmpty()) {
       return false;
     }
@@ -109,7 +117,15 @@ public final class LinkTraffic {
   }
 
   private boolean isInUse(Set<Link> links) {
-    return traffic.isEmpty() || !Collections.disjoint(used, links);
+    return traffic.isEmpty() || affected(links).anyMatch(used::contains);
+  }
+
+  private Stream<Link> affected(Set<Link> links) {
+    return Stream.concat(
+        links.stream(),
+        links.stream()
+            .filter(any -> affectsBothWays)
+            .map(link -> new Link(link.to(), link.from())));
   }
 
   /**
