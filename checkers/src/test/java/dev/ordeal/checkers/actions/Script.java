@@ -10,6 +10,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,20 @@ final class Script {
     for (int i = 0; i < 8; i++) {
       add(100 + 2 * i, i % 2, Op.invoke("order", nextId++), Op::ok);
     }
+  }
+
+  /** Adds a setting to the final heal. */
+  Script healedWith(String key, Object value) {
+    ops.replaceAll(
+        op -> {
+          if (op.f().equals("heal") && op.value() instanceof Map<?, ?> input) {
+            var more = new HashMap<Object, Object>(input);
+            more.put(key, value);
+            return op.withValue(more);
+          }
+          return op;
+        });
+    return this;
   }
 
   /** Makes the observers that are added later declare flows. */
