@@ -26,14 +26,22 @@ public final class Applications {
   static final Release FUSEKI = Release.maven("org.apache.jena:jena-fuseki-server:5.6.0");
   static final Release WIREMOCK = Release.maven("org.wiremock:wiremock-standalone:3.13.2");
 
+  private static final String LATE_WRITE = "it responds before it has written its file";
+
   private Applications() {}
 
   static List<Application> all() {
     return List.of(
-        new Application("parse-server", PARSE, new ParseServer()),
-        new Application("json-server", JSON_SERVER, new JsonServer()),
+        new Application("parse-server", PARSE, new ParseServer())
+            .known("*", "repeated-effect in installations", "concurrent registrations race")
+            .known("*", "unexplained-effect", "a request after an error is stored without its body")
+            .known("app->db: *", "hung-call", "the pool has no query timeout"),
+        new Application("json-server", JSON_SERVER, new JsonServer())
+            .known("app: *", "lost-effect", LATE_WRITE)
+            .known("app: *", "lost-delete", LATE_WRITE),
         new Application("node-red", NODE_RED, new NodeRed()),
-        new Application("jupyter", JUPYTER, new Jupyter()),
+        new Application("jupyter", JUPYTER, new Jupyter())
+            .known("app: *", "wrong-content", "a new file is created before it is written"),
         new Application("zipkin", ZIPKIN, new Zipkin()));
   }
 

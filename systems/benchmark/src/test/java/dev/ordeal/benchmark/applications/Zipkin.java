@@ -15,16 +15,13 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.Actions;
-import dev.ordeal.workloads.HttpJson;
 import dev.ordeal.workloads.jdbc.Sql;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
 public final class Zipkin implements Definition {
   @Override
-  public Trial define(Trial trial, Path home) throws IOException {
+  public Trial define(Trial trial, Path home) {
     var mq = Service.rabbitmq("mq");
     var app =
         Service.java("app", home.resolve("zipkin-server.jar"))
@@ -33,13 +30,12 @@ public final class Zipkin implements Definition {
             .arguments("--RABBIT_ADDRESSES=${mq.address}", "--STORAGE_TYPE=mysql")
             .arguments("--MYSQL_JDBC_URL=jdbc:mariadb://${db.address}/test", "--MYSQL_USER=root")
             .startTimeout(ofSeconds(90));
-    var sql = Sql.at("jdbc:mariadb://${db.address}/test?allowMultiQueries=true", "root", "");
-    var schema = sql.script(Files.readString(home.resolve("mysql.sql")));
-    var traces = HttpJson.at("http://${app.address}/api/v2/traces?limit=1000000&endTs=1000");
+    var sql = Sql.at("jdbc:mariadb://${db.address}/test", "root", "");
+    var ids = sql.ids("select name from zipkin_spans");
+    var tags = sql.rows("select hex(trace_id), cast(a_value as char) from zipkin_annotations");
     var clients = Outcomes.standard().within(ofSeconds(3)).connector(Zipkin::connect);
-    var spans = Actions.of("report", clients).eventually(atMostOnce(traces.fields("/0/name")));
-    var checked = spans.stores(traces.fields("/0/name", "/0/tags/n"), n -> "" + n);
-    return trial.on(Stack.of(mq, app)).setup(schema).workload(checked);
+    var spans = Actions.of("report", clients).eventually(atMostOnce(ids)).stores(tags, n -> n);
+    return trial.on(Stack.of(mq, app)).setup(sql.script(home.resolve("mysql.sql"))).workload(spans);
   }
 
   private static Client connect(Node node) throws Exception {
