@@ -1,10 +1,13 @@
 package dev.ordeal.benchmark;
 
 import dev.ordeal.benchmark.Subject.Variant;
+import dev.ordeal.benchmark.applications.Fuseki;
+import dev.ordeal.benchmark.applications.Gitea;
 import dev.ordeal.benchmark.applications.JsonServer;
 import dev.ordeal.benchmark.applications.Jupyter;
 import dev.ordeal.benchmark.applications.NodeRed;
 import dev.ordeal.benchmark.applications.ParseServer;
+import dev.ordeal.benchmark.applications.WireMock;
 import dev.ordeal.benchmark.applications.Zipkin;
 import dev.ordeal.harness.Trial;
 import java.io.IOException;
@@ -40,9 +43,11 @@ public final class Applications {
             .known("app: *", "lost-effect", LATE_WRITE)
             .known("app: *", "lost-delete", LATE_WRITE),
         new Application("node-red", NODE_RED, new NodeRed()),
-        new Application("jupyter", JUPYTER, new Jupyter())
-            .known("app: *", "wrong-content", "a new file is created before it is written"),
-        new Application("zipkin", ZIPKIN, new Zipkin()));
+        new Application("jupyter", JUPYTER, new Jupyter()),
+        new Application("zipkin", ZIPKIN, new Zipkin()),
+        new Application("gitea", GITEA, new Gitea()),
+        new Application("fuseki", FUSEKI, new Fuseki()),
+        new Application("wiremock", WIREMOCK, new WireMock()));
   }
 
   /** Returns an application's trial as the benchmark runs it, to which you can add settings. */
