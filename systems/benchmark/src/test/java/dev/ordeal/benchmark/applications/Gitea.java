@@ -12,7 +12,7 @@ import dev.ordeal.workloads.HttpJson;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Creates and deletes issues in Gitea on PostgreSQL. */
+/** Creates and deletes milestones in Gitea on PostgreSQL. */
 public final class Gitea implements Definition {
   private static final String CONFIG =
       """
@@ -44,13 +44,14 @@ public final class Gitea implements Definition {
     var api = guest.basicAuth("ada", "open-sesame");
     var form = "application/x-www-form-urlencoded";
     var user = "user_name=ada&email=ada@example.com&password=open-sesame&retype=open-sesame";
-    var path = "/api/v1/repos/ada/r/issues";
-    var issues = HttpJson.at("http://${app.address}" + path + "?limit=50").through(api);
+    var path = "/api/v1/repos/ada/r/milestones";
+    var milestones =
+        HttpJson.at("http://${app.address}" + path).pages("limit=50&page=${page}").through(api);
     var actions =
-        Actions.of("create", api, (http, n) -> http.post(path).json(issue(n)))
-            .generatesId("number")
-            .matchedBy(issues.fields("number", "title"))
-            .stores(issues.fields("number", "body"), n -> "Body " + n)
+        Actions.of("create", api, (http, n) -> http.post(path).json(milestone(n)))
+            .generatesId("id")
+            .matchedBy(milestones.fields("id", "title"))
+            .stores(milestones.fields("id", "description"), n -> "Text " + n)
             .then(
                 Actions.step("delete", api, (http, id) -> http.delete(path + "/" + id)).deletes());
     return trial
@@ -60,7 +61,7 @@ public final class Gitea implements Definition {
         .workload(actions);
   }
 
-  private static Map<String, String> issue(long n) {
-    return Map.of("title", "Issue " + n, "body", "Body " + n);
+  private static Map<String, String> milestone(long n) {
+    return Map.of("title", "Milestone " + n, "description", "Text " + n);
   }
 }
