@@ -43,11 +43,20 @@ public final class Applications {
             .known("app: *", "lost-effect", LATE_WRITE)
             .known("app: *", "lost-delete", LATE_WRITE),
         new Application("node-red", NODE_RED, new NodeRed()),
-        new Application("jupyter", JUPYTER, new Jupyter()),
+        new Application("jupyter", JUPYTER, new Jupyter())
+            .known(
+                "app: *",
+                "wrong-content in contents-content",
+                "an interrupted save leaves a new file empty"),
         new Application("zipkin", ZIPKIN, new Zipkin()),
         new Application("gitea", GITEA, new Gitea()),
-        new Application("fuseki", FUSEKI, new Fuseki()),
-        new Application("wiremock", WIREMOCK, new WireMock()));
+        new Application("fuseki", FUSEKI, new Fuseki())
+            .known(
+                "app: *",
+                "failed-restart",
+                "a partial journal entry or a half-created database prevents the start"),
+        new Application("wiremock", WIREMOCK, new WireMock())
+            .known("app: *", "failed-restart", "an empty stub file prevents the start"));
   }
 
   /** Returns an application's trial as the benchmark runs it, to which you can add settings. */
