@@ -45,8 +45,7 @@ public final class Gitea implements Definition {
     var form = "application/x-www-form-urlencoded";
     var user = "user_name=ada&email=ada@example.com&password=open-sesame&retype=open-sesame";
     var path = "/api/v1/repos/ada/r/milestones";
-    var milestones =
-        HttpJson.at("http://${app.address}" + path).pages("limit=50&page=${page}").through(api);
+    var milestones = HttpJson.at("http://${app.address}" + path).through(api);
     var actions =
         Actions.of("create", api, (http, n) -> http.post(path).json(milestone(n)))
             .generatesId("id")
