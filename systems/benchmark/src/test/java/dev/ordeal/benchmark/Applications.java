@@ -49,7 +49,8 @@ public final class Applications {
                 "wrong-content in contents-content",
                 "an interrupted save leaves a new file empty"),
         new Application("zipkin", ZIPKIN, new Zipkin()),
-        new Application("gitea", GITEA, new Gitea()),
+        new Application("gitea", GITEA, new Gitea())
+            .known("app->db: silence *", "hung-call", "database calls have no socket timeout"),
         new Application("fuseki", FUSEKI, new Fuseki())
             .known(
                 "app: *",
