@@ -40,7 +40,9 @@ public record Blame(
     String detail,
     Optional<String> suspect) {
 
-  /** Returns one blame for each symptom of each session. */
+  /**
+   * Returns one blame for each symptom of each session, except those that only repeat the baseline.
+   */
   static List<Blame> in(ExperimentLog log, Map<Integer, Verdict> verdicts) {
     var all = new ArrayList<Blame>();
     for (Session session : log.sessions()) {
@@ -53,12 +55,11 @@ public record Blame(
           !known.containsAll(bySymptom.keySet())
               || session.attempts().stream().noneMatch(one -> one.ending() == Ending.UNFINISHED);
       bySymptom.forEach(
-          (symptom, alike) ->
-              all.add(
-                  isIncidental && known.contains(symptom) && isObserved(alike.get(0))
-                      ? new Blame(
-                          BASELINE, session, session.attempts().get(0), alike, "", Optional.empty())
-                      : of(alike, session, log, verdicts)));
+          (symptom, alike) -> {
+            if (!(isIncidental && known.contains(symptom) && isObserved(alike.get(0)))) {
+              all.add(of(alike, session, log, verdicts));
+            }
+          });
     }
     return all;
   }

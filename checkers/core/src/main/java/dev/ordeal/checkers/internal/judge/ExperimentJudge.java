@@ -78,7 +78,11 @@ public final class ExperimentJudge {
             log.sessions().stream().flatMap(one -> verdict(one).stream()).toList(),
             complete
                 .flatMap(one -> verdict(one).stream())
-                .filter(one -> ofBaseline().toList().containsAll(one.anomalies()))
+                .filter(
+                    one ->
+                        one.anomalies().stream()
+                            .map(any -> Symptom.of(any).text())
+                            .allMatch(baselineSymptoms()::contains))
                 .toList());
     blames.forEach(blame -> blame.suspect().ifPresent(unresolved::add));
     log.entries().forEach(entry -> rows.add(row(entry)));
