@@ -8,6 +8,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -62,6 +63,14 @@ class DeletesTest extends NotesFixture {
     fault = () -> server.notes.putAll(server.deleted);
     assertThat(because(run(matched(LIST).then(delete())), "lost-delete"))
         .containsPattern("delete \\d+ was acknowledged, but the entity is in notes");
+  }
+
+  @Test
+  void a_row_that_comes_back_under_a_new_id_is_a_lost_delete() {
+    fault =
+        () ->
+            server.deleted.values().forEach(note -> server.add(Map.of("title", note.get("title"))));
+    assertThat(run(matched(LIST).then(delete())).verdict().counts()).containsKey("lost-delete");
   }
 
   @Test

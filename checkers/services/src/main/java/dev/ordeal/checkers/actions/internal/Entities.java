@@ -222,7 +222,7 @@ public final class Entities {
     String flow = flow(observer);
     var counts = new LinkedHashMap<Object, Integer>();
     if (observer.rule() == Rule.IDENTITY) {
-      identities(flow, result).forEach((id, rows) -> counts.put(id, rows.size()));
+      identities(observer, result).forEach((id, rows) -> counts.put(id, rows.size()));
     } else {
       ObservedIds.items(result.value()).stream()
           .filter(observer::counts)
@@ -232,8 +232,12 @@ public final class Entities {
     return counts;
   }
 
-  /** An action is left out if its rows lack the id that its client received. */
-  private Map<Object, List<Object>> identities(String flow, Op result) {
+  /**
+   * An action is left out if its rows lack the id that its client received, unless it must have no
+   * row.
+   */
+  private Map<Object, List<Object>> identities(Declaration observer, Op result) {
+    String flow = observer.subject();
     var byAction = new LinkedHashMap<Object, List<Object>>();
     for (Object row : ObservedIds.items(result.value())) {
       Object id = ObservedIds.normalized(ObservedRows.cell(row, 0));
@@ -251,7 +255,9 @@ public final class Entities {
                       .flatMap(Entity::first)
                       .map(Action::generatedIds)
                       .orElse(List.of());
-              return !received.isEmpty() && Collections.disjoint(received, rows.getValue());
+              return !received.isEmpty()
+                  && Collections.disjoint(received, rows.getValue())
+                  && !isDeleted(observer, rows.getKey());
             });
     return byAction;
   }
