@@ -114,6 +114,13 @@ class HttpJsonTest {
     assertThat(whyPartial(ORDERS).orElseThrow()).contains("only 0 of 3 items", "pages(...)");
   }
 
+  @Test
+  void a_constant_parameter_of_the_pages_also_applies_to_the_first() throws Exception {
+    SERVER.stubFor(get("/orders?all=true&limit=1").willReturn(okJson("[7]")));
+    SERVER.stubFor(get("/orders?all=true&limit=1&skip=1").willReturn(okJson("[]")));
+    assertThat(read(ORDERS.pages("limit=1&skip=${offset}").fields(""))).containsExactly(7L);
+  }
+
   private static Optional<String> whyPartial(HttpJson source) throws Exception {
     return ((RowList) source.fields("id").observe(new At(SERVER.port()))).whyPartial();
   }

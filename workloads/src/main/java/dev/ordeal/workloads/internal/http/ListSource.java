@@ -67,7 +67,8 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
       throws IOException, InterruptedException {
     var context = ObserverContext.current();
     Memory memory = context.remembered(List.of(url, array, key), Memory.class, Memory::new);
-    URI uri = uri(node, "");
+    URI plain = uri(node, "");
+    URI uri = pages.map(query -> query.first(plain)).orElse(plain);
     boolean isRenewed = false;
     for (int pass = 1; pass <= MOST_PASSES; pass++) {
       Listing listing =

@@ -7,10 +7,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The query parameters that request the next page of a list, such as {@code skip=${offset}}. */
 public record PageQuery(String template) {
@@ -40,14 +41,41 @@ public record PageQuery(String template) {
     return template.contains("${last.");
   }
 
+  /**
+   * Returns the URL of the first page, with the parameters that have no placeholder, such as a page
+   * size.
+   */
+  URI first(URI uri) {
+    return with(uri, Stream.of(template.split("&")).filter(one -> !one.contains("${")).toList());
+  }
+
+  private static String prefix(String parameter) {
+    return parameter.substring(0, parameter.indexOf('=') + 1);
+  }
+
+  private static Stream<String> parameters(URI uri) {
+    return Stream.ofNullable(uri.getRawQuery()).flatMap(query -> Stream.of(query.split("&")));
+  }
+
+  private static URI with(URI uri, List<String> changed) {
+    var kept =
+        parameters(uri)
+            .filter(one -> changed.stream().map(PageQuery::prefix).noneMatch(one::startsWith));
+    return changed.isEmpty()
+        ? uri
+        : uri.resolve(
+            uri.getRawPath()
+                + "?"
+                + Stream.concat(kept, changed.stream()).collect(Collectors.joining("&")));
+  }
+
   /** Returns the URL of the page after one, or empty if that was the last. */
   Optional<URI> next(Page page, List<?> items) {
-    var parameters =
-        new ArrayList<>(List.of(Objects.toString(page.uri().getRawQuery(), "").split("&")));
+    var changed = new ArrayList<String>();
     for (String parameter : template.split("&", -1)) {
-      String prefix = parameter.substring(0, parameter.indexOf('=') + 1);
+      String prefix = prefix(parameter);
       String former =
-          parameters.stream()
+          parameters(page.uri())
               .filter(one -> one.startsWith(prefix))
               .findFirst()
               .orElse(prefix)
@@ -64,11 +92,9 @@ public record PageQuery(String template) {
         }
         found.appendReplacement(filled, value.get());
       }
-      parameters.removeIf(one -> one.isEmpty() || one.startsWith(prefix));
-      parameters.add(found.appendTail(filled).toString());
+      changed.add(found.appendTail(filled).toString());
     }
-    return Optional.of(
-        page.uri().resolve(page.uri().getRawPath() + "?" + String.join("&", parameters)));
+    return Optional.of(with(page.uri(), changed));
   }
 
   static String encoded(Object value) {
