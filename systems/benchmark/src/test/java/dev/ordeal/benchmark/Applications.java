@@ -25,9 +25,9 @@ public final class Applications {
           .extracting("zipkin-storage-mysql-v1-3.5.1.jar", "mysql.sql");
 
   // These three are held out: their trials are written from the manual alone.
-  static final Release GITEA = Release.conda("gitea", "1.25.5");
-  static final Release FUSEKI = Release.maven("org.apache.jena:jena-fuseki-server:5.6.0");
-  static final Release WIREMOCK = Release.maven("org.wiremock:wiremock-standalone:3.13.2");
+  private static final Release GITEA = Release.conda("gitea", "1.25.5");
+  private static final Release FUSEKI = Release.maven("org.apache.jena:jena-fuseki-server:5.6.0");
+  private static final Release WIREMOCK = Release.maven("org.wiremock:wiremock-standalone:3.13.2");
 
   private static final String LATE_WRITE = "it responds before it has written its file";
 

@@ -22,13 +22,14 @@ import java.util.function.Function;
 public final class Zipkin implements Definition {
   @Override
   public Trial define(Trial trial, Path home) {
-    var mq = Service.rabbitmq("mq");
+    var mq = Service.rabbitmq("mq").file("rabbitmq.conf", "heartbeat = 3\n");
     var app =
         Service.java("app", home.resolve("zipkin-server.jar"))
             .dependsOn(mq, Service.mysql("db"))
             .arguments("--armeria.ports[0].ip=${host}", "--armeria.ports[0].port=${port}")
             .arguments("--RABBIT_ADDRESSES=${mq.address}", "--STORAGE_TYPE=mysql")
-            .arguments("--MYSQL_JDBC_URL=jdbc:mariadb://${db.address}/test", "--MYSQL_USER=root")
+            .arguments("--MYSQL_USER=root")
+            .arguments("--MYSQL_JDBC_URL=jdbc:mariadb://${db.address}/test?socketTimeout=5000")
             .startTimeout(ofSeconds(90));
     var sql = Sql.at("jdbc:mariadb://${db.address}/test", "root", "");
     var ids = sql.ids("select name from zipkin_spans");
