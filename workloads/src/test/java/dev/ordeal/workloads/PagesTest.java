@@ -79,7 +79,7 @@ class PagesTest extends NotesFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_list_that_is_cut_off_silently_shows_no_loss(boolean isNewestFirst) {
-    server.pageSize = 20;
+    server.pageSize = 17;
     server.isNewestFirst = isNewestFirst;
     assertInconclusive(matched(LIST).then(delete()), "pages");
   }
@@ -89,6 +89,13 @@ class PagesTest extends NotesFixture {
   void a_misspelt_query_shows_no_loss(String query) {
     server.pageSize = 12;
     assertInconclusive(matched(LIST.pages(query)), "pages(...)");
+  }
+
+  @Test
+  void a_round_limit_shows_no_loss_of_any_effect() {
+    server.pageSize = 20;
+    assertInconclusive(
+        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "stays at 20 items");
   }
 
   @Test

@@ -83,6 +83,14 @@ public final class ObserverContext {
     return !Set.of(Rule.ALWAYS, Rule.EVENTUALLY, Rule.COMPENSATION).contains(observer.rule());
   }
 
+  /**
+   * Returns whether this observes the entities whose ids the responses have, so that no consumer
+   * can have stalled.
+   */
+  public boolean observesIdentities() {
+    return observer.rule() == Rule.IDENTITY;
+  }
+
   /** Returns how many acknowledged requests may have this observer's rows. */
   public int acknowledged() {
     return issued.acknowledged(kind());

@@ -23,7 +23,7 @@ final class PageWalk {
   private final Set<URI> visited = new HashSet<>();
   private boolean overlaps;
 
-  /** Whether the list ended as it would with a wrong query. */
+  /** Whether the list ended as it would with a wrong or missing query. */
   private boolean hasUnclearEnd;
 
   PageWalk(ListSource source) {
@@ -35,7 +35,7 @@ final class PageWalk {
     Page first = source.endpoint().get(uri);
     visited.add(uri);
     var next = source.next(first, add(first.items(source.array(), mayBeOmitted)));
-    hasUnclearEnd = next.isEmpty() && source.pages().isPresent();
+    hasUnclearEnd = next.isEmpty() && (source.pages().isPresent() || context.observesIdentities());
     while (next.isPresent() && !overlaps && visited.add(next.get())) {
       if (visited.size() > MOST_PAGES) {
         throw new IOException(
