@@ -123,12 +123,9 @@ record RandomEvents(SplittableRandom random) {
   private FinalHeal finalHeal() {
     Duration recovery = time();
     return flag()
-        ? new FinalHeal(
-            texts(),
-            recovery,
-            random.nextBoolean(),
-            random.nextBoolean() ? List.of() : List.of("repeated-effect in rows"))
-        : new FinalHeal(texts(), recovery, recovery.plus(time()), time(), maybe(texts()));
+        ? new FinalHeal(texts(), recovery)
+        : new FinalHeal(
+            texts(), recovery, recovery.plus(time()), time(), maybe(texts()), flag(), texts());
   }
 
   private FirstStartReport firstStart() {
