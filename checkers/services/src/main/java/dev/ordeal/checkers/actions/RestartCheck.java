@@ -139,9 +139,11 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
             .orElse(0);
     for (Pause pause : pauses) {
       var restart = faults.lastRestart(pause.from, pause.resumed);
-      if (restart.isPresent()) {
+      while (restart.isPresent()) {
         long began = restart.getAsLong();
-        long from = Math.max(pause.from, faults.lastPassedCheck(began));
+        // The short times between several crashes are no stall of one process.
+        restart = faults.lastRestart(pause.from, began - 1);
+        long from = Math.max(restart.orElse(pause.from), faults.lastPassedCheck(began));
         long stalled = faults.timeWithoutFaults(from, Math.min(pause.to, began));
         if (stalled >= end.recovery() / Thresholds.STUCK_DIVISOR
             && stalled > Thresholds.STUCK_PAUSES * usual) {
