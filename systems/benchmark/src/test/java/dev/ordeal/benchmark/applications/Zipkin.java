@@ -23,13 +23,13 @@ public final class Zipkin implements Definition {
   @Override
   public Trial define(Trial trial, Path home) {
     var mq = Service.rabbitmq("mq").file("rabbitmq.conf", "heartbeat = 3\n");
+    var url = "jdbc:mariadb://${db.address}/test?socketTimeout=5000&connectTimeout=5000";
     var app =
         Service.java("app", home.resolve("zipkin-server.jar"))
             .dependsOn(mq, Service.mysql("db"))
             .arguments("--armeria.ports[0].ip=${host}", "--armeria.ports[0].port=${port}")
             .arguments("--RABBIT_ADDRESSES=${mq.address}", "--STORAGE_TYPE=mysql")
-            .arguments("--MYSQL_USER=root")
-            .arguments("--MYSQL_JDBC_URL=jdbc:mariadb://${db.address}/test?socketTimeout=5000")
+            .arguments("--MYSQL_JDBC_URL=" + url, "--MYSQL_USER=root")
             .startTimeout(ofSeconds(90));
     var sql = Sql.at("jdbc:mariadb://${db.address}/test", "root", "");
     var ids = sql.ids("select name from zipkin_spans");

@@ -216,6 +216,13 @@ final class Ledger {
         && (ignoresDuplicates || !mismatches().hasDuplicates);
   }
 
+  /** Returns whether this is the first check, and an optional effect has not occurred yet. */
+  boolean awaitsFirstOptionalEffect() {
+    return !start.followsCheck
+        && observers().stream()
+            .anyMatch(one -> one.rule() == Rule.AT_MOST_ONCE && state(one).isEmpty());
+  }
+
   /** Returns whether a check must wait until an optional effect occurs again. */
   boolean hasStopped(Declaration effect) {
     return start.followsCheck

@@ -106,8 +106,12 @@ public record Settling(
 
   @Override
   public boolean isReached(Context context, Schedule schedule) {
-    long quiet = quiet(schedule.window());
+    FinalWindow window = schedule.window();
+    long quiet = quiet(window);
+    // Faults would miss a consumer that is still starting.
+    boolean isEarly = mode == Mode.CHECK && context.time() < window.start() + window.recovery() / 2;
     return actions.isDone()
+        && !(isEarly && ledger.awaitsFirstOptionalEffect())
         && consistentSince != NEVER
         && polls.stream()
             .allMatch(poll -> poll.confirmed() - consistentSince >= quiet && !poll.awaitsJob());
