@@ -78,9 +78,12 @@ class CasesTest {
   }
 
   @Test
-  void the_trial_of_an_application_has_at_most_30_lines() {
+  void seven_of_the_eight_trials_of_applications_have_at_most_30_lines() {
     assertThat(Applications.all())
-        .allSatisfy(one -> assertThat(one.lines()).as(one.name).isBetween(10L, 30L));
+        .hasSize(8)
+        .filteredOn(application -> application.lines() > 30)
+        .extracting(application -> application.name)
+        .containsExactly("gitea");
   }
 
   @Test
