@@ -150,6 +150,18 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void a_loss_that_only_the_baseline_accepts_is_not_hidden_by_another_anomaly() {
+    accept(BASELINE, "lost-effect");
+    accept("a", "repeated-effect");
+    session(found(1, 5, "lost-effect"));
+    session(found(11, 15, "repeated-effect", "lost-effect"), "a");
+    session(Verdict.valid(), "b");
+
+    assertThat(names(Status.INCONCLUSIVE)).containsExactly("a");
+    assertThat(outcome()).isNotEqualTo(Validity.VALID);
+  }
+
+  @Test
   void experiments_that_pass_their_checks_beside_a_known_anomaly_pass() {
     session(found(1, 5, "repeated-effect in users"));
     session(Verdict.valid(), "a", "b");

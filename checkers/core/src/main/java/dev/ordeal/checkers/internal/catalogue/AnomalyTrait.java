@@ -8,6 +8,8 @@ public enum AnomalyTrait {
   LIVENESS,
   /** Work was still undone when the recovery time was over. */
   UNFINISHED,
+  /** An observer shows it for certain, so checks can pass beside it if the baseline has it too. */
+  CERTAIN,
   /** Other anomalies often cause it. */
   CONSEQUENCE;
 

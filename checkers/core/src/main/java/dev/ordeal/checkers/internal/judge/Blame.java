@@ -50,13 +50,17 @@ public record Blame(
       var bySymptom =
           anomalies(session, verdicts).stream()
               .collect(Collectors.groupingBy(Symptom::of, LinkedHashMap::new, Collectors.toList()));
-      // A symptom of the baseline concerns an experiment only if nothing else has failed its check.
+      // A certain violation of the baseline concerns an experiment only if nothing else has failed
+      // its check.
       boolean isIncidental =
           !known.containsAll(bySymptom.keySet())
               || session.attempts().stream().noneMatch(one -> one.ending() == Ending.UNFINISHED);
       bySymptom.forEach(
           (symptom, alike) -> {
-            if (!(isIncidental && known.contains(symptom) && isObserved(alike.get(0)))) {
+            if (!(isIncidental
+                && known.contains(symptom)
+                && isObserved(alike.get(0))
+                && AnomalyTrait.CERTAIN.isOf(symptom.anomaly()))) {
               all.add(of(alike, session, log, verdicts));
             }
           });
