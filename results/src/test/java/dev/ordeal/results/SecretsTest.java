@@ -131,4 +131,26 @@ class SecretsTest {
           .isEqualTo("x" + "*".repeat(17) + "y" + "*".repeat(17));
     }
   }
+
+  @Test
+  void a_log_loses_short_passwords_and_unknown_cookies(@TempDir Path folder) throws IOException {
+    Path log =
+        Files.writeString(
+            folder.resolve("app.log"),
+            """
+            POST /login {"user":"admin","password":"admin"}
+            Cookie: a=b; sid=f00 from admin
+            password authentication failed
+            """);
+
+    SecretBytes.maskIn(log);
+
+    assertThat(log)
+        .hasContent(
+            """
+            POST /login {"user":"admin","password":"*****"}
+            Cookie: a=********** from admin
+            password authentication failed
+            """);
+  }
 }

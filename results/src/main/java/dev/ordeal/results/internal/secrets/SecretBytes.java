@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Overwrites the credentials that {@link Secrets} knows in the files that nodes write. Each byte
@@ -14,6 +15,13 @@ import java.util.List;
  */
 public final class SecretBytes {
   private static final int BLOCK = 1 << 20;
+
+  /** Precedes the credentials of a login that are too short or too many to be known by value. */
+  private static final Pattern LABELLED =
+      Pattern.compile("(?:[pP]assw|PASSW|[cC]ookie|[aA]uthorization)[^\\r\\n]{0,4000}");
+
+  /** Exceeds the length of such a text. */
+  private static final int LONGEST_LABELLED = 4096;
 
   private SecretBytes() {}
 
@@ -23,20 +31,24 @@ public final class SecretBytes {
     void write(byte[] block) throws IOException;
   }
 
-  /** Overwrites the credentials in a file, if it exists and has any. */
+  /** Overwrites the credentials in a log, if it exists and has any. */
   public static void maskIn(Path file) throws IOException {
-    if (!Secrets.known().isEmpty() && Files.isRegularFile(file) && copy(file, block -> {})) {
+    if (Files.isRegularFile(file) && copy(file, true, block -> {})) {
       try (var out = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
-        copy(file, out::write);
+        copy(file, true, out::write);
       }
     }
   }
 
   /** Copies a file without its credentials, and returns whether it had any. */
   public static boolean copy(Path file, Sink sink) throws IOException {
+    return copy(file, false, sink);
+  }
+
+  private static boolean copy(Path file, boolean isLog, Sink sink) throws IOException {
     List<String> secrets =
         Secrets.known().stream().map(one -> text(one.getBytes(StandardCharsets.UTF_8))).toList();
-    int longest = secrets.stream().mapToInt(String::length).max().orElse(0);
+    int longest = secrets.stream().mapToInt(String::length).reduce(LONGEST_LABELLED, Math::max);
     boolean hasAny = false;
     var hidden = new BitSet();
     String rest = "";
@@ -48,9 +60,12 @@ public final class SecretBytes {
         for (String secret : secrets) {
           for (int at = window.indexOf(secret); at >= 0; at = window.indexOf(secret, at + 1)) {
             hidden.set(at, at + secret.length());
-            hasAny = true;
           }
         }
+        if (isLog) {
+          hideLabelled(window, hidden);
+        }
+        hasAny |= !hidden.isEmpty();
         // A credential may continue in the next block.
         int end = isLast ? window.length() : Math.max(0, window.length() - longest);
         byte[] block = window.substring(0, end).getBytes(StandardCharsets.ISO_8859_1);
@@ -61,6 +76,18 @@ public final class SecretBytes {
       }
     }
     return hasAny;
+  }
+
+  private static void hideLabelled(String window, BitSet hidden) {
+    LABELLED
+        .matcher(window)
+        .results()
+        .forEach(
+            line ->
+                Secrets.positionsIn(line.group()).stream()
+                    .map(at -> line.start() + at)
+                    .filter(at -> window.charAt(at) != '"' && window.charAt(at) != '\\')
+                    .forEach(hidden::set));
   }
 
   private static String text(byte[] bytes) {

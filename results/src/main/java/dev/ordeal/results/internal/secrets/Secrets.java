@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -54,6 +55,8 @@ public final class Secrets {
               "://[^\\s:/@]*+:(?!\\d+[/?;,])([^\\s@]{1,200})@",
               "(?i:authorization)[\"']?[:=] *+[\\[\"']?+(?:(?i:basic|bearer|token|apikey) ++)?+"
                   + VALUE,
+              "(?i:cookie)[\"']?[:=] *+[\\[\"']?+[\\w.-]++=([^\\s\"';]++(?:;"
+                  + " ?[\\w.-]++=[^\\s\"';]*+){0,50}+)",
               NAME + "(?:=| = )" + VALUE,
               NAME + "\" ?: ?" + VALUE,
               "(?i:password|[_.-]secret|api-?key|x-\\w+-token): ++(?!(?:YES|NO)\\))" + VALUE,
@@ -76,7 +79,7 @@ public final class Secrets {
   /** Each context contains one of these, so that most texts need no regular expression. */
   private static final List<String> HINTS =
       List.of(
-          "@ pass pwd secret credential auth key token identified user_ -p -a curl etcdctl"
+          "@ pass pwd secret credential auth key token identified user_ -p -a curl etcdctl cookie"
               .split(" "));
 
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
@@ -225,6 +228,15 @@ public final class Secrets {
       safe = masked(context, safe);
     }
     return safe;
+  }
+
+  /** Returns the positions of the credentials that their context reveals in a line. */
+  static BitSet positionsIn(String line) {
+    var positions = new BitSet();
+    for (Pattern context : contexts(line)) {
+      context.matcher(line).results().forEach(match -> positions.set(match.start(1), match.end(1)));
+    }
+    return positions;
   }
 
   private static List<Pattern> contexts(String text) {

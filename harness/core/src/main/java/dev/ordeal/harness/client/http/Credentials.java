@@ -3,6 +3,7 @@ package dev.ordeal.harness.client.http;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -20,6 +21,9 @@ final class Credentials {
   private final Map<String, String> cookies = new LinkedHashMap<>();
   private @Nullable HttpAnswer response;
   private String loginPath = "";
+
+  /** The fields and headers of the response that placeholders have named. */
+  private final Map<@Nullable String, Optional<Object>> fields = new HashMap<>();
 
   /** Returns whether the value of a header refers to the response of a login. */
   static boolean areNeededBy(String value) {
@@ -76,15 +80,20 @@ final class Credentials {
     }
   }
 
-  private String value(@Nullable String field) {
-    HttpAnswer granted = Objects.requireNonNull(response);
-    var fixed =
+  private static Optional<Object> find(HttpAnswer granted, @Nullable String field) {
+    Optional<Object> found =
         field == null
             ? Optional.ofNullable(granted.value())
-            : Optional.ofNullable(granted.at(field.startsWith("/") ? field : "/" + field))
+            : Optional.<Object>ofNullable(granted.at(field.startsWith("/") ? field : "/" + field))
                 .or(() -> granted.header(field));
-    fixed.ifPresent(value -> Secrets.rememberValue(value.toString()));
-    return fixed
+    found.ifPresent(value -> Secrets.rememberValue(value.toString()));
+    return found;
+  }
+
+  private String value(@Nullable String field) {
+    HttpAnswer granted = Objects.requireNonNull(response);
+    return fields
+        .computeIfAbsent(field, any -> find(granted, field))
         .or(() -> Optional.ofNullable(cookies.get(field)))
         .orElseThrow(
             () ->

@@ -159,7 +159,8 @@ public final class Http {
    * <p>The login is renewed after a request fails with the status 401, 403, 302 or 303, or is
    * redirected to the login's path. That request is repeated once, unless it may have taken effect.
    * If the login fails, so does the request. Passwords, tokens and cookies are masked in run
-   * folders.
+   * folders. A short one, or a cookie that the server sets later, is masked only beside a name such
+   * as {@code password} or {@code Cookie}.
    *
    * @param expired further statuses by which the server rejects an expired login
    * @throws IllegalArgumentException if a status is not from 200 to 599
