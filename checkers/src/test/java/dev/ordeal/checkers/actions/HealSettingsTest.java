@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the settings of the final heal that run format 13 has, and earlier ones lack. */
+/** Tests the settings of the final heal that run formats before 13 or 14 lack. */
 class HealSettingsTest {
   private static Script rows(long extra) {
     return new Script()
@@ -22,7 +22,20 @@ class HealSettingsTest {
   @Test
   void a_foreign_row_is_an_anomaly_only_if_the_system_is_isolated() {
     assertThat(rows(7).result()).isEqualTo("valid");
-    assertThat(rows(7).healedWith("isolated", true).result()).isEqualTo("unexplained-effect");
+    assertThat(controlled("mails: number")).isEqualTo("unexplained-effect");
+  }
+
+  @Test
+  void an_early_row_may_be_seed_data_unless_a_control_decides() {
+    assertThat(rows(7).healedWith("isolated", true).result()).isEqualTo("unknown");
+    assertThat(controlled("rows: number")).isEqualTo("valid");
+  }
+
+  private static String controlled(String background) {
+    return rows(7)
+        .healedWith("isolated", true)
+        .healedWith("background", List.of(background))
+        .result();
   }
 
   @ParameterizedTest

@@ -46,7 +46,7 @@ public final class Warehouses {
     return trial.on(stack(books, bugs)).workload(orders).allExperiments();
   }
 
-  private static Observer list(String name) {
+  static Observer list(String name) {
     return Observer.named(
         name,
         node -> {

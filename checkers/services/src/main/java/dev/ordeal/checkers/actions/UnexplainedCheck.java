@@ -25,7 +25,7 @@ record UnexplainedCheck(ActionHistory run, FinalWindow end, Findings findings, D
     var rows =
         new UnexplainedRows(
             observer.declared(), run.entities(), run.baseline(observer).get(0), end);
-    var found = rows.in(observer.results(), run.history()).orElse(null);
+    var found = rows.in(observer.results(), run.history()).stream().findFirst().orElse(null);
     if (found == null) {
       return false;
     }
@@ -42,7 +42,8 @@ record UnexplainedCheck(ActionHistory run, FinalWindow end, Findings findings, D
           Gap.Cause.OBSERVER_MISMATCH,
           name,
           text
-              + ", and no sample shows what is written without faults: begin the faults later. "
+              + ", too early to rule out seed data: use the default plan, or begin the faults"
+              + " after the recovery time. "
               + ADVICE);
     } else if (observer.lasting(end, end.halfway()).isEmpty()
         || found.last().result().time() > end.halfway()
@@ -57,7 +58,7 @@ record UnexplainedCheck(ActionHistory run, FinalWindow end, Findings findings, D
       findings.add(
           name,
           new Anomaly(
-              "unexplained-effect", text + ". " + ADVICE, witness, List.of(), observer.last()));
+              ForeignRows.ANOMALY, text + ". " + ADVICE, witness, List.of(), observer.last()));
     }
     return true;
   }

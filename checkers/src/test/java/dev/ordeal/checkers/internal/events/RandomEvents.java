@@ -125,7 +125,14 @@ record RandomEvents(SplittableRandom random) {
     return flag()
         ? new FinalHeal(texts(), recovery)
         : new FinalHeal(
-            texts(), recovery, recovery.plus(time()), time(), maybe(texts()), flag(), texts());
+            texts(),
+            recovery,
+            recovery.plus(time()),
+            time(),
+            maybe(texts()),
+            flag(),
+            texts(),
+            maybe(texts()));
   }
 
   private FirstStartReport firstStart() {

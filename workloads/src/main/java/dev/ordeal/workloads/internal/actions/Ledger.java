@@ -40,7 +40,6 @@ final class Ledger {
       Flows flows,
       List<Declaration> observers,
       Map<Declaration, Op> baseline,
-      int position,
       boolean followsCheck,
       History history,
       FinalWindow window) {}
@@ -114,14 +113,7 @@ final class Ledger {
           .ifPresent(op -> baseline.put(observer, op));
     }
     return new Ledger(
-        new Start(
-            flows,
-            observers,
-            baseline,
-            history.size(),
-            !PassedCheck.in(history).isEmpty(),
-            history,
-            window),
+        new Start(flows, observers, baseline, !PassedCheck.in(history).isEmpty(), history, window),
         attempts,
         Set.of(),
         Map.of(),
@@ -228,7 +220,7 @@ final class Ledger {
     return start.followsCheck
         && effect.rule() == Rule.AT_MOST_ONCE
         && OptionalEffects.hasStopped(
-            effect, acknowledged(effect).toList(), state(effect).keySet(), start.position);
+            effect, acknowledged(effect).toList(), state(effect).keySet(), start.history.size());
   }
 
   /** Returns since when every effect that is wrong has had an action to show that, or 0. */
@@ -289,7 +281,10 @@ final class Ledger {
         Stream.concat(
             start.history.oks(observer.f()),
             results.stream().filter(one -> one.f().equals(observer.f())));
-    return rows.in(all.toList(), start.history).map(UnexplainedRows.Finding::decidedAt).orElse(0L);
+    return rows.in(all.toList(), start.history).stream()
+        .mapToLong(UnexplainedRows.Finding::decidedAt)
+        .findFirst()
+        .orElse(0);
   }
 
   private List<Entity> observedEntities() {
@@ -339,7 +334,7 @@ final class Ledger {
   }
 
   private boolean isOfLoad(Action action) {
-    return action.attempts().get(0).last().index() < start.position;
+    return action.attempts().get(0).last().index() < start.history.size();
   }
 
   /**
@@ -399,8 +394,8 @@ final class Ledger {
         known.stream().flatMap(one -> one.first().stream()).anyMatch(one -> !isOfLoad(one));
     long unknown =
         isPastLoad && entities().isCounted(entities().flow(observer))
-            ? start.position
-            : Math.min(start.position, state(observer).size() - known.size());
+            ? start.history.size()
+            : Math.min(start.history.size(), state(observer).size() - known.size());
     return -unknown
         - known.stream()
             .filter(one -> one.actions().values().stream().anyMatch(this::isFinite))

@@ -156,7 +156,8 @@ final class EventReader {
             timeout,
             in.maybeTexts("standbys"),
             in.flag("isolated"),
-            in.texts("known")));
+            in.texts("known"),
+            in.maybeTexts("background")));
   }
 
   private static RunEvent agenda(PlainFields in) {

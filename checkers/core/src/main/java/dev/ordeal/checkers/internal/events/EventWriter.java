@@ -138,7 +138,7 @@ final class EventWriter {
     put("clients", heal.nodes()).put("recovery-ms", heal.recovery().toMillis());
     putIf(!heal.cap().equals(heal.recovery()), "cap-ms", heal.cap().toMillis());
     putIf(!timeout.equals(Thresholds.LONGEST_TIMEOUT), "timeout-ms", timeout.toMillis());
-    maybe("standbys", heal.standbys());
+    maybe("standbys", heal.standbys()).maybe("background", heal.background());
     putIf(heal.isIsolated(), "isolated", true)
         .putIf(!heal.known().isEmpty(), "known", heal.known());
   }

@@ -29,6 +29,8 @@ import java.util.OptionalInt;
  * @param isIsolated whether this run started every node, so that the system has no other clients
  * @param known the symptoms that the system has even without faults. A certain violation with one
  *     of them fails no check.
+ * @param background the kinds of rows that the system wrote in sessions without faults; absent if
+ *     the plan has no such control sessions
  */
 public record FinalHeal(
     List<String> nodes,
@@ -37,7 +39,8 @@ public record FinalHeal(
     Duration longestTimeout,
     Optional<List<String>> standbys,
     boolean isIsolated,
-    List<String> known) {
+    List<String> known,
+    Optional<List<String>> background) {
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
@@ -45,7 +48,15 @@ public record FinalHeal(
 
   /** Creates the settings of a final phase that is never extended. */
   public FinalHeal(List<String> nodes, Duration recovery) {
-    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty(), false, List.of());
+    this(
+        nodes,
+        recovery,
+        recovery,
+        Thresholds.LONGEST_TIMEOUT,
+        Optional.empty(),
+        false,
+        List.of(),
+        Optional.empty());
   }
 
   /**

@@ -14,43 +14,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the new rows of an observer that no action explains, in a system without other clients.
  *
- * <p>Rows are alike if their ids are all empty, all numbers, or texts. A text that repeats or has a
- * number is like only those that differ in numbers, unless the application writes free text. Rows
- * are the application's own if it also writes their like without faults:
+ * <p>Rows of one {@link RowKind} are the application's own if it also writes such rows without
+ * faults:
  *
  * <ul>
- *   <li>It did so before the first fault.
+ *   <li>It did so before the first fault, or in a control session.
  *   <li>It did so twice later, at intervals that are too long to have shown earlier.
- *   <li>The rows repeat its seed data: the same text apart from numbers, or as many rows after a
- *       restart.
+ *   <li>The rows repeat its seed data: the same text, or as many rows after a restart.
  * </ul>
  */
 public final class UnexplainedRows {
-  private static final Pattern NUMBERED_WORD =
-      Pattern.compile("[\\p{XDigit}-]{32,}|\\p{Alnum}*\\d\\p{Alnum}*");
-
-  private enum IdType {
-    EMPTY,
-    NUMBER,
-    TEXT
-  }
-
   /** Some rows that a result had, and the one before it did not. */
   public record Arrival(Op before, Op result, int size) {}
 
   /**
    * Unexplained rows of one type.
    *
-   * @param hasControl whether the observer was sampled under load before the first fault
+   * @param hasControl whether it is known what the application writes without faults
    * @param decidedAt when a periodic job would have written again
    */
   public record Finding(
@@ -63,7 +50,7 @@ public final class UnexplainedRows {
   private final Entities entities;
   private final FinalWindow window;
   private final List<?> seed;
-  private final Set<String> seedTexts;
+  private final Set<RowKind> seedTexts;
 
   /** Prepares the search, given the observer's result from before the first action. */
   public UnexplainedRows(Declaration observer, Entities entities, Op baseline, FinalWindow window) {
@@ -73,39 +60,37 @@ public final class UnexplainedRows {
     seed = ObservedIds.items(baseline.value());
     seedTexts =
         seed.stream()
-            .filter(row -> type(row) == IdType.TEXT)
-            .map(this::pattern)
-            .filter(text -> text.chars().anyMatch(Character::isLetter))
+            .map(this::kind)
+            .filter(kind -> kind.text().chars().anyMatch(Character::isLetter))
             .collect(Collectors.toSet());
   }
 
-  private String id(@Nullable Object row) {
-    return String.valueOf(ObservedRows.cell(row, observer.rule() == Rule.IDENTITY ? 1 : 0));
+  private RowKind kind(@Nullable Object row) {
+    return RowKind.of(observer, row);
   }
 
-  private IdType type(@Nullable Object row) {
-    String id = id(row);
-    if (id.isBlank() || id.equals("null")) {
-      return IdType.EMPTY;
-    }
-    return ObservedRows.number(id).isPresent() ? IdType.NUMBER : IdType.TEXT;
-  }
-
-  private String pattern(@Nullable Object row) {
-    return NUMBERED_WORD.matcher(id(row)).replaceAll("#");
+  /** Returns how many rows of each kind no action explains. */
+  public Map<RowKind, Long> kinds(List<?> rows) {
+    return rows.stream()
+        .filter(row -> !entities.explains(row))
+        .collect(Collectors.groupingBy(this::kind, Collectors.counting()));
   }
 
   private static Object key(@Nullable Object row) {
     return String.valueOf(ObservedRows.cell(row, 0));
   }
 
-  /** Returns the rows of a result that are neither of an action nor seed data. */
+  /**
+   * Returns the rows of a result that are neither of an action nor known to be the application's
+   * own.
+   */
   public List<?> candidates(Op result) {
     if (!window.settings().isIsolated() || !entities.mustExplain(observer)) {
       return List.of();
     }
+    var background = window.settings().background().orElse(List.of());
     return withoutSeed(result, row -> !entities.explains(row)).stream()
-        .filter(row -> !seedTexts.contains(pattern(row)))
+        .filter(row -> !seedTexts.contains(kind(row)) && !kind(row).isAmong(background))
         .toList();
   }
 
@@ -121,11 +106,11 @@ public final class UnexplainedRows {
     return rows;
   }
 
-  /** Returns the unexplained rows in the last of the observer's results, if there are any. */
-  public Optional<Finding> in(List<Op> results, History history) {
+  /** Returns the unexplained rows in the last of the observer's results, by their type. */
+  public List<Finding> in(List<Op> results, History history) {
     List<?> all = candidates(results.get(results.size() - 1));
     if (all.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     var faults = FaultTimeline.inferred(history).faults();
     long firstFault =
@@ -133,36 +118,42 @@ public final class UnexplainedRows {
     var run =
         new Run(
             results, results.stream().takeWhile(one -> one.time() < firstFault).toList(), faults);
-    var own = new HashSet<String>();
-    var texts = patterns(all);
-    if (run.control.isEmpty()
-        || patterns(candidates(run.control.get(run.control.size() - 1))).size()
-            <= Thresholds.BACKGROUND_WRITES) {
-      texts.forEach(
-          (text, count) -> {
-            if ((count > 1 || text.contains("#"))
-                && among(all, row -> type(row) == IdType.TEXT && pattern(row).equals(text), run)
-                    .isEmpty()) {
-              own.add(text);
-            }
-          });
+    var own = ownTexts(all, run);
+    var findings = new ArrayList<Finding>();
+    for (RowKind.Type type : RowKind.Type.values()) {
+      among(all, row -> kind(row).type() == type && !own.contains(kind(row)), run)
+          .ifPresent(findings::add);
     }
-    return Stream.of(IdType.values())
-        .flatMap(
-            type ->
-                among(
-                    all,
-                    row ->
-                        type(row) == type && !(type == IdType.TEXT && own.contains(pattern(row))),
-                    run)
-                    .stream())
-        .findFirst();
+    return findings;
   }
 
-  private Map<String, Long> patterns(List<?> rows) {
-    return rows.stream()
-        .filter(row -> type(row) == IdType.TEXT)
-        .collect(Collectors.groupingBy(this::pattern, Collectors.counting()));
+  /**
+   * Returns the texts that are the application's own. They excuse no other text, unless new texts
+   * kept appearing before the first fault.
+   */
+  private Set<RowKind> ownTexts(List<?> all, Run run) {
+    var texts = new HashMap<>(kinds(all));
+    texts.keySet().removeIf(kind -> kind.type() != RowKind.Type.TEXT);
+    var early = new HashSet<RowKind>();
+    int samplesWithNews = 0;
+    for (Op sample : run.control) {
+      samplesWithNews +=
+          early.addAll(
+                  candidates(sample).stream().map(this::kind).filter(texts::containsKey).toList())
+              ? 1
+              : 0;
+    }
+    if (samplesWithNews > Thresholds.BACKGROUND_WRITES) {
+      return texts.keySet();
+    }
+    return texts.keySet().stream()
+        .filter(
+            text ->
+                early.contains(text)
+                    || text.text().contains("#")
+                    || texts.getOrDefault(text, 0L) > 1)
+        .filter(text -> among(all, row -> kind(row).equals(text), run).isEmpty())
+        .collect(Collectors.toSet());
   }
 
   private Optional<Finding> among(List<?> all, Predicate<@Nullable Object> isAlike, Run run) {
@@ -180,9 +171,8 @@ public final class UnexplainedRows {
     }
     var restarts = faults.stream().filter(AppliedFault::isCrash).toList();
     var arrivals = arrivals(rows, run.results);
-    var shapes = rows.stream().map(this::pattern).collect(Collectors.toSet());
-    long seeded =
-        seed.stream().filter(row -> isAlike.test(row) && shapes.contains(pattern(row))).count();
+
+    long seeded = seed.stream().map(this::kind).filter(kinds(rows)::containsKey).count();
     arrivals.removeIf(one -> repeatsSeed(one, seeded, restarts));
     if (arrivals.isEmpty() || control.contains(arrivals.get(0).result)) {
       return Optional.empty();
@@ -192,18 +182,23 @@ public final class UnexplainedRows {
       return Optional.empty();
     }
     Arrival last = arrivals.get(arrivals.size() - 1);
-    long period = Math.min(Thresholds.LONGEST_TIMEOUT.toNanos(), uptime + window.recovery());
+    // A control session reveals a periodic job without waiting for its next runs.
+    boolean isControlled = window.settings().background().isPresent();
+    long period =
+        Math.min(
+            Thresholds.LONGEST_TIMEOUT.toNanos(), (isControlled ? 0 : uptime) + window.recovery());
     long since =
         Math.min(
             Math.max(window.start(), last.result.time()),
             window.start() + Thresholds.BACKGROUND_WRITES * period);
+    boolean mayBeLateSeed =
+        uptime < window.recovery()
+            && kind(rows.get(0)).type() != RowKind.Type.EMPTY
+            && !followSeveral(arrivals, faults);
+    boolean hasControl = isControlled || (control.size() > 1 && !mayBeLateSeed);
     return Optional.of(
         new Finding(
-            rows,
-            arrivals.get(0),
-            last,
-            control.size() > 1,
-            Math.min(window.cap(), since + period)));
+            rows, arrivals.get(0), last, hasControl, Math.min(window.cap(), since + period)));
   }
 
   /** Returns when the rows appeared for good, in order. */
@@ -222,6 +217,14 @@ public final class UnexplainedRows {
       }
     }
     return arrivals;
+  }
+
+  /** Returns whether rows appeared at one fault, and again at a later one. */
+  private boolean followSeveral(List<Arrival> arrivals, List<AppliedFault> faults) {
+    long first = arrivals.get(0).result.time();
+    return faults.stream()
+        .filter(fault -> fault.began().time() > first)
+        .anyMatch(fault -> arrivals.stream().anyMatch(one -> isNear(fault, one)));
   }
 
   private boolean repeatsSeed(Arrival arrival, long seeded, List<AppliedFault> restarts) {

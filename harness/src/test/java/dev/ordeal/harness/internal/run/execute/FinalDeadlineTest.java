@@ -35,7 +35,8 @@ class FinalDeadlineTest {
             Thresholds.LONGEST_TIMEOUT,
             Optional.empty(),
             false,
-            List.of());
+            List.of(),
+            Optional.empty());
     var deadline =
         new FinalDeadline(
             History.of(List.of()),

@@ -21,6 +21,11 @@ public interface ExperimentQueue {
     return List.of();
   }
 
+  /** Returns the kinds of rows that earlier stacks wrote without an action or a fault. */
+  default List<String> background() {
+    return List.of();
+  }
+
   /** Returns false if the system is known to fail a check even without faults. */
   default boolean checksBaseline() {
     return true;

@@ -41,7 +41,8 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
     }
     var timeout = ClientTimeout.of(cluster);
     var cap = Thresholds.DEFAULT_CAP.plus(timeout).minus(Thresholds.LONGEST_TIMEOUT);
-    if (settings.hasDeadline() && cluster.capability(ExperimentQueue.class).isPresent()) {
+    var queue = cluster.capability(ExperimentQueue.class);
+    if (settings.hasDeadline() && queue.isPresent()) {
       // The plan, not the user, chooses how much backlog an outage leaves, so the time that is set
       // limits only how long the system may make no progress.
       timeout = settings.recovery();
@@ -56,10 +57,8 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
         timeout,
         standbys,
         settings.cluster().isEmpty() && wasStarted(cluster),
-        cluster
-            .capability(ExperimentQueue.class)
-            .map(ExperimentQueue::knownSymptoms)
-            .orElse(List.of()));
+        queue.map(ExperimentQueue::knownSymptoms).orElse(List.of()),
+        queue.map(ExperimentQueue::background));
   }
 
   private static boolean wasStarted(Cluster cluster) {

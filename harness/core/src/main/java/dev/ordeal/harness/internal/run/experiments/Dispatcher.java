@@ -56,10 +56,18 @@ final class Dispatcher {
    *
    * @param first absent if the session chooses it, or runs only its baseline
    * @param isSolitary whether it runs no further experiment
+   * @param load how long the load of a control session continues after its baseline
    */
-  record Assignment(Optional<Experiment> first, boolean isSolitary) {
+  record Assignment(Optional<Experiment> first, boolean isSolitary, Duration load) {
     static final Assignment ANY = new Assignment(Optional.empty(), false);
-    static final Assignment BASELINE = new Assignment(Optional.empty(), true);
+
+    Assignment(Optional<Experiment> first, boolean isSolitary) {
+      this(first, isSolitary, Duration.ZERO);
+    }
+
+    static Assignment control(Duration load) {
+      return new Assignment(Optional.empty(), true, load);
+    }
 
     Optional<FirstStartCrash> crash() {
       return first.filter(FirstStartCrash.class::isInstance).map(FirstStartCrash.class::cast);

@@ -1,10 +1,13 @@
 package dev.ordeal.harness.internal.run.experiments;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.ForeignRows;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.Services;
@@ -26,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -96,6 +100,7 @@ public final class ExperimentRunner {
             new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack),
             dispatcher,
             board,
+            new ControlSessions(settings.recovery(), this::control),
             this::startCopies);
   }
 
@@ -212,11 +217,21 @@ public final class ExperimentRunner {
               + session.number()
               + " does not count, because another failed too without any fault, so "
               + why);
-      board.discard(session.number());
-      dispatcher.putBack(session.experiments());
+      session.discard();
       dispatcher.haveNoFreshStack(why);
-      return;
+    } else if (hasOnlyBackgroundRows(session)) {
+      problems.add(
+          "session "
+              + session.number()
+              + " was repeated, because its unexplained rows also appear without faults: "
+              + shared.controls().background());
+      session.discard();
+    } else {
+      count(session, assignment);
     }
+  }
+
+  private void count(SessionRunner session, Assignment assignment) {
     dispatcher.spend(session.unreportedTime());
     sessions.add(session);
     board.end(session.facts(), session.result().map(TrialRun.Result::verdict));
@@ -265,17 +280,51 @@ public final class ExperimentRunner {
             .isPresent()) {
       return false;
     }
-    var control = new SessionRunner(shared, Assignment.BASELINE, false).run(folder);
-    board.discard(control.number());
+    var control = new SessionRunner(shared, Assignment.control(Duration.ZERO), false).run(folder);
+    control.discard();
     return isUnusable(control);
   }
 
+  /** Returns whether a session fails the trial only by rows that also appear without faults. */
+  private boolean hasOnlyBackgroundRows(SessionRunner session) {
+    ExperimentJudge judge = board.judge();
+    var violations =
+        session.anomalies().stream()
+            .filter(one -> !judge.baselineSymptoms().contains(Symptom.of(one).text()))
+            .filter(
+                one ->
+                    !session.experiments().stream().allMatch(any -> judge.accepts(any.name(), one)))
+            .map(Anomaly::name)
+            .collect(Collectors.toSet());
+    return (violations.contains(ForeignRows.ANOMALY) || doubtsObserver(session))
+        && !Thread.currentThread().isInterrupted()
+        && shared.controls().explain(session.foreignRows())
+        && Set.of(ForeignRows.ANOMALY).containsAll(violations);
+  }
+
+  private ForeignRows control(Duration load) {
+    print(
+        "  checking for "
+            + load.toSeconds()
+            + " s whether unexplained rows also appear without faults");
+    var assignment = Assignment.control(load);
+    var control = new SessionRunner(shared, assignment, false).run(folder);
+    if (control.hasAnomalies() || control.error().isPresent()) {
+      count(control, assignment);
+    } else {
+      control.discard();
+    }
+    return control.foreignRows();
+  }
+
   private static boolean isUnusable(SessionRunner session) {
-    return session.hasFailedEarly()
-        || session.result().stream()
-            .filter(one -> one.verdict().anomalies().isEmpty())
-            .flatMap(one -> one.verdict().evidence().causes().stream())
-            .anyMatch(gap -> gap.cause() == Gap.Cause.OBSERVER_MISMATCH);
+    return session.hasFailedEarly() || (!session.hasAnomalies() && doubtsObserver(session));
+  }
+
+  private static boolean doubtsObserver(SessionRunner session) {
+    return session.result().stream()
+        .flatMap(one -> one.verdict().evidence().causes().stream())
+        .anyMatch(gap -> gap.cause() == Gap.Cause.OBSERVER_MISMATCH);
   }
 
   private Result conclude(ExperimentJudge judge, Consumer<Result> observer) {

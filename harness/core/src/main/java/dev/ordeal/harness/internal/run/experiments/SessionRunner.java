@@ -2,6 +2,8 @@ package dev.ordeal.harness.internal.run.experiments;
 
 import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.actions.ForeignRows;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
@@ -19,6 +21,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.ExperimentFolder;
 import dev.ordeal.results.RunFolder;
@@ -43,6 +46,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final List<Experiment> taken = new ArrayList<>();
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
+  private Duration reportedTime = Duration.ZERO;
   private Optional<TrialRun.Result> result = Optional.empty();
   private Optional<RuntimeException> error = Optional.empty();
 
@@ -56,6 +60,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
       Stacks stacks,
       Dispatcher dispatcher,
       Scoreboard board,
+      ControlSessions controls,
       Runnable onList) {}
 
   SessionRunner(Shared shared, Assignment assignment, boolean isCopy) {
@@ -135,6 +140,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return knownSymptoms;
   }
 
+  @Override
+  public List<String> background() {
+    return shared.controls.background();
+  }
+
   private List<Experiment> withFirstStart(List<? extends Experiment> found) {
     return Stream.<Experiment>concat(found.stream(), shared.stacks.crashes().stream()).toList();
   }
@@ -152,6 +162,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   @Override
   public Optional<Experiment> take(Duration spent, boolean mayHide) {
     shared.dispatcher.spend(spent);
+    reportedTime = reportedTime.plus(spent);
     var next =
         assignment
             .first()
@@ -180,7 +191,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   public Duration trailingLoad() {
     return taken.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
         ? shared.settings.recovery()
-        : Duration.ZERO;
+        : assignment.load();
   }
 
   @Override
@@ -214,13 +225,29 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return attempts.all().size() == 1 && (!isFinished() || hasAnomalies());
   }
 
+  List<Anomaly> anomalies() {
+    return result.map(one -> one.verdict().anomalies()).orElse(List.of());
+  }
+
   boolean hasAnomalies() {
-    return result.filter(one -> !one.verdict().anomalies().isEmpty()).isPresent();
+    return !anomalies().isEmpty();
+  }
+
+  ForeignRows foreignRows() {
+    return ForeignRows.in(
+        result.map(one -> one.execution().history()).orElse(History.of(List.of())));
   }
 
   /** Returns the experiments that it was given. */
   List<Experiment> experiments() {
     return Stream.concat(assignment.first().stream(), taken.stream()).distinct().toList();
+  }
+
+  /** Forgets this session: its experiments are due again, and get its trial time. */
+  void discard() {
+    shared.board.discard(number);
+    shared.dispatcher.putBack(experiments());
+    shared.dispatcher.spend(reportedTime.negated());
   }
 
   /** Returns the trial time that it has used since it last took an experiment. */

@@ -1,0 +1,51 @@
+package dev.ordeal.checkers.actions.internal;
+
+import java.util.Collection;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the ids of similar rows have in common.
+ *
+ * @param text a text without its numbers; empty for all rows of the type
+ */
+public record RowKind(String observer, Type type, String text) {
+  private static final Pattern NUMBERED_WORD =
+      Pattern.compile("[\\p{XDigit}-]{32,}|\\p{Alnum}*\\d\\p{Alnum}*");
+
+  /** The type of an id. */
+  public enum Type {
+    EMPTY,
+    NUMBER,
+    TEXT
+  }
+
+  static RowKind of(Declaration observer, @Nullable Object row) {
+    String id = String.valueOf(ObservedRows.cell(row, observer.rule() == Rule.IDENTITY ? 1 : 0));
+    if (id.isBlank() || id.equals("null")) {
+      return new RowKind(observer.name(), Type.EMPTY, "");
+    }
+    return ObservedRows.number(id).isPresent()
+        ? new RowKind(observer.name(), Type.NUMBER, "")
+        : new RowKind(observer.name(), Type.TEXT, NUMBERED_WORD.matcher(id).replaceAll("#"));
+  }
+
+  /** Returns the kind of all rows of this observer and type. */
+  public RowKind general() {
+    return new RowKind(observer, type, "");
+  }
+
+  /** Returns the stored form, such as {@code notes: text Digest #}. */
+  public String name() {
+    return observer
+        + ": "
+        + type.name().toLowerCase(Locale.ROOT)
+        + (text.isEmpty() ? "" : " " + text);
+  }
+
+  /** Returns whether one of some stored forms includes this kind. */
+  public boolean isAmong(Collection<String> names) {
+    return names.contains(name()) || names.contains(general().name());
+  }
+}
