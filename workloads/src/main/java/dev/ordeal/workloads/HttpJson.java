@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An observer follows a {@code Link} header, or a URL in a common field such as {@code next}.
  * For other lists, declare their {@link #pages}. An observation fails if the response announces
- * items that were not read, if pages keep shifting, or if the list stays at a round size while
- * actions are missing from it.
+ * items that were not read, if pages keep shifting, or if the list stops growing at a round size,
+ * or before any fault, while actions are missing from it.
  */
 public final class HttpJson {
   private final ListSource source;
@@ -64,7 +64,8 @@ public final class HttpJson {
    *
    * <p>With {@code ${id}}, each observation requests the URL for every entity of the run. A
    * response is an item, an array of items, or the status 404 or 410. Such an observer cannot see
-   * an entity whose id neither a client nor another observer knows.
+   * an entity whose id neither a client nor another observer knows. An invariant is unchecked until
+   * a lookup has found something.
    *
    * @throws IllegalArgumentException if the URL is not one of HTTP, or a placeholder is malformed
    */

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import dev.ordeal.harness.client.Rpc;
+import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.internal.RowList;
@@ -25,6 +26,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -203,9 +205,40 @@ class HttpJsonTest {
   }
 
   @Test
+  void the_accept_header_of_the_api_is_kept() throws Exception {
+    SERVER.stubFor(
+        get("/orders?all=true")
+            .withHeader("Accept", equalTo("application/hal+json"))
+            .willReturn(okJson("[7]")));
+    var api = Http.within(Duration.ofSeconds(60)).header("accept", "application/hal+json");
+
+    assertThat(read(ORDERS.through(api).fields(""))).containsExactly(7L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"?page=2", "orders?page=2", "shop/orders?page=2", "/v1/shop/orders?page=2"})
+  void a_relative_link_is_followed(String link) throws Exception {
+    SERVER.stubFor(
+        get("/v1/shop/orders").willReturn(okJson("{\"data\":[1],\"next\":\"" + link + "\"}")));
+    SERVER.stubFor(get("/v1/shop/orders?page=2").willReturn(okJson("{\"data\":[2]}")));
+
+    assertThat(read(HttpJson.at("http://${pay.address}/v1/shop/orders").items("data").fields("")))
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void an_empty_page_that_announces_another_is_partial() throws Exception {
+    orders("{'data':[],'has_more':true}");
+
+    assertThat(
+            ((RowList) ORDERS.items("data").fields("id").observe(new At(SERVER.port())))
+                .whyPartial())
+        .isPresent();
+  }
+
+  @Test
   void an_error_names_its_cause() throws IOException {
-    assertThatThrownBy(() -> read(ORDERS.fields("id")))
-        .hasMessageContaining("/orders returned the status 404");
+    assertThatThrownBy(() -> read(ORDERS.fields("id"))).hasMessageContaining("GET /orders: 404");
     orders("{'content':[{'id':1},{'key':2}]}");
     assertThatThrownBy(() -> read(ORDERS.fields("id")))
         .hasMessageContaining("no JSON array")
@@ -220,7 +253,7 @@ class HttpJsonTest {
     try (var closed = new Socket()) {
       closed.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
       assertThatThrownBy(() -> ORDERS.fields("id").observe(new At(closed.getLocalPort())))
-          .hasMessageContaining(closed.getLocalPort() + "/orders got no response");
+          .hasMessageContaining(closed.getLocalPort() + ": GET /orders");
     }
   }
 }

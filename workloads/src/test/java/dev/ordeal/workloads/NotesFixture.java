@@ -8,11 +8,13 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -42,6 +44,7 @@ abstract class NotesFixture {
 
   NotesServer server;
   Runnable fault = () -> {};
+  Duration beforeFault = ofSeconds(2);
 
   /** Receives the seconds of the run before each operation. */
   LongConsumer clock = seconds -> {};
@@ -59,7 +62,7 @@ abstract class NotesFixture {
   }
 
   static Map<String, ?> note(long n) {
-    return Map.of("title", "note-" + n, "price", 1.5, "seat", "s" + n / 2);
+    return Map.of("title", "note-" + n, "price", 1.5, "seat", "s" + n / 2, "done", false);
   }
 
   static Actions create(Http api) {
@@ -91,7 +94,7 @@ abstract class NotesFixture {
     @Override
     public Generator schedule() {
       return Generators.sequence(
-          Generators.sleep(ofSeconds(2)),
+          Generators.sleep(beforeFault),
           Generators.invoke("kill"),
           Generators.sleep(Duration.ofMillis(500)),
           Generators.invoke("restart"));
@@ -119,28 +122,48 @@ abstract class NotesFixture {
     public void heal(Cluster cluster) {}
   }
 
+  /** Connects the clients of any node to the server. */
+  private final class ToServer implements RunConnector {
+    private final RunConnector actions;
+
+    ToServer(RunConnector actions) {
+      this.actions = actions;
+    }
+
+    @Override
+    public Client connect(Node node) throws Exception {
+      Client client = actions.connect(server.node());
+      return op -> {
+        clock.accept(Duration.ofNanos(op.time()).toSeconds());
+        return client.invoke(op);
+      };
+    }
+
+    @Override
+    public Client.Connector forRun() {
+      return new ToServer((RunConnector) actions.forRun());
+    }
+
+    @Override
+    public void onFault() {
+      actions.onFault();
+    }
+  }
+
   Trial trial(Actions actions) {
     Workload plain = actions.workload();
-    Client.Connector connector =
-        node -> {
-          Client client = plain.connector().connect(server.node());
-          return op -> {
-            clock.accept(Duration.ofNanos(op.time()).toSeconds());
-            return client.invoke(op);
-          };
-        };
     return Trial.named("notes")
         .on(SimulatedBackend.of(1, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(
             new Workload(
                 plain.name(),
-                connector,
+                new ToServer((RunConnector) plain.connector()),
                 plain.generator(),
                 plain.finalGenerator(),
                 plain.checkerName(),
                 plain.checker()))
         .faults(new OneFault())
-        .time(ofSeconds(4))
+        .time(beforeFault.plusSeconds(2))
         .seed(1)
         .store(RunStore.at(store).withoutReports())
         .quiet();

@@ -3,6 +3,7 @@ package dev.ordeal.workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -96,6 +97,32 @@ class PagesTest extends NotesFixture {
     server.pageSize = 20;
     assertInconclusive(
         create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "stays at 20 items");
+  }
+
+  @Test
+  void any_limit_before_the_first_fault_shows_no_loss() {
+    beforeFault = Duration.ofSeconds(6);
+    server.pageSize = 7;
+
+    assertInconclusive(
+        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "stays at 7 items");
+  }
+
+  @Test
+  void a_list_that_stops_growing_at_a_fault_has_stalled() {
+    fault = () -> server.pageSize = 37;
+
+    run(create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))))
+        .assertAnomaly("stalled-effect");
+  }
+
+  @Test
+  void an_invariant_holds_only_if_its_lookups_find_something() {
+    var right = HttpJson.at("http://${app.address}/notes/${id}").where("price", 0);
+    var wrong = HttpJson.at("http://${app.address}/notes/-${id}").where("price", 0);
+
+    run(matched(LIST).eventually("free", right.fields("id"))).assertValid();
+    assertInconclusive(matched(LIST).eventually("free", wrong.fields("id")), "Check the URL");
   }
 
   @Test

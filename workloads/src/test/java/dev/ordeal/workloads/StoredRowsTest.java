@@ -29,6 +29,7 @@ class StoredRowsTest extends NotesFixture {
 
   @Test
   void the_rows_of_a_start_and_of_a_job_hide_no_other_text() {
+    beforeFault = ofSeconds(6);
     server.add(Map.of("title", "started"));
     every(1, 0);
     fault =
@@ -50,12 +51,40 @@ class StoredRowsTest extends NotesFixture {
   }
 
   @Test
+  void a_zero_value_that_the_server_returns_otherwise_must_not_vanish() {
+    fault = () -> server.notes.get(1L).remove("done");
+
+    assertThat(
+            because(
+                run(matched(LIST).stores(LIST.fields("id", ""), NotesFixture::note)),
+                "wrong-content"))
+        .contains("done");
+  }
+
+  @Test
   void a_chosen_id_that_no_action_sent_is_unexplained() {
+    beforeFault = ofSeconds(6);
     fault = () -> server.add(Map.of("n", 0));
     var actions =
         Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(Map.of("n", n)))
             .observerTimeout(ofSeconds(60));
     because(run(actions.eventually(exactlyOnce(LIST.fields("n")))), "unexplained-effect");
+  }
+
+  @Test
+  void seed_data_that_coincides_with_an_early_fault_is_no_anomaly() {
+    fault = () -> server.add(Map.of("title", "welcome"));
+
+    assertInconclusive(matched(LIST), "seed data");
+  }
+
+  @Test
+  void seed_data_that_follows_the_first_action_hides_no_other_text() {
+    beforeFault = ofSeconds(6);
+    every(1_000, 1);
+    fault = () -> server.add(Map.of("title", "note-"));
+
+    assertThat(because(run(matched(LIST)), "unexplained-effect")).contains("note-");
   }
 
   @Test

@@ -18,4 +18,7 @@ public interface RunConnector extends Client.Connector {
   default boolean toleratesOldData() {
     return false;
   }
+
+  /** Notifies the connector of one run that a fault begins or ends. */
+  default void onFault() {}
 }

@@ -89,6 +89,11 @@ public final class ActionConnector implements RunConnector {
   }
 
   @Override
+  public void onFault() {
+    contexts.values().forEach(ObserverContext::onFault);
+  }
+
+  @Override
   public boolean toleratesOldData() {
     return true;
   }
@@ -102,7 +107,7 @@ public final class ActionConnector implements RunConnector {
   private Op observe(Op op, Node node) throws InterruptedException {
     Declaration declared = Declaration.in(op).orElseThrow();
     ObserverContext context = Objects.requireNonNull(contexts.get(declared));
-    var task = new FutureTask<>(() -> op.ok(context.run(() -> read(declared, node))));
+    var task = new FutureTask<>(() -> op.ok(context.run(op.time(), () -> read(declared, node))));
     Daemons.start("ordeal-observer", task);
     try {
       return await(task, context);

@@ -31,6 +31,8 @@ public final class ObserverContext {
   private final IssuedIds issued;
   private final Map<Object, Object> memory = new ConcurrentHashMap<>();
   private final AtomicLong responses = new AtomicLong();
+  private volatile boolean followsFault;
+  private volatile long time;
 
   ObserverContext(Declaration observer, String flow, IssuedIds issued) {
     this.observer = observer;
@@ -50,7 +52,8 @@ public final class ObserverContext {
                 new Declaration("", Rule.EVENTUALLY, ""), "", new IssuedIds(Flows.NONE)));
   }
 
-  <T> T run(Callable<T> read) throws Exception {
+  <T> T run(long now, Callable<T> read) throws Exception {
+    time = now;
     CURRENT.set(this);
     try {
       return read.call();
@@ -80,7 +83,7 @@ public final class ObserverContext {
    * Returns whether the run is inconclusive if this observer never returns the row of an action.
    */
   public boolean mustShowRows() {
-    return !Set.of(Rule.ALWAYS, Rule.EVENTUALLY, Rule.COMPENSATION).contains(observer.rule());
+    return !observesOffences() && observer.rule() != Rule.COMPENSATION;
   }
 
   /**
@@ -89,6 +92,25 @@ public final class ObserverContext {
    */
   public boolean observesIdentities() {
     return observer.rule() == Rule.IDENTITY;
+  }
+
+  /** Returns when the observation began, in nanoseconds of the run. */
+  public long time() {
+    return time;
+  }
+
+  void onFault() {
+    followsFault = true;
+  }
+
+  /** Returns whether the run has had a fault. */
+  public boolean followsFault() {
+    return followsFault;
+  }
+
+  /** Returns whether no rows mean that an invariant holds. */
+  public boolean observesOffences() {
+    return observer.rule() == Rule.ALWAYS || observer.rule() == Rule.EVENTUALLY;
   }
 
   /** Returns how many acknowledged requests may have this observer's rows. */

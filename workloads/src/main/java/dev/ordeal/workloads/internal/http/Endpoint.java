@@ -30,7 +30,7 @@ public record Endpoint(Http http, Map<String, String> headers, Optional<HttpClie
     var request =
         session(uri)
             .get(uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery())
-            .header("Accept", "application/json")
+            .defaultHeader("Accept", "application/json")
             .fail(404, 410)
             .ok(missing);
     headers.forEach(request::header);
@@ -38,12 +38,12 @@ public record Endpoint(Http http, Map<String, String> headers, Optional<HttpClie
       HttpAnswer response = request.send();
       return new Page(uri, response, response.value());
     } catch (RpcException failure) {
-      String detail = String.valueOf(failure.getMessage()).replaceFirst("^GET \\S+: ", "");
-      String problem =
-          failure.code() < 100
-              ? " got no response: "
-              : detail.startsWith(String.valueOf(failure.code())) ? " returned the status " : ": ";
-      throw new IOException(Page.call(uri) + problem + detail, failure);
+      throw new IOException(
+          (failure.code() < 100 ? "no response from " : "error from ")
+              + Page.origin(uri)
+              + ": "
+              + failure.getMessage(),
+          failure);
     }
   }
 }

@@ -28,11 +28,8 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
 
   /** What the earlier passes of a run have shown. */
   private static final class Memory {
+    final ListGrowth growth = new ListGrowth();
     volatile @Nullable Set<Object> keys;
-    volatile int largest;
-
-    /** How many actions were acknowledged when the list reached its largest size. */
-    volatile int acknowledged;
   }
 
   /**
@@ -75,7 +72,8 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
           url.contains(ID)
               ? Listing.ofLookups(
                   this, context.ids().stream().map(id -> uri(node, id)).toList(), context)
-              : new PageWalk(this).read(uri, context.mustShowRows() || memory.largest > 0, context);
+              : new PageWalk(this)
+                  .read(uri, context.mustShowRows() || memory.growth.hasHadItems(), context);
       Set<Object> before = memory.keys;
       Set<Object> keys =
           listing.items().stream()
@@ -98,30 +96,17 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
         return rows.partial(
             listing
                 .whyPartial()
-                .or(() -> limit(listing, rows, memory, context).map(why -> Page.call(uri) + why)));
+                .or(
+                    () ->
+                        memory
+                            .growth
+                            .doubt(listing, rows, context)
+                            .map(why -> Page.call(uri) + why)));
       }
     }
     throw new IOException(
         ("the pages of %s overlapped or shifted in %d passes. Sort the list by a"
                 + " unique field, oldest first, and check the parameter in pages(...)")
             .formatted(Page.call(uri), MOST_PASSES));
-  }
-
-  /** A list that stays at a plausible limit cannot show whether later actions are lost. */
-  private static Optional<String> limit(
-      Listing listing, RowList rows, Memory memory, ObserverContext context) {
-    int size = listing.items().size();
-    if (size > memory.largest) {
-      memory.largest = size;
-      memory.acknowledged = context.acknowledged();
-    }
-    return size == memory.largest
-            && listing.mayBeCut()
-            && context.lacksLaterThan(memory.acknowledged, rows)
-        ? Optional.of(
-            (" stays at %d items, and lacks newer ones, so it may be cut off. %s. If"
-                    + " it is complete, the effect has stalled")
-                .formatted(size, ADVICE))
-        : Optional.empty();
   }
 }

@@ -16,19 +16,24 @@ import org.jspecify.annotations.Nullable;
  * @param pages how many pages had items
  * @param overlaps whether an item was on two pages
  * @param whyPartial why the server has more items, if it says so
- * @param mayBeCut whether the number of items looks like a limit
  */
 record Listing(
-    List<?> items, int pages, boolean overlaps, Optional<String> whyPartial, boolean mayBeCut) {
+    List<?> items,
+    int pages,
+    boolean overlaps,
+    Optional<String> whyPartial,
+    Completeness completeness) {
   /**
    * Requests each of some URLs. A response is an item, an array of items, or the status 404 or 410.
    */
   static Listing ofLookups(ListSource source, List<URI> uris, ObserverContext context)
       throws IOException, InterruptedException {
     var all = new ArrayList<@Nullable Object>();
+    boolean isAnyFound = false;
     for (URI uri : uris) {
       Page page = source.endpoint().get(uri, 404, 410);
       context.progress();
+      isAnyFound |= page.response().isFound();
       Object value = JsonFields.value(page.body(), source.array());
       if (page.response().isFound() && !Map.of().equals(value)) {
         all.addAll(
@@ -37,6 +42,11 @@ record Listing(
                 : List.of(value));
       }
     }
-    return new Listing(all, 1, false, Optional.empty(), false);
+    return new Listing(
+        all,
+        1,
+        false,
+        Optional.empty(),
+        isAnyFound ? Completeness.SHOWN : Completeness.NOTHING_FOUND);
   }
 }

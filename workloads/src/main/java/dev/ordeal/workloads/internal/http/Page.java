@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.internal.http;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.client.http.HttpAnswer;
 import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.workloads.internal.actions.JsonFields;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record Page(URI uri, HttpAnswer response, @Nullable Object body) {
   private static final Pattern NEXT_LINK =
       Pattern.compile("(?i)<([^>]*)>[^<]*?rel=\"?(?:\\w+ )*next\\b");
-  private static final Pattern ADDRESS = Pattern.compile("(https?://|/[^?]*\\?|\\?).*");
+  private static final Pattern ADDRESS = Pattern.compile("(https?://|[\\w./%-]*\\?).*");
   private static final Pattern ERROR = Pattern.compile("(?i)errors?|exception|message|detail");
   private static final List<String> NEXT_URLS =
       List.of(
@@ -59,9 +60,11 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
 
   /** Names a request without its query, which may hold a credential. */
   static String call(URI uri) {
-    return "GET %s://%s%s"
-        .formatted(
-            uri.getScheme(), uri.getRawAuthority().replaceFirst(".*@", ""), uri.getRawPath());
+    return "GET " + origin(uri) + uri.getRawPath();
+  }
+
+  static String origin(URI uri) {
+    return uri.getScheme() + "://" + uri.getRawAuthority().replaceFirst(".*@", "");
   }
 
   private String excerpt() {
@@ -129,7 +132,15 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
     return Stream.concat(inHeaders, inBody)
         .findFirst()
         .map(link -> link.replaceAll("^(\\w+:)?(//[^/?]*)+|\\{[?&][^}]*}", ""))
-        .map(link -> uri.resolve(link.startsWith("?") ? uri.getRawPath() + link : link));
+        .map(this::resolved);
+  }
+
+  /** Some servers write a link relative to the root of their API. */
+  private URI resolved(String link) {
+    String path = link.replaceFirst("\\?.*", "");
+    boolean isSamePath =
+        path.isEmpty() || uri.getRawPath().replaceFirst("/$", "").endsWith("/" + path);
+    return uri.resolve(isSamePath ? uri.getRawPath() + link.substring(path.length()) : link);
   }
 
   /** Returns the announced size of the whole list. */
@@ -165,14 +176,12 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
    */
   boolean mayBeCutAt(int size) {
     boolean isRound =
-        size % 10 == 0
-            || size % 25 == 0
-            || size == 15
-            || (size > 15 && Integer.bitCount(size) == 1);
+        Thresholds.LIMIT_STEPS.stream().anyMatch(step -> size % step == 0)
+            || Thresholds.OTHER_LIMITS.contains(size);
     boolean isNamed =
         ObservedIds.numbersIn(uri.getQuery()).anyMatch(Long.valueOf(size)::equals)
             || Stream.of("total", "count")
                 .anyMatch(field -> JsonFields.value(body, field) instanceof Long all && all > size);
-    return size > 0 && total().isEmpty() && (isRound || isNamed);
+    return isRound || isNamed;
   }
 }

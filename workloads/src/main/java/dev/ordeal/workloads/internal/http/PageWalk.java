@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.internal.http;
 
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.io.IOException;
 import java.net.URI;
@@ -47,7 +48,7 @@ final class PageWalk {
       hasUnclearEnd = !page.response().isFound();
       next = source.next(page, add(withoutRepetition(page.items(source.array(), true))));
     }
-    return listing(first);
+    return listing(first, context);
   }
 
   /**
@@ -84,14 +85,14 @@ final class PageWalk {
     return items;
   }
 
-  private Listing listing(Page first) {
+  private Listing listing(Page first, ObserverContext context) {
     var all = new ArrayList<@Nullable Object>();
     pages.forEach(all::addAll);
     int size = all.size();
     var sign =
         first
             .announcement()
-            .filter(any -> visited.size() == 1 && size > 0)
+            .filter(any -> visited.size() == 1 && (size > 0 || context.observesOffences()))
             .map(field -> "one page (see its field '" + field + "')")
             .or(
                 () ->
@@ -99,18 +100,26 @@ final class PageWalk {
                         .total()
                         .filter(total -> total > size)
                         .map(total -> size + " of " + total + " items"));
-    boolean endsWithFullPage =
-        size > 0 && first.total().isEmpty() && size % pages.get(0).size() == 0;
-    // A server may also limit how deep its pages go.
-    boolean mayBeCut =
-        (hasUnclearEnd && endsWithFullPage)
-            || (first.mayBeCutAt(size) && (pages.size() == 1 || size % 100 == 0));
     return new Listing(
         all,
         pages.size(),
         overlaps,
         sign.map(
             what -> Page.call(first.uri()) + " returned only " + what + ". " + ListSource.ADVICE),
-        mayBeCut);
+        completeness(first, size));
+  }
+
+  private Completeness completeness(Page first, int size) {
+    if (size == 0 || first.total().isPresent()) {
+      return Completeness.SHOWN;
+    }
+    boolean endsWithFullPage = size % pages.get(0).size() == 0;
+    // A server may also limit how deep its pages go.
+    boolean isAtLimit =
+        first.mayBeCutAt(size) && (pages.size() == 1 || size % Thresholds.LARGE_LIMIT == 0);
+    if ((hasUnclearEnd && endsWithFullPage) || isAtLimit) {
+      return Completeness.DOUBTFUL;
+    }
+    return visited.size() == 1 ? Completeness.UNKNOWN : Completeness.SHOWN;
   }
 }

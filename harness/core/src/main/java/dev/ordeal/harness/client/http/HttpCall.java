@@ -95,6 +95,12 @@ public final class HttpCall {
     return this;
   }
 
+  /** Sets a request header unless it has a value. Public only for observers. */
+  @API(status = API.Status.INTERNAL)
+  public HttpCall defaultHeader(String name, String value) {
+    return headers.containsKey(name) ? this : header(name, value);
+  }
+
   /**
    * Sets the {@code Idempotency-Key} header to a random UUID. Retries send the same key, and so do
    * the repeats of an idempotent action.

@@ -242,9 +242,10 @@ final class Driver {
   private Interpreter interpreter(@Nullable Journal journal, Consumer<Op> listener) {
     machines.begin();
     cluster.capability(Tracing.class).ifPresent(tracing -> tracing.begin(history::size));
+    var connector = connector();
     var setup =
         Setup.of(
-                connector(),
+                connector,
                 Roles.serving(cluster),
                 settings.concurrency(),
                 settings.seed(),
@@ -253,7 +254,7 @@ final class Driver {
                     history,
                     listener.andThen(any -> checkProgress()),
                     settings.workload().checker().vocabulary().listen()))
-            .withNemesis(new Injector());
+            .withNemesis(new Injector(connector));
     return cluster
         .capability(VirtualTime.class)
         .map(time -> Interpreter.inVirtualTime(setup, time))
@@ -274,9 +275,22 @@ final class Driver {
 
   /** Runs the ops of the nemesis. A simulation has one thread, and so one op at a time. */
   private final class Injector implements Setup.NemesisCall {
+    private final Client.Connector connector;
+
+    Injector(Client.Connector connector) {
+      this.connector = connector;
+    }
+
     @Override
     public @Nullable Object invoke(Op op) throws Exception {
       RunEvent event = EventCodec.decode(op);
+      // A watch injects its fault by itself.
+      if ((event instanceof RunEvent.FaultRequest
+              || event instanceof RunEvent.Watch
+              || event instanceof ReportFirstStart)
+          && connector instanceof RunConnector run) {
+        run.onFault();
+      }
       if (event instanceof ReportNodes) {
         return lateReport.value();
       } else if (event instanceof ReportFirstStart) {
