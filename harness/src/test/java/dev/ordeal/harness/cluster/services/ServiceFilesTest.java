@@ -8,9 +8,12 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
+import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.internal.disks.Fuse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,26 @@ class ServiceFilesTest {
   void a_process_keeps_its_changes_until_its_data_is_erased(@TempDir Path folder)
       throws IOException {
     assertChangesAreKept(Callers.process("app"), "db/rows", "app.conf", folder);
+  }
+
+  @Test
+  void a_process_backend_resets_only_its_computed_files(@TempDir Path folder) throws IOException {
+    var program = JavaCommand.of(Caller.class).arguments("${name}", "${host}", "${port}");
+    var backend =
+        ProcessBackend.of(1, program)
+            .file("conf", "replaced")
+            .files(place -> Map.of("conf", "one", "rows", "replaced"))
+            .file("rows", "seed");
+    try (var cluster = Callers.open(backend, folder)) {
+      assertThat(Callers.request(cluster, "n1", "read rows")).isEqualTo("seed");
+      Callers.request(cluster, "n1", "write rows");
+      Callers.request(cluster, "n1", "write conf");
+
+      Callers.restart(cluster, "n1");
+
+      assertThat(Callers.request(cluster, "n1", "read rows")).isEqualTo("n1");
+      assertThat(Callers.request(cluster, "n1", "read conf")).isEqualTo("one");
+    }
   }
 
   @Test

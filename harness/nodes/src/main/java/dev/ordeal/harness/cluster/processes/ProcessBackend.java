@@ -108,18 +108,23 @@ public final class ProcessBackend implements Backend {
   /**
    * Returns a copy that writes configuration files into a node's data folder before each start. The
    * function maps file names to contents: {@code files(place -> Map.of("my.properties", "port=" +
-   * place.listen().port()))}. It replaces any files that were configured earlier.
+   * place.listen().port()))}. It replaces any files that were configured earlier. Each start undoes
+   * the node's changes, so use {@link #file} for data.
    */
   public ProcessBackend files(Function<? super NodePlace, ? extends Map<String, String>> files) {
-    return new ProcessBackend(settings.withFiles(files));
+    return new ProcessBackend(settings.withOnlyFiles(files));
   }
 
   /**
-   * Returns a copy that writes one more file into each node's data folder before each start. The
-   * text may contain {@linkplain NodePlace#fill placeholders} for per-node values.
+   * Returns a copy that writes one more file into each node's data folder. The text may contain
+   * {@linkplain NodePlace#fill placeholders} for per-node values.
+   *
+   * <p>The file is written at the first start, and after the node's data is erased. A restart keeps
+   * the node's changes to it, unless a placeholder has a new value. Use {@link #files} for a file
+   * that each start must reset.
    */
   public ProcessBackend file(String name, String text) {
-    return new ProcessBackend(settings.withFile(name, text));
+    return new ProcessBackend(settings.withInitialFile(name, text));
   }
 
   /**

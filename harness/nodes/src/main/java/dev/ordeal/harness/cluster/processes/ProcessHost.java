@@ -191,15 +191,21 @@ final class ProcessHost extends StartingHost {
     return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion));
   }
 
-  /** Only {@link ProcessBackend} guarantees to write its files before each start. */
+  /** Only {@link ProcessBackend#files} guarantees to write its files before each start. */
   private void writeFiles(NodePlace place, ServiceSpec version) {
     var given = parts().data().given(place.name());
-    Map<String, String> files = version.files().apply(place);
+    var files = new LinkedHashMap<String, String>(version.files().apply(place));
     var initial = spec().initialFiles(place);
     parts().data().withhold(place, files);
     parts().data().withhold(place, initial);
-    files.forEach(spec().isNamed() ? given::update : given::overwrite);
-    initial.forEach(given::writeOnce);
+    if (spec().isNamed()) {
+      files.forEach(given::update);
+      initial.forEach(given::writeOnce);
+    } else {
+      files.keySet().removeAll(initial.keySet());
+      files.forEach(given::overwrite);
+      initial.forEach(given::update);
+    }
   }
 
   private Map<String, String> environment(NodePlace place) {

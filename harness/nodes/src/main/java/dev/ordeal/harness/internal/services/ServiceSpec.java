@@ -282,6 +282,12 @@ public final class ServiceSpec {
     return changed(copy -> copy.files = newFiles);
   }
 
+  /** Returns a copy with these files, and without initial ones. */
+  public ServiceSpec withOnlyFiles(
+      Function<? super NodePlace, ? extends Map<String, String>> newFiles) {
+    return withFiles(newFiles).changed(copy -> copy.initialFiles = Map.of());
+  }
+
   /** Returns a copy with one more file, whose text has placeholders. */
   public ServiceSpec withFile(String file, String text) {
     return withFiles(place -> plus(files.apply(place), file, place.fill(text)));
