@@ -106,4 +106,18 @@ class HangRuleTest {
     assertThat(codes(verdict)).isEqualTo(codes);
     assertThat(verdict.anomalies()).anyMatch(one -> one.breaks().index() == 1);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "dumped true, thread t | a socket timeout (pgjdbc: socketTimeout, in seconds)",
+        "dumped false | a socket timeout or a client-side query deadline"
+      })
+  void the_advice_names_a_java_driver_only_for_a_jvm(String caller, String setting) {
+    String call = "from app, to db, protocol postgresql, wait exclusive, read true, " + caller;
+
+    assertThat(judged("passed true", "calls [{" + call + "}]", "", "").anomalies().get(0).because())
+        .contains("Set " + setting + ", or raise");
+  }
 }

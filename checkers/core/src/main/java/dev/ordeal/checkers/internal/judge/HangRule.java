@@ -189,7 +189,7 @@ public final class HangRule {
     return new Anomaly(
         HUNG_CALL,
         "%s%s. Set %s, or raise the recovery time above it"
-            .formatted(described(link, calls), thread, setting(first.protocol())),
+            .formatted(described(link, calls), thread, setting(calls.get(0))),
         witness);
   }
 
@@ -217,7 +217,23 @@ public final class HangRule {
             Notation.moment(shown.age().toNanos()));
   }
 
-  private static String setting(String protocol) {
+  /** Only a thread dump shows that the caller is a JVM. Without one, it may be anything. */
+  private static String setting(EndedCall ended) {
+    String protocol = ended.call().protocol();
+    if (ended.areThreadsKnown() || ended.thread().isPresent()) {
+      return jvmSetting(protocol);
+    }
+    return switch (protocol) {
+      case "postgresql", "mysql" -> "a socket timeout or a client-side query deadline";
+      case "http", "http2", "kafka" -> "a request timeout";
+      case "grpc" -> "a deadline";
+      case "mqtt" -> "a keep-alive interval and a timeout";
+      case "amqp" -> "a heartbeat";
+      default -> "a timeout in the client";
+    };
+  }
+
+  private static String jvmSetting(String protocol) {
     return switch (protocol) {
       case "postgresql" -> "a socket timeout (pgjdbc: socketTimeout, in seconds)";
       case "mysql" -> "a socket timeout (Connector/J: socketTimeout, in milliseconds)";
