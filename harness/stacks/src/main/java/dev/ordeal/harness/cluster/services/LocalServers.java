@@ -62,7 +62,8 @@ final class LocalServers {
 
   /**
    * The monitor connects to the port mapper every minute, which would look like traffic past the
-   * links.
+   * links. The connections are too short for a sample to show their owner, and the kernel reports
+   * none for a closed socket.
    */
   private static final String WITHOUT_EPMD_MONITOR =
       "-eval catch(supervisor:terminate_child(rabbit_sup,rabbit_epmd_monitor_sup))";
