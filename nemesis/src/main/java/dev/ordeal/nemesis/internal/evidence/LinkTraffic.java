@@ -122,10 +122,7 @@ public final class LinkTraffic {
 
   private Stream<Link> affected(Set<Link> links) {
     return Stream.concat(
-        links.stream(),
-        links.stream()
-            .filter(any -> affectsBothWays)
-            .map(link -> new Link(link.to(), link.from())));
+        links.stream(), links.stream().filter(any -> affectsBothWays).map(UnusedLinks::back));
   }
 
   /**

@@ -49,7 +49,7 @@ final class UnusedLinks {
         .orElse(false);
   }
 
-  private static Link back(Link link) {
+  static Link back(Link link) {
     return new Link(link.to(), link.from());
   }
 

@@ -196,18 +196,18 @@ public record Flows(List<Kind> kinds) {
 
   /** Returns whether a delete can follow a kind, directly or not. */
   public boolean isDeletable(String name) {
-    return kinds.stream().anyMatch(one -> one.deletes() && follows(one.name, name));
+    return stepsAfter(name).map(this::kind).anyMatch(Kind::deletes);
   }
 
-  private boolean follows(String step, String name) {
-    Kind kind = kind(step);
-    return !kind.isRoot() && (kind.after.equals(name) || follows(kind.after, name));
+  /** An invariant has an empty subject, which no step follows. */
+  private Stream<String> stepsAfter(String name) {
+    return name.isEmpty() ? Stream.empty() : from(name).stream().skip(1);
   }
 
   /** Returns whether a step removes an effect. */
   public boolean removes(String step, Declaration effect) {
     return kind(step).deletes()
-        && follows(step, effect.subject())
+        && stepsAfter(effect.subject()).anyMatch(step::equals)
         && (effect.rule() == Rule.STATE || !effect.parameters().equals(Declaration.PERMANENT));
   }
 
