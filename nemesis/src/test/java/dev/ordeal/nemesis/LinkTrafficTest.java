@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.Services.Member;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -110,5 +114,19 @@ class LinkTrafficTest extends SimulatedFaults {
     var nemesis = nemesis(fault);
     assertThat(inject(nemesis, fault).get("bit")).isEqualTo(true);
     assertThat(heal(nemesis, fault)).isEmpty();
+  }
+
+  @Test
+  void pushed_messages_confirm_a_refused_link_of_services() throws Exception {
+    var broker = new Member("mq", "processes", List.of("n2"), List.of(), false, false);
+    var consumer = new Member("app", "processes", List.of("n1"), List.of("mq"), false, false);
+    var services = Optional.of(new Services(List.of(broker, consumer)));
+    var stack = new Lacking(testbed.cluster(), Map.of(Services.class, services));
+    var fault = Fault.partition(Shape.link("n1", "n2"), Cut.REFUSE);
+    testbed.sendMessage("n2", "n1", 1);
+
+    var reported = (Map<?, ?>) Testbed.inject(nemesis(fault), fault, "a", stack);
+
+    assertThat(reported.get("bit")).isEqualTo(true);
   }
 }

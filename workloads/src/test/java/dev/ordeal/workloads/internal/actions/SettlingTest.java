@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.internal.actions;
 
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettlingTest {
   private static final Declaration ROWS = new Declaration("rows", Rule.EXACTLY_ONCE, "order");
@@ -48,5 +52,38 @@ class SettlingTest {
     }
 
     assertThat(sent).hasSize(1 + (int) Tracers.all(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "10, 10", "99, 30"})
+  void the_first_check_waits_up_to_half_the_recovery_time_for_an_optional_effect(
+      int effectSecond, long endSecond) {
+    var mails = new Declaration("mails", Rule.AT_MOST_ONCE, "order");
+    var load =
+        History.parse(
+            """
+            p0 invoke order 1
+            p0 ok order 1
+            nemesis invoke recovery-check {clients [n1], recovery-ms 60000, id a}
+            nemesis info recovery-check
+            """);
+    var schedule = new Schedule(FinalWindow.from(FinalHeal.in(load).orElseThrow(), 3, 0), 4);
+    Goal goal =
+        Settling.of(List.of(ORDER), List.of(mails), Optional.empty()).create(load, schedule);
+    var clients = ProcessSet.of(4, false);
+    var now = new Context(0, clients, clients, 1);
+
+    for (int i = 0; i < 600 && !goal.isReached(now, schedule); i++) {
+      now = new Context(ofMillis(100L * i).toNanos(), clients, clients, 1);
+      var step = goal.due(now, schedule).orElse(null);
+      if (step != null) {
+        Op op = step.op().withProcess(step.process()).withTime(now.time()).withIndex(4 + 2 * i);
+        var seen = i < 10 * effectSecond ? List.of() : List.of(1L);
+        Op completion = op.f().equals(mails.f()) ? op.ok(seen) : op.ok();
+        goal = step.rest().after(op, completion.withIndex(5 + 2 * i), schedule);
+      }
+    }
+
+    assertThat(ofNanos(now.time()).toSeconds()).isBetween(endSecond, endSecond + 5);
   }
 }
