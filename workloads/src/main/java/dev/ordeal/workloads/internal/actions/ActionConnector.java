@@ -8,8 +8,6 @@ import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.time.CpuShare;
-import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
@@ -37,14 +35,6 @@ import java.util.stream.Stream;
  * first use, so that observers also work while a node is down.
  */
 public final class ActionConnector implements RunConnector {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  /**
-   * An observation may take this many timeouts while responses keep arriving, or the machine is
-   * busy.
-   */
-  private static final int MOST_TIMEOUTS = 12;
-
   /** The function behind an observer. */
   @FunctionalInterface
   public interface Source {
@@ -109,14 +99,13 @@ public final class ActionConnector implements RunConnector {
     ObserverContext context = Objects.requireNonNull(contexts.get(declared));
     var task = new FutureTask<>(() -> op.ok(context.run(op.time(), () -> read(declared, node))));
     Daemons.start("ordeal-observer", task);
+    var limit = ObserverTimeout.of(timeout);
     try {
-      return await(task, context);
+      return limit.await(task, context::responses);
     } catch (TimeoutException late) {
       return op.fail(
           FailureCause.NO_RESPONSE,
-          "no result within the observerTimeout of "
-              + timeout.orElse(TIMEOUT).toMillis() / 1e3
-              + " s");
+          "no result within the observerTimeout of " + limit.limit().toMillis() / 1e3 + " s");
     } catch (ExecutionException failure) {
       return op.fail(FailureCause.ERROR, text(Objects.requireNonNull(failure.getCause())));
     } finally {
@@ -139,27 +128,6 @@ public final class ActionConnector implements RunConnector {
     }
     issued.observed(declared, rows);
     return rows;
-  }
-
-  private Op await(FutureTask<Op> task, ObserverContext context)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    int idle = 0;
-    for (int round = 1; ; round++) {
-      long before = context.responses();
-      try {
-        return RunClock.get(task, timeout.orElse(TIMEOUT).toNanos());
-      } catch (TimeoutException late) {
-        idle = context.responses() == before ? idle + 1 : 0;
-        if (round == MOST_TIMEOUTS || (idle > 0 && !isExcused(idle))) {
-          throw late;
-        }
-      }
-    }
-  }
-
-  /** An abandoned observation would only add to the work of a server that gets too little CPU. */
-  private boolean isExcused(int timeouts) {
-    return timeout.isEmpty() && CpuShare.stretchedModerately(TIMEOUT).dividedBy(TIMEOUT) > timeouts;
   }
 
   private static String text(Throwable thrown) {
