@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.judge.IncrementalChecker;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ class HealSettingsTest {
   private static String controlled(String background) {
     return rows(7)
         .healedWith("isolated", true)
-        .healedWith("background", List.of(background))
+        .healedWith("background", Map.of(background, Map.of("total", 1L, "batch", 1L)))
         .result();
   }
 

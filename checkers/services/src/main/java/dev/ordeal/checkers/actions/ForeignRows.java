@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -19,13 +18,18 @@ import org.apiguardian.api.API;
  *
  * @param seed how many of each kind existed before the first action
  * @param last how many existed at the end
- * @param unexplained the kinds that this run does not show to be the application's own
+ * @param recurring the general kinds whose rows kept coming
+ * @param unexplained how many this run does not show to be the application's own
  * @param latest when the last of those appeared
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public record ForeignRows(
-    Map<RowKind, Long> seed, Map<RowKind, Long> last, Set<RowKind> unexplained, Duration latest) {
+    Map<RowKind, Long> seed,
+    Map<RowKind, Long> last,
+    Set<RowKind> recurring,
+    Map<RowKind, Long> unexplained,
+    Duration latest) {
   /** The name of the anomaly. */
   public static final String ANOMALY = "unexplained-effect";
 
@@ -35,7 +39,8 @@ public record ForeignRows(
     var end = run.polled().filter(any -> run.objection().isEmpty());
     var seed = new HashMap<RowKind, Long>();
     var last = new HashMap<RowKind, Long>();
-    var unexplained = new HashSet<RowKind>();
+    var recurring = new HashSet<RowKind>();
+    var unexplained = new HashMap<RowKind, Long>();
     long latest = 0;
     for (Observed observer : run.observers()) {
       if (end.isEmpty()
@@ -47,22 +52,24 @@ public record ForeignRows(
       var rows = new UnexplainedRows(observer.declared(), run.entities(), first, end.get());
       seed.putAll(rows.kinds(ObservedIds.items(first.value())));
       last.putAll(rows.kinds(ObservedIds.items(observer.last().value())));
+      last.keySet().stream()
+          .map(RowKind::general)
+          .distinct()
+          .filter(type -> rows.keepComing(type, observer.results()))
+          .forEach(recurring::add);
       for (var found : rows.in(observer.results(), history)) {
-        unexplained.addAll(rows.kinds(found.rows()).keySet());
+        unexplained.putAll(rows.kinds(found.rows()));
         latest = Math.max(latest, found.last().result().time());
       }
     }
-    return new ForeignRows(seed, last, unexplained, Duration.ofNanos(latest));
+    return new ForeignRows(seed, last, recurring, unexplained, Duration.ofNanos(latest));
   }
 
-  /**
-   * Returns the kinds of which this run ends with more rows than another began with. Random seed
-   * data does not count.
-   */
-  public Set<RowKind> beyondSeedOf(ForeignRows other) {
-    return last.keySet().stream()
-        .filter(kind -> last.getOrDefault(kind, 0L) > other.seed.getOrDefault(kind, 0L))
-        .filter(kind -> !seed.containsKey(kind) || other.unexplained.contains(kind))
-        .collect(Collectors.toSet());
+  /** Returns the rows of one observer and type that this run ends with, beyond some others. */
+  public Map<RowKind, Long> beyond(Map<RowKind, Long> others, RowKind type) {
+    var more = new HashMap<>(last);
+    more.replaceAll((kind, count) -> count - others.getOrDefault(kind, 0L));
+    more.entrySet().removeIf(one -> one.getValue() <= 0 || !one.getKey().general().equals(type));
+    return more;
   }
 }

@@ -42,8 +42,10 @@ record UnexplainedCheck(ActionHistory run, FinalWindow end, Findings findings, D
           Gap.Cause.OBSERVER_MISMATCH,
           name,
           text
-              + ", too early to rule out seed data: use the default plan, or begin the faults"
-              + " after the recovery time. "
+              + ", and they may be seed data"
+              + (end.settings().background().isPresent()
+                  ? ". "
+                  : ": use the default plan, or begin the faults after the recovery time. ")
               + ADVICE);
     } else if (observer.lasting(end, end.halfway()).isEmpty()
         || found.last().result().time() > end.halfway()

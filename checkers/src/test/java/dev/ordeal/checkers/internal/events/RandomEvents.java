@@ -132,7 +132,7 @@ record RandomEvents(SplittableRandom random) {
             maybe(texts()),
             flag(),
             texts(),
-            maybe(texts()));
+            maybe(Map.of(text(), new BackgroundRows(random.nextInt(9), random.nextInt(9)))));
   }
 
   private FirstStartReport firstStart() {

@@ -157,7 +157,11 @@ final class EventReader {
             in.maybeTexts("standbys"),
             in.flag("isolated"),
             in.texts("known"),
-            in.maybeTexts("background")));
+            in.maybe("background", (all, name) -> all.entries(name, EventReader::backgroundRows))));
+  }
+
+  private static BackgroundRows backgroundRows(PlainFields all, String kind) {
+    return new BackgroundRows(all.object(kind).number("total"), all.object(kind).number("batch"));
   }
 
   private static RunEvent agenda(PlainFields in) {

@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -138,9 +139,18 @@ final class EventWriter {
     put("clients", heal.nodes()).put("recovery-ms", heal.recovery().toMillis());
     putIf(!heal.cap().equals(heal.recovery()), "cap-ms", heal.cap().toMillis());
     putIf(!timeout.equals(Thresholds.LONGEST_TIMEOUT), "timeout-ms", timeout.toMillis());
-    maybe("standbys", heal.standbys()).maybe("background", heal.background());
+    maybe("standbys", heal.standbys())
+        .maybe("background", heal.background().map(EventWriter::background));
     putIf(heal.isIsolated(), "isolated", true)
         .putIf(!heal.known().isEmpty(), "known", heal.known());
+  }
+
+  private static Map<String, Object> background(Map<String, BackgroundRows> byKind) {
+    var plain = new TreeMap<String, Object>();
+    byKind.forEach(
+        (kind, rows) ->
+            plain.put(kind, new TreeMap<>(Map.of("total", rows.total(), "batch", rows.batch()))));
+    return plain;
   }
 
   private void agenda(Agenda agenda) {

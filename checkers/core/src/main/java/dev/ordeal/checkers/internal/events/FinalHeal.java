@@ -11,6 +11,7 @@ import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -40,7 +41,7 @@ public record FinalHeal(
     Optional<List<String>> standbys,
     boolean isIsolated,
     List<String> known,
-    Optional<List<String>> background) {
+    Optional<Map<String, BackgroundRows>> background) {
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);

@@ -1,8 +1,10 @@
 package dev.ordeal.checkers.actions.internal;
 
-import java.util.Collection;
+import dev.ordeal.checkers.internal.events.BackgroundRows;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +38,25 @@ public record RowKind(String observer, Type type, String text) {
     return new RowKind(observer, type, "");
   }
 
-  /** Returns the stored form, such as {@code notes: text Digest #}. */
+  /** Returns the stored form, such as {@code notes: text like Digest #}. */
   public String name() {
     return observer
         + ": "
         + type.name().toLowerCase(Locale.ROOT)
-        + (text.isEmpty() ? "" : " " + text);
+        + (text.isEmpty() ? "" : " like " + text);
   }
 
-  /** Returns whether one of some stored forms includes this kind. */
-  public boolean isAmong(Collection<String> names) {
-    return names.contains(name()) || names.contains(general().name());
+  /** Returns whether a system is known to write any number of these rows by itself. */
+  public boolean isUnlimitedIn(Map<String, BackgroundRows> background) {
+    return Stream.of(this, general())
+        .anyMatch(kind -> BackgroundRows.ANY.equals(background.get(kind.name())));
+  }
+
+  /** Returns how many of some rows have this observer and type. */
+  public long countIn(Map<RowKind, Long> rows) {
+    return rows.entrySet().stream()
+        .filter(one -> one.getKey().general().equals(general()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 }

@@ -37,7 +37,7 @@ public final class UnexplainedRows {
   /**
    * Unexplained rows of one type.
    *
-   * @param hasControl whether it is known what the application writes without faults
+   * @param hasControl whether the run rules out that they are seed data
    * @param decidedAt when a periodic job would have written again
    */
   public record Finding(
@@ -88,9 +88,9 @@ public final class UnexplainedRows {
     if (!window.settings().isIsolated() || !entities.mustExplain(observer)) {
       return List.of();
     }
-    var background = window.settings().background().orElse(List.of());
+    var background = window.settings().background().orElse(Map.of());
     return withoutSeed(result, row -> !entities.explains(row)).stream()
-        .filter(row -> !seedTexts.contains(kind(row)) && !kind(row).isAmong(background))
+        .filter(row -> !seedTexts.contains(kind(row)) && !kind(row).isUnlimitedIn(background))
         .toList();
   }
 
@@ -122,9 +122,24 @@ public final class UnexplainedRows {
     var findings = new ArrayList<Finding>();
     for (RowKind.Type type : RowKind.Type.values()) {
       among(all, row -> kind(row).type() == type && !own.contains(kind(row)), run)
+          .flatMap(found -> besideBackground(found, results.get(results.size() - 1)))
           .ifPresent(findings::add);
     }
     return findings;
+  }
+
+  /** Compares the number of some rows with that in a control session. */
+  private Optional<Finding> besideBackground(Finding found, Op last) {
+    RowKind type = kind(found.rows.get(0)).general();
+    var known = window.settings().background().map(all -> all.get(type.name())).orElse(null);
+    if (known == null) {
+      return Optional.of(found);
+    }
+    return known.explain(type.countIn(kinds(ObservedIds.items(last.value()))), found.rows.size())
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                found.rows, found.first, found.last, !known.areAmbiguous(), found.decidedAt));
   }
 
   /**
@@ -199,6 +214,17 @@ public final class UnexplainedRows {
     return Optional.of(
         new Finding(
             rows, arrivals.get(0), last, hasControl, Math.min(window.cap(), since + period)));
+  }
+
+  /** Returns whether the new rows of a type appeared over a longer time, and not as one batch. */
+  public boolean keepComing(RowKind type, List<Op> results) {
+    var rows =
+        withoutSeed(
+            results.get(results.size() - 1),
+            row -> !entities.explains(row) && kind(row).general().equals(type));
+    var all = arrivals(rows, results);
+    return !all.isEmpty()
+        && all.get(all.size() - 1).before.time() - all.get(0).result.time() > window.stability();
   }
 
   /** Returns when the rows appeared for good, in order. */

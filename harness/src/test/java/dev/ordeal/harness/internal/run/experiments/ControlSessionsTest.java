@@ -34,12 +34,15 @@ class ControlSessionsTest {
   }
 
   private void control(Map<RowKind, Long> seed, String... last) {
-    results.add(new ForeignRows(seed, rows(last), Set.of(), Duration.ZERO));
+    results.add(new ForeignRows(seed, rows(last), Set.of(), Map.of(), Duration.ZERO));
   }
 
   private boolean explains(int seconds, String... texts) {
-    return controls.explain(
-        new ForeignRows(rows(), rows(texts), rows(texts).keySet(), Duration.ofSeconds(seconds)));
+    return controls
+        .explain(
+            new ForeignRows(
+                rows(), rows(texts), Set.of(), rows(texts), Duration.ofSeconds(seconds)))
+        .equals(rows(texts).keySet());
   }
 
   @Test
@@ -59,22 +62,26 @@ class ControlSessionsTest {
     control(rows(), "welcome", "plan");
 
     assertThat(explains(8, "welcome", "garbage")).isFalse();
-    assertThat(controls.background()).containsExactly("notes: text welcome");
+    assertThat(controls.background()).containsOnlyKeys("notes: text like welcome");
   }
 
   @Test
-  void random_texts_excuse_any_text() {
-    control(rows(), "Ada");
-    control(rows(), "Grace");
+  void random_seed_data_is_counted_once_for_each_start() {
+    control(rows(), "a", "b");
+    control(rows("c", "d"), "c", "d");
 
-    assertThat(explains(8, "Edsger")).isTrue();
-  }
-
-  @Test
-  void random_texts_from_before_the_load_excuse_nothing() {
-    control(rows("Ada"), "Ada");
-    control(rows("Grace"), "Grace");
-
+    assertThat(explains(8, "e", "f")).isTrue();
+    assertThat(explains(8, "e", "f", "g", "h")).isTrue();
+    assertThat(explains(8, "e", "f", "garbage")).isFalse();
     assertThat(explains(8, "garbage")).isFalse();
+  }
+
+  @Test
+  void random_texts_that_keep_coming_have_no_limit() {
+    results.add(
+        new ForeignRows(rows(), rows("a", "b"), rows("").keySet(), Map.of(), Duration.ZERO));
+    control(rows(), "c", "d");
+
+    assertThat(explains(8, "e", "f", "g")).isTrue();
   }
 }

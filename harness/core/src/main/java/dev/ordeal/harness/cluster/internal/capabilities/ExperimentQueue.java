@@ -1,8 +1,10 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
+import dev.ordeal.checkers.internal.events.BackgroundRows;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Supplies the experiments that the default plan runs on one cluster. */
@@ -22,8 +24,8 @@ public interface ExperimentQueue {
   }
 
   /** Returns the kinds of rows that earlier stacks wrote without an action or a fault. */
-  default List<String> background() {
-    return List.of();
+  default Map<String, BackgroundRows> background() {
+    return Map.of();
   }
 
   /** Returns false if the system is known to fail a check even without faults. */

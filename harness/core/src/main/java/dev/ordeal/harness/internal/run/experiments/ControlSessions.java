@@ -2,11 +2,14 @@ package dev.ordeal.harness.internal.run.experiments;
 
 import dev.ordeal.checkers.actions.ForeignRows;
 import dev.ordeal.checkers.actions.internal.RowKind;
+import dev.ordeal.checkers.internal.events.BackgroundRows;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -18,7 +21,7 @@ final class ControlSessions {
   private final Duration margin;
   private final Function<Duration, ForeignRows> control;
   private final List<ForeignRows> results = new ArrayList<>();
-  private final Set<String> background = new ConcurrentSkipListSet<>();
+  private final Map<String, BackgroundRows> background = new ConcurrentHashMap<>();
   private Duration length = Duration.ZERO;
 
   /**
@@ -32,44 +35,73 @@ final class ControlSessions {
     this.control = control;
   }
 
-  /** Returns the names of the kinds of rows that later sessions ignore. */
-  List<String> background() {
-    return List.copyOf(background);
+  /** Returns the rows that later sessions ignore, by the name of their kind. */
+  Map<String, BackgroundRows> background() {
+    return Map.copyOf(background);
   }
 
-  /** Returns whether a session has unexplained rows, all of which also appear without faults. */
-  synchronized boolean explain(ForeignRows session) {
+  /** Returns those of a session's unexplained kinds that the controls account for. */
+  synchronized Set<RowKind> explain(ForeignRows session) {
     if (session.latest().plus(margin.dividedBy(2)).compareTo(length) > 0) {
       results.clear();
       length = session.latest().plus(margin);
     }
-    for (RowKind kind : session.unexplained()) {
-      if (kind.isAmong(background)) {
-        continue;
-      }
-      var first = written(0, kind, session);
-      if (first.contains(kind)) {
-        background.add(kind.name());
-      } else if (!first.isEmpty() && differ(first, written(1, kind, session))) {
-        background.add(kind.general().name());
+    var rest = new HashMap<>(session.unexplained());
+    for (RowKind type : rest.keySet().stream().map(RowKind::general).distinct().toList()) {
+      learn(type, session);
+      rest.keySet().removeIf(kind -> kind.isUnlimitedIn(background));
+      BackgroundRows known = background.get(type.name());
+      if (known != null
+          && (known.areAmbiguous()
+              || known.explain(type.countIn(session.last()), type.countIn(rest)))) {
+        rest.keySet().removeIf(kind -> kind.general().equals(type));
       }
     }
-    return !session.unexplained().isEmpty()
-        && session.unexplained().stream().allMatch(kind -> kind.isAmong(background));
+    return session.unexplained().keySet().stream()
+        .filter(kind -> !rest.containsKey(kind))
+        .collect(Collectors.toSet());
   }
 
-  /** If each control has a text that the other lacks, the application writes random texts. */
-  private static boolean differ(Set<RowKind> first, Set<RowKind> second) {
-    return !first.containsAll(second) && !second.containsAll(first);
+  /** A fixed text identifies its rows. Numbers, empty ids and random texts can only be counted. */
+  private void learn(RowKind type, ForeignRows session) {
+    ForeignRows first = result(0);
+    var written = first.beyond(session.seed(), type);
+    long batch = type.countIn(written);
+    if (batch > 0 && type.type() == RowKind.Type.TEXT) {
+      var texts =
+          session.unexplained().keySet().stream()
+              .filter(kind -> kind.general().equals(type))
+              .toList();
+      batch = written.keySet().containsAll(texts) ? 0 : randomRows(first, result(1), type);
+      texts.stream()
+          .filter(written::containsKey)
+          .forEach(text -> background.put(text.name(), BackgroundRows.ANY));
+    }
+    if (batch > 0) {
+      background.put(
+          type.name(),
+          first.recurring().contains(type)
+              ? BackgroundRows.ANY
+              : new BackgroundRows(type.countIn(first.last()), batch));
+    }
   }
 
-  /** Returns the kinds of the same observer and type in a control, which runs on first use. */
-  private Set<RowKind> written(int number, RowKind like, ForeignRows session) {
+  /** Returns how many rows each of two controls has with texts that the other lacks. */
+  private static long randomRows(ForeignRows first, ForeignRows second, RowKind type) {
+    return Math.min(ownRows(first, second, type), ownRows(second, first, type));
+  }
+
+  private static long ownRows(ForeignRows one, ForeignRows other, RowKind type) {
+    var own = new HashMap<>(one.last());
+    own.keySet().removeAll(other.last().keySet());
+    return type.countIn(own);
+  }
+
+  /** Returns the rows of a control, which runs on first use. */
+  private ForeignRows result(int number) {
     if (results.size() == number) {
       results.add(control.apply(length));
     }
-    return results.get(number).beyondSeedOf(session).stream()
-        .filter(kind -> kind.general().equals(like.general()))
-        .collect(Collectors.toSet());
+    return results.get(number);
   }
 }

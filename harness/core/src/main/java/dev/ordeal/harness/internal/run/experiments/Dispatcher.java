@@ -146,6 +146,11 @@ final class Dispatcher {
     stop = stop.or(() -> Optional.of(why));
   }
 
+  /** Returns whether another session would have an experiment to run. */
+  synchronized boolean mayContinue() {
+    return stop.isEmpty() && whyNoFreshStack.isEmpty() && !backlog.due(NEEDS_START).isEmpty();
+  }
+
   /** Begins no further session. */
   synchronized void haveNoFreshStack(String why) {
     whyNoFreshStack = whyNoFreshStack.or(() -> Optional.of(why));

@@ -6,6 +6,8 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.ForeignRows;
+import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.actions.internal.RowKind;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
@@ -29,9 +31,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -53,6 +55,7 @@ public final class ExperimentRunner {
   private final List<SessionRunner> sessions = new CopyOnWriteArrayList<>();
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private final List<Thread> copies = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean hasTestedObservers = new AtomicBoolean();
 
   /**
    * A list that has a verdict.
@@ -100,7 +103,9 @@ public final class ExperimentRunner {
             new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack),
             dispatcher,
             board,
-            new ControlSessions(settings.recovery(), this::control),
+            new ControlSessions(
+                settings.recovery(),
+                load -> control(load, "whether unexplained rows also appear").foreignRows()),
             this::startCopies);
   }
 
@@ -220,14 +225,12 @@ public final class ExperimentRunner {
       session.discard();
       dispatcher.haveNoFreshStack(why);
     } else if (hasOnlyBackgroundRows(session)) {
-      problems.add(
-          "session "
-              + session.number()
-              + " was repeated, because its unexplained rows also appear without faults: "
-              + shared.controls().background());
       session.discard();
     } else {
       count(session, assignment);
+      if (hasBrokenObserver(session)) {
+        dispatcher.stop("an observer also fails without faults");
+      }
     }
   }
 
@@ -296,35 +299,60 @@ public final class ExperimentRunner {
                     !session.experiments().stream().allMatch(any -> judge.accepts(any.name(), one)))
             .map(Anomaly::name)
             .collect(Collectors.toSet());
-    return (violations.contains(ForeignRows.ANOMALY) || doubtsObserver(session))
-        && !Thread.currentThread().isInterrupted()
-        && shared.controls().explain(session.foreignRows())
-        && Set.of(ForeignRows.ANOMALY).containsAll(violations);
+    if (Thread.currentThread().isInterrupted()
+        || !(violations.remove(ForeignRows.ANOMALY) || session.has(Gap.Cause.OBSERVER_MISMATCH))) {
+      return false;
+    }
+    ForeignRows rows = session.foreignRows();
+    var explained = shared.controls().explain(rows);
+    if (explained.isEmpty() || shared.controls().background().equals(session.background())) {
+      return false;
+    }
+    boolean isRepeated = violations.isEmpty() && explained.equals(rows.unexplained().keySet());
+    problems.add(
+        ("session %d %s the application also writes these of its"
+                + " unexplained rows without faults: %s")
+            .formatted(
+                session.number(),
+                isRepeated ? "was repeated, because" : "counts, although",
+                ObservedIds.excerpt(explained.stream().map(RowKind::name).sorted().toList())));
+    return isRepeated;
   }
 
-  private ForeignRows control(Duration load) {
-    print(
-        "  checking for "
-            + load.toSeconds()
-            + " s whether unexplained rows also appear without faults");
+  /**
+   * Returns whether the first observer that leaves an experiment undecided also fails without
+   * faults, as one does whose list outgrows a page.
+   */
+  private boolean hasBrokenObserver(SessionRunner session) {
+    if (!session.has(Gap.Cause.OBSERVER_FAILED)
+        || session.hasAnomalies()
+        || session.isFinished()
+        || session.hasFailedEarly()
+        || !dispatcher.mayContinue()
+        || hasTestedObservers.getAndSet(true)) {
+      return false;
+    }
+    return control(session.lastStart().plus(settings.recovery()), "whether the observer also fails")
+        .has(Gap.Cause.OBSERVER_FAILED);
+  }
+
+  /** Runs the load on a fresh stack. That session counts only if it has an anomaly or an error. */
+  private SessionRunner control(Duration load, String question) {
+    print("  checking for " + load.toSeconds() + " s " + question + " without faults");
     var assignment = Assignment.control(load);
     var control = new SessionRunner(shared, assignment, false).run(folder);
     if (control.hasAnomalies() || control.error().isPresent()) {
       count(control, assignment);
     } else {
+      problems.add("session " + control.number() + " was only a control session without faults");
       control.discard();
     }
-    return control.foreignRows();
+    return control;
   }
 
   private static boolean isUnusable(SessionRunner session) {
-    return session.hasFailedEarly() || (!session.hasAnomalies() && doubtsObserver(session));
-  }
-
-  private static boolean doubtsObserver(SessionRunner session) {
-    return session.result().stream()
-        .flatMap(one -> one.verdict().evidence().causes().stream())
-        .anyMatch(gap -> gap.cause() == Gap.Cause.OBSERVER_MISMATCH);
+    return session.hasFailedEarly()
+        || (!session.hasAnomalies() && session.has(Gap.Cause.OBSERVER_MISMATCH));
   }
 
   private Result conclude(ExperimentJudge judge, Consumer<Result> observer) {

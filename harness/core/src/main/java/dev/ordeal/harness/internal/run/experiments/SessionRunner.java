@@ -3,7 +3,9 @@ package dev.ordeal.harness.internal.run.experiments;
 import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.ForeignRows;
+import dev.ordeal.checkers.internal.events.BackgroundRows;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +46,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final int number;
   private final boolean checksBaseline;
   private final List<String> knownSymptoms;
+  private final Map<String, BackgroundRows> background;
   private final List<Experiment> taken = new ArrayList<>();
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
@@ -71,6 +75,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     ExperimentJudge judge = shared.board.judge();
     this.checksBaseline = judge.mayPassBaseline();
     this.knownSymptoms = judge.baselineSymptoms();
+    this.background = shared.controls.background();
     this.attempts =
         new Attempts(
             assignment.crash().map(Experiment::name).orElse(BASELINE),
@@ -141,8 +146,8 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   }
 
   @Override
-  public List<String> background() {
-    return shared.controls.background();
+  public Map<String, BackgroundRows> background() {
+    return background;
   }
 
   private List<Experiment> withFirstStart(List<? extends Experiment> found) {
@@ -231,6 +236,17 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   boolean hasAnomalies() {
     return !anomalies().isEmpty();
+  }
+
+  boolean has(Gap.Cause finding) {
+    return result.stream()
+        .flatMap(one -> one.verdict().evidence().causes().stream())
+        .anyMatch(gap -> gap.cause() == finding);
+  }
+
+  /** Returns when its last attempt began. */
+  Duration lastStart() {
+    return attempts.last().start();
   }
 
   ForeignRows foreignRows() {

@@ -2,9 +2,11 @@ package dev.ordeal.systems.experiments;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.CustomFault;
@@ -13,23 +15,25 @@ import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests the control session, which distinguishes an application's own rows from damage. */
+/** Tests the control session, which shows what also happens without faults. */
 @ExtendWith(OrdealExtension.class)
 @Execution(CONCURRENT)
 @Tag("ci")
-class BackgroundRowsTest {
+class ControlSessionTest {
   private final AtomicInteger stacks = new AtomicInteger();
   private final AtomicBoolean hadFault = new AtomicBoolean();
 
-  /** A row appears with the only fault, and perhaps also on the second stack, which has none. */
-  private Run run(Trial trial, boolean isInControl) {
+  /** Changes the observed rows after a custom fault, and perhaps also on the second stack. */
+  private Trial changing(Trial trial, boolean isInControl, Consumer<List<Object>> change) {
     var isActive = new AtomicBoolean();
     var fault =
         CustomFault.of(
@@ -44,7 +48,7 @@ class BackgroundRowsTest {
         node -> {
           var all = new ArrayList<Object>(Warehouses.list("orders").observe(node));
           if (hadFault.get() || (isInControl && stacks.get() == 2 && !all.isEmpty())) {
-            all.add("welcome");
+            change.accept(all);
           }
           return all;
         };
@@ -60,9 +64,32 @@ class BackgroundRowsTest {
                 .eventually(Effect.exactlyOnce("orders", rows))
                 .rate(10))
         .allExperiments()
+        .recovery(ofSeconds(6));
+  }
+
+  private Run run(Trial trial, boolean isInControl) {
+    return changing(trial, isInControl, rows -> rows.add("welcome"))
         .exclude("app*", "one fault suffices")
-        .recovery(ofSeconds(6))
         .run();
+  }
+
+  @Test
+  void an_observer_that_also_fails_without_faults_ends_the_list(Trial trial) {
+    Run run =
+        changing(
+                trial,
+                true,
+                rows -> {
+                  throw new IllegalStateException("only one page");
+                })
+            .exclude("app->*", "few faults suffice")
+            .exclude("* during *", "few faults suffice")
+            .run();
+
+    assertThatThrownBy(run::assertValid)
+        .isInstanceOf(InconclusiveError.class)
+        .hasMessageContaining("an observer also fails without faults");
+    assertThat(stacks).hasValue(2);
   }
 
   @Test
