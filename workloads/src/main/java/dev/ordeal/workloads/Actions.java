@@ -290,7 +290,7 @@ public final class Actions implements Workload.Builder {
    * @param rows returns the id, generated or not, and then one or more columns that no step changes
    * @param sent returns the content for an action's id: a value, a {@code List} with one for each
    *     column, or a {@code Map} whose entries a JSON object must contain. Numbers are compared by
-   *     value, and other values as text. A missing value equals zero, false and empty, unless the
+   *     value, and other values as text. An omitted field equals zero, false and empty, unless the
    *     server has returned that value in that field.
    * @throws IllegalArgumentException unless this is one flow
    */

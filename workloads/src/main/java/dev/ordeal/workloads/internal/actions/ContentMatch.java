@@ -17,11 +17,15 @@ final class ContentMatch {
   /** The values that Go and Protocol Buffers leave out of JSON. */
   private static final Set<String> OMITTED = Set.of("", "0", "0.0", "false", "[]", "{}");
 
+  /** Those of them that no serializer writes as null. */
+  private static final Set<String> NEVER_NULL = Set.of("0", "0.0", "false");
+
   /** The pairs of a field and such a value that the server has returned, and so does not omit. */
   private final Set<List<String>> returned = ConcurrentHashMap.newKeySet();
 
-  boolean matches(@Nullable Object wanted, @Nullable Object stored) {
-    return matches("", wanted, stored);
+  /** Compares a row, in which a null may stand for an omitted field if its source can omit any. */
+  boolean matches(@Nullable Object wanted, @Nullable Object stored, boolean mayOmit) {
+    return matches("", wanted, stored, mayOmit);
   }
 
   private static @Nullable Object shown(@Nullable Object value) {
@@ -47,7 +51,7 @@ final class ContentMatch {
       var some = new TreeMap<String, @Nullable Object>();
       fields.forEach(
           (name, value) -> {
-            if (!matches(path + "/" + name, value, all.get(name))) {
+            if (!matches(path + "/" + name, value, all.get(name), !all.containsKey(name))) {
               some.put(
                   String.valueOf(name),
                   differing(path + "/" + name, own.get(name), value, all.get(name)));
@@ -58,26 +62,35 @@ final class ContentMatch {
     return shown(side);
   }
 
-  private boolean matches(String path, @Nullable Object wanted, @Nullable Object stored) {
+  private boolean matches(
+      String path, @Nullable Object wanted, @Nullable Object stored, boolean mayOmit) {
     if (wanted == null) {
       return stored == null;
     }
-    boolean isEqual = stored != null && isEqual(path, wanted, stored);
+    boolean isEqual = stored != null && isEqual(path, wanted, stored, mayOmit);
     String text = wanted.toString();
     if (!OMITTED.contains(text)) {
       return isEqual;
     } else if (isEqual) {
       returned.add(List.of(path, text));
     }
-    return isEqual || (stored == null && !returned.contains(List.of(path, text)));
+    return isEqual
+        || (stored == null
+            && (mayOmit || !NEVER_NULL.contains(text))
+            && !returned.contains(List.of(path, text)));
   }
 
-  private boolean isEqual(String path, Object wanted, Object stored) {
+  private boolean isEqual(String path, Object wanted, Object stored, boolean mayOmit) {
     if (wanted instanceof Map<?, ?> fields) {
       return JsonFields.parsed(stored) instanceof Map<?, ?> all
           && fields.entrySet().stream()
               .allMatch(
-                  one -> matches(path + "/" + one.getKey(), one.getValue(), all.get(one.getKey())));
+                  one ->
+                      matches(
+                          path + "/" + one.getKey(),
+                          one.getValue(),
+                          all.get(one.getKey()),
+                          !all.containsKey(one.getKey())));
     } else if (wanted instanceof List<?> items) {
       List<?> all =
           JsonFields.parsed(stored) instanceof List<?> list
@@ -85,7 +98,7 @@ final class ContentMatch {
               : Collections.singletonList(stored);
       return all.size() == items.size()
           && IntStream.range(0, all.size())
-              .allMatch(i -> matches(path + "/" + i, items.get(i), all.get(i)));
+              .allMatch(i -> matches(path + "/" + i, items.get(i), all.get(i), mayOmit));
     }
     return wanted.toString().equals(stored.toString())
         || (wanted instanceof Number && isSameNumber(wanted, stored));

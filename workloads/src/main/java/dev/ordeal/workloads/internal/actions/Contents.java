@@ -3,6 +3,7 @@ package dev.ordeal.workloads.internal.actions;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.workloads.internal.RowList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -24,7 +25,9 @@ public record Contents(
   @Override
   public Collection<?> read(Node node) throws Exception {
     var context = ObserverContext.current();
-    var all = ObserverResults.contents(rows.read(node));
+    var result = rows.read(node);
+    boolean mayOmit = !(result instanceof RowList list) || list.omitsFields();
+    var all = ObserverResults.contents(result);
     Seed seed =
         context.remembered(
             flow,
@@ -43,7 +46,7 @@ public record Contents(
       if (owner != null) {
         Object wanted = sent.apply(owner);
         results.add(
-            match.matches(wanted, stored)
+            match.matches(wanted, stored, mayOmit)
                 ? owner
                 : Arrays.asList(
                     owner,
@@ -53,7 +56,7 @@ public record Contents(
         var possible =
             context.issued().possibleOwners(flow, key).stream().map(sent::apply).toList();
         if (!possible.isEmpty()
-            && possible.stream().noneMatch(wanted -> match.matches(wanted, stored))) {
+            && possible.stream().noneMatch(wanted -> match.matches(wanted, stored, mayOmit))) {
           results.add(Arrays.asList(key, match.differing(stored, possible.get(0), stored), null));
         }
       }

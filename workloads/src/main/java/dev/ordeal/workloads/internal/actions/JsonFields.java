@@ -70,6 +70,9 @@ public final class JsonFields {
     fields.forEach(field -> requireInAny(selected, field));
     var rows = new RowList(fields.size());
     for (Object item : selected) {
+      if (!(item instanceof Map<?, ?> object && object.keySet().containsAll(fields))) {
+        rows.omitField();
+      }
 
       rows.addRow(fields.stream().<@Nullable Object>map(field -> value(item, field)).toList());
     }
