@@ -112,6 +112,10 @@ record FinalActions(
   }
 
   Optional<Begun> begin(Context context, Schedule schedule, Ledger ledger) {
+    // Further probes would keep a slow server's queue longer than their timeout.
+    if (!probes.isDone() && ledger.hasQueue(context.time())) {
+      return Optional.empty();
+    }
     return probes
         .begin(context, schedule)
         .map(

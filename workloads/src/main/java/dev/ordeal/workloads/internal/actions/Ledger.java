@@ -9,11 +9,13 @@ import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.FlowRules;
 import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.actions.internal.UnexplainedRows;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
@@ -326,6 +328,31 @@ final class Ledger {
             one ->
                 one.kind().equals(effect.subject())
                     && entities().deletion(effect, one.id()).isEmpty());
+  }
+
+  /**
+   * Returns whether the server is working off requests whose clients have timed out: a recent one
+   * of this phase has an effect, but the newest has none yet.
+   */
+  boolean hasQueue(long now) {
+    long since = now - start.window.recovery() / Thresholds.STUCK_DIVISOR;
+    var abandoned =
+        attempts.stream()
+            .filter(
+                one ->
+                    one.invocation().time() >= start.window.start()
+                        && one.last().time() >= since
+                        && one.last().cause() == FailureCause.NO_RESPONSE
+                        && start.flows.kind(one.kind()).isRoot())
+            .toList();
+    return abandoned.stream().anyMatch(this::hasEffect)
+        && !hasEffect(abandoned.get(abandoned.size() - 1));
+  }
+
+  private boolean hasEffect(Attempt first) {
+    Object id = ObservedIds.normalized(first.invocation().value());
+    return observers().stream()
+        .anyMatch(one -> !one.rule().isInvariant() && state(one).containsKey(id));
   }
 
   /** Returns when the latest action was acknowledged, or 0. */
