@@ -21,4 +21,9 @@ public interface RunConnector extends Client.Connector {
 
   /** Notifies the connector of one run that a fault begins or ends. */
   default void onFault() {}
+
+  /** Returns whether an observer of any run has read a list whose end was not announced. */
+  default boolean mayBeCutOff(String observer) {
+    return false;
+  }
 }

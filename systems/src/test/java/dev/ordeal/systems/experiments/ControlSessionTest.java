@@ -14,6 +14,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;
+import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.Execution;
 class ControlSessionTest {
   private final AtomicInteger stacks = new AtomicInteger();
   private final AtomicBoolean hadFault = new AtomicBoolean();
+  private final AtomicInteger rowsBeforeFault = new AtomicInteger();
 
   /** Changes the observed rows after a custom fault, and perhaps also on the second stack. */
   private Trial changing(Trial trial, boolean isInControl, Consumer<List<Object>> change) {
@@ -49,6 +51,8 @@ class ControlSessionTest {
           var all = new ArrayList<Object>(Warehouses.list("orders").observe(node));
           if (hadFault.get() || (isInControl && stacks.get() == 2 && !all.isEmpty())) {
             change.accept(all);
+          } else {
+            rowsBeforeFault.set(all.size());
           }
           return all;
         };
@@ -90,6 +94,26 @@ class ControlSessionTest {
         .isInstanceOf(InconclusiveError.class)
         .hasMessageContaining("an observer also fails without faults");
     assertThat(stacks).hasValue(2);
+  }
+
+  @Test
+  void a_stall_at_the_limit_of_a_list_is_no_anomaly(Trial trial) {
+
+    Consumer<List<Object>> cut =
+        rows -> {
+          if (!hadFault.get()) {
+            throw new IllegalStateException("it may be cut off");
+          }
+          ObserverContext.current().noteOpenEnd();
+
+          rows.subList(rowsBeforeFault.get(), rows.size()).clear();
+        };
+
+    Run run = changing(trial, true, cut).exclude("app*", "one fault suffices").run();
+
+    assertThatThrownBy(run::assertValid)
+        .isInstanceOf(InconclusiveError.class)
+        .hasMessageContaining("session 1 does not count");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,9 +49,21 @@ public final class ActionConnector implements RunConnector {
   private final IssuedIds issued;
   private final Map<Declaration, ObserverContext> contexts = new HashMap<>();
 
+  /** The observers whose lists may have a limit. All runs share this set. */
+  private final Set<String> openEnded;
+
   /** Creates a connector, given the timeout of an observation if the user has set one. */
   public ActionConnector(
       List<ActionKind> kinds, Map<Declaration, Source> observers, Optional<Duration> timeout) {
+    this(kinds, observers, timeout, ConcurrentHashMap.newKeySet());
+  }
+
+  private ActionConnector(
+      List<ActionKind> kinds,
+      Map<Declaration, Source> observers,
+      Optional<Duration> timeout,
+      Set<String> openEnded) {
+    this.openEnded = openEnded;
     this.kinds = kinds;
     this.observers = observers;
     this.timeout = timeout;
@@ -62,7 +75,7 @@ public final class ActionConnector implements RunConnector {
               source instanceof Contents contents
                   ? contents.flow()
                   : flows.flow(one, observers.keySet());
-          contexts.put(one, new ObserverContext(one, flow, issued));
+          contexts.put(one, new ObserverContext(one, flow, issued, openEnded));
         });
   }
 
@@ -75,7 +88,12 @@ public final class ActionConnector implements RunConnector {
                     kind.connector() instanceof RunConnector shared
                         ? kind.through(shared.forRun())
                         : kind);
-    return new ActionConnector(fresh.toList(), observers, timeout);
+    return new ActionConnector(fresh.toList(), observers, timeout, openEnded);
+  }
+
+  @Override
+  public boolean mayBeCutOff(String observer) {
+    return openEnded.contains(observer);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,12 +30,14 @@ public final class ObserverContext {
   private final String flow;
 
   private final IssuedIds issued;
+  private final Set<String> openEnded;
   private final Map<Object, Object> memory = new ConcurrentHashMap<>();
   private final AtomicLong responses = new AtomicLong();
   private volatile boolean followsFault;
   private volatile long time;
 
-  ObserverContext(Declaration observer, String flow, IssuedIds issued) {
+  ObserverContext(Declaration observer, String flow, IssuedIds issued, Set<String> openEnded) {
+    this.openEnded = openEnded;
     this.observer = observer;
     this.flow = flow;
     this.issued = issued;
@@ -49,7 +52,10 @@ public final class ObserverContext {
         CURRENT.get(),
         () ->
             new ObserverContext(
-                new Declaration("", Rule.EVENTUALLY, ""), "", new IssuedIds(Flows.NONE)));
+                new Declaration("", Rule.EVENTUALLY, ""),
+                "",
+                new IssuedIds(Flows.NONE),
+                new HashSet<>()));
   }
 
   <T> T run(long now, Callable<T> read) throws Exception {
@@ -97,6 +103,11 @@ public final class ObserverContext {
   /** Returns when the observation began, in nanoseconds of the run. */
   public long time() {
     return time;
+  }
+
+  /** Records that a list does not announce its end. */
+  public void noteOpenEnd() {
+    openEnded.add(observer.name());
   }
 
   void onFault() {

@@ -27,6 +27,9 @@ final class ListGrowth {
       return Optional.of(
           " found no entity of this run, so the invariant is unchecked. Check the URL");
     }
+    if (listing.completeness() == Completeness.UNKNOWN) {
+      context.noteOpenEnd();
+    }
     int size = listing.items().size();
     if (size > largest) {
       growth = largest < 0 ? ProgressRate.since(context.time()) : growth.at(context.time());

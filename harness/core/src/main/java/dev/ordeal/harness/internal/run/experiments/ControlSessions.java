@@ -1,107 +1,176 @@
 package dev.ordeal.harness.internal.run.experiments;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.ForeignRows;
+import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.RowKind;
-import dev.ordeal.checkers.internal.events.BackgroundRows;
+import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
+import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
+import dev.ordeal.results.ExperimentFolder;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Learns which rows an application writes without faults, such as late seed data or those of a rare
- * job. Thread-safe.
+ * Runs sessions without faults, to find out whether another session's failure needed one.
+ * Thread-safe.
  */
 final class ControlSessions {
-  private final Duration margin;
-  private final Function<Duration, ForeignRows> control;
-  private final List<ForeignRows> results = new ArrayList<>();
-  private final Map<String, BackgroundRows> background = new ConcurrentHashMap<>();
-  private Duration length = Duration.ZERO;
+  private final SessionRunner.Shared shared;
+  private final ExperimentFolder folder;
+  private final Listener listener;
+  private final AtomicBoolean hasTestedObservers = new AtomicBoolean();
 
   /**
-   * Begins without any knowledge.
+   * Receives what happens here.
    *
-   * @param margin by how much a control outlasts the time at which rows appeared
-   * @param control runs the load on a fresh stack, without faults, for some time
+   * @param results receives the control sessions that count for the verdict
    */
-  ControlSessions(Duration margin, Function<Duration, ForeignRows> control) {
-    this.margin = margin;
-    this.control = control;
+  record Listener(
+      Consumer<String> console, Consumer<String> problems, Consumer<SessionRunner> results) {}
+
+  ControlSessions(SessionRunner.Shared shared, ExperimentFolder folder, Listener listener) {
+    this.shared = shared;
+    this.folder = folder;
+    this.listener = listener;
   }
 
-  /** Returns the rows that later sessions ignore, by the name of their kind. */
-  Map<String, BackgroundRows> background() {
-    return Map.copyOf(background);
-  }
-
-  /** Returns those of a session's unexplained kinds that the controls account for. */
-  synchronized Set<RowKind> explain(ForeignRows session) {
-    if (session.latest().plus(margin.dividedBy(2)).compareTo(length) > 0) {
-      results.clear();
-      length = session.latest().plus(margin);
+  /**
+   * Returns whether a later session failed only because a stub, a running service or the test
+   * itself has kept state.
+   */
+  boolean hasOldState(SessionRunner session, List<SessionRunner> earlier) {
+    boolean isDoubtful =
+        session.hasAnomalies()
+            ? shared.stacks().mayMisreadOldData()
+                || (session.hasFailedEarly() && !shared.stacks().isIndependent())
+            : isUnusable(session);
+    if (!isDoubtful
+        || earlier.isEmpty()
+        || isUnusable(earlier.get(0))
+        || Thread.currentThread().isInterrupted()
+        || session
+            .result()
+            .filter(one -> one.verdict().counts().containsKey("failed-restart"))
+            .isPresent()) {
+      return false;
     }
-    var rest = new HashMap<>(session.unexplained());
-    for (RowKind type : rest.keySet().stream().map(RowKind::general).distinct().toList()) {
-      learn(type, session);
-      rest.keySet().removeIf(kind -> kind.isUnlimitedIn(background));
-      BackgroundRows known = background.get(type.name());
-      if (known != null
-          && (known.areAmbiguous()
-              || known.explain(type.countIn(session.last()), type.countIn(rest)))) {
-        rest.keySet().removeIf(kind -> kind.general().equals(type));
-      }
-    }
-    return session.unexplained().keySet().stream()
-        .filter(kind -> !rest.containsKey(kind))
-        .collect(Collectors.toSet());
+    var control = new SessionRunner(shared, Assignment.control(Duration.ZERO), false).run(folder);
+    control.discard();
+    return isUnusable(control);
   }
 
-  /** A fixed text identifies its rows. Numbers, empty ids and random texts can only be counted. */
-  private void learn(RowKind type, ForeignRows session) {
-    ForeignRows first = result(0);
-    var written = first.beyond(session.seed(), type);
-    long batch = type.countIn(written);
-    if (batch > 0 && type.type() == RowKind.Type.TEXT) {
-      var texts =
-          session.unexplained().keySet().stream()
-              .filter(kind -> kind.general().equals(type))
-              .toList();
-      batch = written.keySet().containsAll(texts) ? 0 : randomRows(first, result(1), type);
-      texts.stream()
-          .filter(written::containsKey)
-          .forEach(text -> background.put(text.name(), BackgroundRows.ANY));
+  /** Returns whether a session fails the trial only by rows that also appear without faults. */
+  boolean hasOnlyBackgroundRows(SessionRunner session) {
+    var violations =
+        violations(session).map(Symptom::anomaly).collect(Collectors.toCollection(HashSet::new));
+    if (Thread.currentThread().isInterrupted()
+        || !(violations.remove(ForeignRows.ANOMALY) || session.has(Gap.Cause.OBSERVER_MISMATCH))) {
+      return false;
     }
-    if (batch > 0) {
-      background.put(
-          type.name(),
-          first.recurring().contains(type)
-              ? BackgroundRows.ANY
-              : new BackgroundRows(type.countIn(first.last()), batch));
+    ForeignRows rows = session.foreignRows();
+    var explained =
+        shared
+            .survey()
+            .explain(
+                rows,
+                load ->
+                    run(load, "whether unexplained rows also appear", any -> false).foreignRows());
+    if (explained.isEmpty() || shared.survey().background().equals(session.background())) {
+      return false;
     }
+    boolean isRepeated = violations.isEmpty() && explained.equals(rows.unexplained().keySet());
+    listener.problems.accept(
+        ("session %d %s the application also writes these of its"
+                + " unexplained rows without faults: %s")
+            .formatted(
+                session.number(),
+                isRepeated ? "was repeated, because" : "counts, although",
+                ObservedIds.excerpt(explained.stream().map(RowKind::name).sorted().toList())));
+    return isRepeated;
   }
 
-  /** Returns how many rows each of two controls has with texts that the other lacks. */
-  private static long randomRows(ForeignRows first, ForeignRows second, RowKind type) {
-    return Math.min(ownRows(first, second, type), ownRows(second, first, type));
-  }
-
-  private static long ownRows(ForeignRows one, ForeignRows other, RowKind type) {
-    var own = new HashMap<>(one.last());
-    own.keySet().removeAll(other.last().keySet());
-    return type.countIn(own);
-  }
-
-  /** Returns the rows of a control, which runs on first use. */
-  private ForeignRows result(int number) {
-    if (results.size() == number) {
-      results.add(control.apply(length));
+  /**
+   * Returns whether the first observer that leaves an experiment undecided also fails without
+   * faults, as one does whose list outgrows a page.
+   */
+  boolean hasBrokenObserver(SessionRunner session) {
+    if (!failsToObserve(session)
+        || session.hasAnomalies()
+        || session.isFinished()
+        || session.hasFailedEarly()
+        || !shared.dispatcher().mayContinue()
+        || hasTestedObservers.getAndSet(true)) {
+      return false;
     }
-    return results.get(number);
+    return failsToObserve(
+        run(outlasting(session), "whether the observer also fails", any -> false));
+  }
+
+  /** Returns whether a session's stall is only the end of a list that its server cuts off. */
+  boolean hasCutList(SessionRunner session) {
+    var found = violations(session).toList();
+    return shared.settings().workload().connector() instanceof RunConnector connector
+        && found.stream().anyMatch(one -> AnomalyTrait.LIVENESS.isOf(one.anomaly()))
+        && found.stream().allMatch(one -> connector.mayBeCutOff(one.observer()))
+        && shared.stacks().isIndependent()
+        && !session.hasFailedEarly()
+        && !hasTestedObservers.getAndSet(true)
+        && failsToObserve(
+            run(
+                outlasting(session),
+                "whether the list also stops growing",
+                ControlSessions::failsToObserve));
+  }
+
+  private static boolean failsToObserve(SessionRunner session) {
+    return session.has(Gap.Cause.OBSERVER_FAILED);
+  }
+
+  private Duration outlasting(SessionRunner session) {
+    return session.lastCheck().plus(shared.settings().recovery());
+  }
+
+  /** Returns the symptoms that are neither those of the baseline nor accepted. */
+  private Stream<Symptom> violations(SessionRunner session) {
+    ExperimentJudge judge = shared.board().judge();
+    var experiments = session.experiments();
+    return session.anomalies().stream()
+        .filter(
+            one ->
+                experiments.isEmpty()
+                    || !experiments.stream().allMatch(any -> judge.accepts(any.name(), one)))
+        .map(Symptom::of)
+        .filter(one -> !judge.baselineSymptoms().contains(one.text()));
+  }
+
+  /** Runs the load on a fresh stack. A violation or an error always counts for the verdict. */
+  private SessionRunner run(Duration load, String question, Predicate<SessionRunner> counts) {
+    listener.console.accept(
+        "  checking for " + load.toSeconds() + " s " + question + " without faults");
+    var control = new SessionRunner(shared, Assignment.control(load), false).run(folder);
+    if (violations(control).findAny().isPresent()
+        || control.error().isPresent()
+        || counts.test(control)) {
+      listener.results.accept(control);
+    } else {
+      listener.problems.accept(
+          "session " + control.number() + " was only a control session without faults");
+      control.discard();
+    }
+    return control;
+  }
+
+  private static boolean isUnusable(SessionRunner session) {
+    return session.hasFailedEarly()
+        || (!session.hasAnomalies() && session.has(Gap.Cause.OBSERVER_MISMATCH));
   }
 }

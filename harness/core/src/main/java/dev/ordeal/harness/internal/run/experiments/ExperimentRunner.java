@@ -1,15 +1,9 @@
 package dev.ordeal.harness.internal.run.experiments;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.actions.ForeignRows;
-import dev.ordeal.checkers.actions.internal.ObservedIds;
-import dev.ordeal.checkers.actions.internal.RowKind;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
-import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.Services;
@@ -33,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,6 +36,8 @@ import java.util.stream.Collectors;
  * not pass a check, and the next one continues the list on a fresh stack.
  */
 public final class ExperimentRunner {
+  private static final String BROKEN_OBSERVER = "an observer also fails without faults";
+
   private final TrialSettings settings;
   private final ExperimentOptions options;
   private final Selection selection;
@@ -52,10 +47,10 @@ public final class ExperimentRunner {
   private final Dispatcher dispatcher;
   private final Scoreboard board;
   private final SessionRunner.Shared shared;
+  private final ControlSessions controls;
   private final List<SessionRunner> sessions = new CopyOnWriteArrayList<>();
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private final List<Thread> copies = new CopyOnWriteArrayList<>();
-  private final AtomicBoolean hasTestedObservers = new AtomicBoolean();
 
   /**
    * A list that has a verdict.
@@ -103,10 +98,11 @@ public final class ExperimentRunner {
             new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack),
             dispatcher,
             board,
-            new ControlSessions(
-                settings.recovery(),
-                load -> control(load, "whether unexplained rows also appear").foreignRows()),
+            new BackgroundSurvey(settings.recovery()),
             this::startCopies);
+    controls =
+        new ControlSessions(
+            shared, folder, new ControlSessions.Listener(this::print, problems::add, this::count));
   }
 
   /** Returns whether a trial runs the default plan, and nothing else, on a stack. */
@@ -215,7 +211,7 @@ public final class ExperimentRunner {
 
   private void run(Assignment assignment, boolean isCopy) {
     var session = new SessionRunner(shared, assignment, isCopy).run(folder);
-    if (hasOldState(session)) {
+    if (controls.hasOldState(session, sessions)) {
       String why = "state outlives a stack: reset stubs and running services in Trial.setup";
       problems.add(
           "session "
@@ -224,17 +220,21 @@ public final class ExperimentRunner {
               + why);
       session.discard();
       dispatcher.haveNoFreshStack(why);
-    } else if (hasOnlyBackgroundRows(session)) {
+    } else if (controls.hasOnlyBackgroundRows(session)) {
       session.discard();
+    } else if (controls.hasCutList(session)) {
+      problems.add("session " + session.number() + " does not count, because " + BROKEN_OBSERVER);
+      session.discard();
+      dispatcher.stop(BROKEN_OBSERVER);
     } else {
-      count(session, assignment);
-      if (hasBrokenObserver(session)) {
-        dispatcher.stop("an observer also fails without faults");
+      count(session);
+      if (controls.hasBrokenObserver(session)) {
+        dispatcher.stop(BROKEN_OBSERVER);
       }
     }
   }
 
-  private void count(SessionRunner session, Assignment assignment) {
+  private void count(SessionRunner session) {
     dispatcher.spend(session.unreportedTime());
     sessions.add(session);
     board.end(session.facts(), session.result().map(TrialRun.Result::verdict));
@@ -248,7 +248,7 @@ public final class ExperimentRunner {
                     .map(one -> new HarnessFailure("the trial was aborted: " + one, one)))
         .ifPresent(error -> failed(session, error));
     ExperimentJudge judge = board.judge();
-    boolean hasFailedBaseline = session.hasFailedEarly() && assignment.crash().isEmpty();
+    boolean hasFailedBaseline = session.hasFailedBaseline();
     if (hasFailedBaseline) {
       dispatcher.putBack(session.experiments());
     }
@@ -261,98 +261,6 @@ public final class ExperimentRunner {
         && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)) {
       dispatcher.stop("the trial ended at its first failure");
     }
-  }
-
-  /**
-   * Returns whether a later session failed only because a stub, a running service or the test
-   * itself has kept state. A further session without faults is the control.
-   */
-  private boolean hasOldState(SessionRunner session) {
-    boolean isDoubtful =
-        session.hasAnomalies()
-            ? shared.stacks().mayMisreadOldData()
-                || (session.hasFailedEarly() && !shared.stacks().isIndependent())
-            : isUnusable(session);
-    if (!isDoubtful
-        || sessions.isEmpty()
-        || isUnusable(sessions.get(0))
-        || Thread.currentThread().isInterrupted()
-        || session
-            .result()
-            .filter(one -> one.verdict().counts().containsKey("failed-restart"))
-            .isPresent()) {
-      return false;
-    }
-    var control = new SessionRunner(shared, Assignment.control(Duration.ZERO), false).run(folder);
-    control.discard();
-    return isUnusable(control);
-  }
-
-  /** Returns whether a session fails the trial only by rows that also appear without faults. */
-  private boolean hasOnlyBackgroundRows(SessionRunner session) {
-    ExperimentJudge judge = board.judge();
-    var violations =
-        session.anomalies().stream()
-            .filter(one -> !judge.baselineSymptoms().contains(Symptom.of(one).text()))
-            .filter(
-                one ->
-                    !session.experiments().stream().allMatch(any -> judge.accepts(any.name(), one)))
-            .map(Anomaly::name)
-            .collect(Collectors.toSet());
-    if (Thread.currentThread().isInterrupted()
-        || !(violations.remove(ForeignRows.ANOMALY) || session.has(Gap.Cause.OBSERVER_MISMATCH))) {
-      return false;
-    }
-    ForeignRows rows = session.foreignRows();
-    var explained = shared.controls().explain(rows);
-    if (explained.isEmpty() || shared.controls().background().equals(session.background())) {
-      return false;
-    }
-    boolean isRepeated = violations.isEmpty() && explained.equals(rows.unexplained().keySet());
-    problems.add(
-        ("session %d %s the application also writes these of its"
-                + " unexplained rows without faults: %s")
-            .formatted(
-                session.number(),
-                isRepeated ? "was repeated, because" : "counts, although",
-                ObservedIds.excerpt(explained.stream().map(RowKind::name).sorted().toList())));
-    return isRepeated;
-  }
-
-  /**
-   * Returns whether the first observer that leaves an experiment undecided also fails without
-   * faults, as one does whose list outgrows a page.
-   */
-  private boolean hasBrokenObserver(SessionRunner session) {
-    if (!session.has(Gap.Cause.OBSERVER_FAILED)
-        || session.hasAnomalies()
-        || session.isFinished()
-        || session.hasFailedEarly()
-        || !dispatcher.mayContinue()
-        || hasTestedObservers.getAndSet(true)) {
-      return false;
-    }
-    return control(session.lastStart().plus(settings.recovery()), "whether the observer also fails")
-        .has(Gap.Cause.OBSERVER_FAILED);
-  }
-
-  /** Runs the load on a fresh stack. That session counts only if it has an anomaly or an error. */
-  private SessionRunner control(Duration load, String question) {
-    print("  checking for " + load.toSeconds() + " s " + question + " without faults");
-    var assignment = Assignment.control(load);
-    var control = new SessionRunner(shared, assignment, false).run(folder);
-    if (control.hasAnomalies() || control.error().isPresent()) {
-      count(control, assignment);
-    } else {
-      problems.add("session " + control.number() + " was only a control session without faults");
-      control.discard();
-    }
-    return control;
-  }
-
-  private static boolean isUnusable(SessionRunner session) {
-    return session.hasFailedEarly()
-        || (!session.hasAnomalies() && session.has(Gap.Cause.OBSERVER_MISMATCH));
   }
 
   private Result conclude(ExperimentJudge judge, Consumer<Result> observer) {

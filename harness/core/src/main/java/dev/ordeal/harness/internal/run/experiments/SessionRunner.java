@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.ForeignRows;
 import dev.ordeal.checkers.internal.events.BackgroundRows;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
@@ -64,7 +65,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
       Stacks stacks,
       Dispatcher dispatcher,
       Scoreboard board,
-      ControlSessions controls,
+      BackgroundSurvey survey,
       Runnable onList) {}
 
   SessionRunner(Shared shared, Assignment assignment, boolean isCopy) {
@@ -75,7 +76,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     ExperimentJudge judge = shared.board.judge();
     this.checksBaseline = judge.mayPassBaseline();
     this.knownSymptoms = judge.baselineSymptoms();
-    this.background = shared.controls.background();
+    this.background = shared.survey.background();
     this.attempts =
         new Attempts(
             assignment.crash().map(Experiment::name).orElse(BASELINE),
@@ -244,14 +245,24 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
         .anyMatch(gap -> gap.cause() == finding);
   }
 
-  /** Returns when its last attempt began. */
-  Duration lastStart() {
-    return attempts.last().start();
+  /** Returns when its last check or its final phase began. */
+  Duration lastCheck() {
+    History history = history();
+    return Duration.ofNanos(
+        FinalHeal.position(history).stream().mapToLong(history::time).findFirst().orElse(0));
+  }
+
+  private History history() {
+    return result.map(one -> one.execution().history()).orElse(History.of(List.of()));
+  }
+
+  /** Returns whether it ended before its first step, although its start was not crashed. */
+  boolean hasFailedBaseline() {
+    return hasFailedEarly() && assignment.crash().isEmpty();
   }
 
   ForeignRows foreignRows() {
-    return ForeignRows.in(
-        result.map(one -> one.execution().history()).orElse(History.of(List.of())));
+    return ForeignRows.in(history());
   }
 
   /** Returns the experiments that it was given. */

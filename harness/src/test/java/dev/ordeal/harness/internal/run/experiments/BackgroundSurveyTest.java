@@ -15,16 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ControlSessionsTest {
+class BackgroundSurveyTest {
   private final Deque<ForeignRows> results = new ArrayDeque<>();
   private final List<Long> lengths = new ArrayList<>();
-  private final ControlSessions controls =
-      new ControlSessions(
-          Duration.ofSeconds(20),
-          length -> {
-            lengths.add(length.toSeconds());
-            return results.remove();
-          });
+  private final BackgroundSurvey controls = new BackgroundSurvey(Duration.ofSeconds(20));
+
+  private ForeignRows run(Duration length) {
+    lengths.add(length.toSeconds());
+    return results.remove();
+  }
 
   private static Map<RowKind, Long> rows(String... texts) {
     return Stream.of(texts)
@@ -41,7 +40,8 @@ class ControlSessionsTest {
     return controls
         .explain(
             new ForeignRows(
-                rows(), rows(texts), Set.of(), rows(texts), Duration.ofSeconds(seconds)))
+                rows(), rows(texts), Set.of(), rows(texts), Duration.ofSeconds(seconds)),
+            this::run)
         .equals(rows(texts).keySet());
   }
 
