@@ -123,7 +123,7 @@ abstract class VerdictRules {
                   .isNotEmpty();
               assertThat(text)
                   .containsPattern(
-                      "\\. Can cause [^*]+\\*/ public static final \\w+ " + name + " =");
+                      "\\. Can cause [^*]+\\*/ public static final \\S+ " + name + " =");
             });
   }
 

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.ForeignRows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.RowKind;
-import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.harness.RunConnector;
@@ -119,7 +118,7 @@ final class ControlSessions {
   boolean hasCutList(SessionRunner session) {
     var found = violations(session).toList();
     return shared.settings().workload().connector() instanceof RunConnector connector
-        && found.stream().anyMatch(one -> AnomalyTrait.LIVENESS.isOf(one.anomaly()))
+        && found.stream().anyMatch(one -> one.anomaly().equals("stalled-effect"))
         && found.stream().allMatch(one -> connector.mayBeCutOff(one.observer()))
         && shared.stacks().isIndependent()
         && !session.hasFailedEarly()
