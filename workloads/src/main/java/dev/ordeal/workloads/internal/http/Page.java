@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record Page(URI uri, HttpAnswer response, @Nullable Object body) {
   private static final Pattern NEXT_LINK =
       Pattern.compile("(?i)<([^>]*)>[^<]*?rel=\"?(?:\\w+ )*next\\b");
-  private static final Pattern ADDRESS = Pattern.compile("(https?://|[\\w./%-]*\\?).*");
+  private static final Pattern ADDRESS = Pattern.compile("(https?://|[^\\s?]*\\?).*");
   private static final Pattern ERROR = Pattern.compile("(?i)errors?|exception|message|detail");
   private static final List<String> NEXT_URLS =
       List.of(

@@ -150,15 +150,14 @@ public final class UnexplainedRows {
     var texts = new HashMap<>(kinds(all));
     texts.keySet().removeIf(kind -> kind.type() != RowKind.Type.TEXT);
     var early = new HashSet<RowKind>();
-    int samplesWithNews = 0;
+    int samplesWithNewTexts = 0;
     for (Op sample : run.control) {
-      samplesWithNews +=
-          early.addAll(
-                  candidates(sample).stream().map(this::kind).filter(texts::containsKey).toList())
-              ? 1
-              : 0;
+      var shown = candidates(sample).stream().map(this::kind).filter(texts::containsKey).toList();
+      if (early.addAll(shown)) {
+        samplesWithNewTexts++;
+      }
     }
-    if (samplesWithNews > Thresholds.BACKGROUND_WRITES) {
+    if (samplesWithNewTexts > Thresholds.BACKGROUND_WRITES) {
       return texts.keySet();
     }
     return texts.keySet().stream()
