@@ -123,7 +123,9 @@ abstract class VerdictRules {
                   .isNotEmpty();
               assertThat(text)
                   .containsPattern(
-                      "\\. Can cause [^*]+\\*/ public static final \\S+ " + name + " =");
+                      "\\. Can cause [^*]+\\*/ public static final (\\w+|List<\\w+>) "
+                          + name
+                          + " =");
             });
   }
 

@@ -253,7 +253,8 @@ class HttpJsonTest {
     try (var closed = new Socket()) {
       closed.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
       assertThatThrownBy(() -> ORDERS.fields("id").observe(new At(closed.getLocalPort())))
-          .hasMessageContaining(closed.getLocalPort() + ": GET /orders");
+          .hasMessageContaining(
+              "no response from http://127.0.0.1:" + closed.getLocalPort() + ": GET /orders");
     }
   }
 }
