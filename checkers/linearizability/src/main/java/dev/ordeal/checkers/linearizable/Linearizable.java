@@ -152,10 +152,11 @@ public final class Linearizable<S> implements Checker {
     if (lacking.isPresent()) {
       return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, lacking.get());
     }
-    if (!reading.vocabulary().isKeyed() || model.vocabulary().isKeyed()) {
-      return until(Deadline.current()).judge(reading.plain());
-    }
-    var each = new Independent<>(model.name(), model);
+    Model<S> one = ContinuedClients.of(model, reading.plain());
+    Model<?> each =
+        !reading.vocabulary().isKeyed() || model.vocabulary().isKeyed()
+            ? one
+            : new Independent<>(model.name(), one);
     return new Linearizable<>(each, budgetSteps, chosen, isExplained, deadline)
         .until(Deadline.current())
         .judge(reading.plain());
@@ -418,6 +419,9 @@ public final class Linearizable<S> implements Checker {
   }
 
   private static boolean isCustom(Model<?> model) {
+    if (model instanceof ContinuedClients<?> continued) {
+      return isCustom(continued.model());
+    }
     return model instanceof Independent<?> each
         ? isCustom(each.model())
         : !model.getClass().getPackageName().equals(Independent.class.getPackageName());

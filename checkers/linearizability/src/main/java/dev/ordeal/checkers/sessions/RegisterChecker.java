@@ -28,7 +28,7 @@ abstract class RegisterChecker implements Checker {
 
   @Override
   public Vocabulary vocabulary() {
-    return ImportTraits.withSessions(
+    return ImportTraits.withProcesses(
         isKeyed ? new RegisterStore().vocabulary() : new Register().vocabulary());
   }
 
