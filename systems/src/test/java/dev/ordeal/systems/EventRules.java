@@ -32,7 +32,7 @@ abstract class EventRules {
   private static final Map<String, Set<String>> HOMONYMS =
       Map.of(
           "heal",
-          Set.of("FaultNames", "Control", "DiagramRows"),
+          Set.of("Control", "DiagramRows"),
           "phase",
           Set.of("PhaseText"),
           "watch",

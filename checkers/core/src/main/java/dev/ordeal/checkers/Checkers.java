@@ -65,7 +65,7 @@ public final class Checkers {
         new Mapping(
                 options, Map.of(), new VocabularySignatures(expected), ImportTraits.of(expected))
             .read(in, null);
-    return Judge.withOutcome(Judge.verdictOfFile(file.history(), file.assumptions(), checker))
+    return Judge.withOutcome(Judge.verdictOfFile(file, checker))
         .withEvidence(Evidence.noting(Evidence.NoteKind.OBSERVATION, file.notes()));
   }
 

@@ -31,7 +31,8 @@ class ImportFuzzTest {
   private static String sample(long seed) {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     if (random.nextInt(4) > 0) {
-      return new Rendering(random).text(MetamorphicImportTest.store(random, false));
+      return String.join(
+          "", new Rendering(random).files(MetamorphicImportTest.store(random, false)).values());
     }
     History history = new RandomHistories(seed).history(10);
     return random.nextBoolean() ? JepsenEdn.print(history) : history.toString();

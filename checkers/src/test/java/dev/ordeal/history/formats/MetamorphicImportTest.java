@@ -2,9 +2,13 @@ package dev.ordeal.history.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Models;
+import dev.ordeal.checkers.vocabulary.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
@@ -15,11 +19,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +39,9 @@ import org.junit.jupiter.api.Test;
 class MetamorphicImportTest {
   private static final int CLIENTS = 3;
   private static final int KEYS = 3;
+  private static final Checker CHECKER =
+      Linearizable.of(Models.named("cas-register-store").orElseThrow()).withoutExplanation();
+  private static final Signatures SIGNATURES = new VocabularySignatures(CHECKER.vocabulary());
   private static final Pattern OPTION = Pattern.compile("--(\\S+) ('[^']*'|\\S+)");
 
   @Test
@@ -46,30 +55,31 @@ class MetamorphicImportTest {
       var random = new Random(seed * 0x9E3779B97F4A7C15L);
       boolean isStale = random.nextBoolean();
       var rendering = new Rendering(random);
-      String text = rendering.text(store(random, isStale));
-      byte[] file = rendering.bytes(text);
-      Validity known = isStale ? Validity.INVALID : Validity.VALID;
-      String what = "seed " + seed + ":\n" + text;
-      try {
-        assertThat(validity(file, rendering.options())).as("%s", what).isEqualTo(known);
-      } catch (MalformedHistoryException e) {
-        throw new AssertionError(what, e);
+      Map<String, String> texts = rendering.files(store(random, isStale));
+      var files = new TreeMap<String, byte[]>();
+      for (var text : texts.entrySet()) {
+        files.put(text.getKey(), rendering.bytes(text.getValue()));
       }
-      try {
-        assertThat(validity(file, ImportOptions.standard())).as("%s", what).isEqualTo(known);
-        outcomes.addAll(List.of(known, rendering.syntax, rendering.layout));
-      } catch (MalformedHistoryException e) {
-        assertThat(rendering.unknownFields())
-            .as("%s%s", what, e.getMessage())
-            .anyMatch(String.valueOf(e.getMessage())::contains);
+      Validity known = isStale ? Validity.INVALID : Validity.VALID;
+      String what = "seed " + seed + ":\n" + texts;
+      assertThat(outcome(files, rendering.mapping(SIGNATURES))).as("%s", what).isEqualTo(known);
+      Object plain = outcome(files, following(""));
+      if (plain instanceof String question) {
+        assertThat(
+                Stream.concat(rendering.unknownFields().stream(), Stream.of("--type", "--order")))
+            .as("%s%s", what, question)
+            .anyMatch(question::contains);
         outcomes.add("rejected");
-        try {
-          Validity advised = validity(file, following(String.valueOf(e.getMessage())));
-          assertThat(advised).as("%s%s", what, e.getMessage()).isIn(known, Validity.UNKNOWN);
-          outcomes.add("advised " + advised);
-        } catch (MalformedHistoryException stillOpen) {
-          outcomes.add("open");
+        for (Mapping advised :
+            List.of(following(question), rendering.translating(following(question)))) {
+          if (outcome(files, advised) instanceof Validity validity) {
+            assertThat(validity).as("%s%s", what, question).isEqualTo(known);
+            outcomes.add("advised " + validity);
+          }
         }
+      } else {
+        assertThat(plain).as("%s", what).isEqualTo(known);
+        outcomes.addAll(List.of(known, rendering.syntax, rendering.layout));
       }
     }
     assertThat(outcomes)
@@ -79,29 +89,28 @@ class MetamorphicImportTest {
   }
 
   /** Returns the options that a rejection suggests. */
-  static ImportOptions following(String message) {
+  private static Mapping following(String message) {
     var options = ImportOptions.standard();
     String advice = message.lines().filter(line -> line.startsWith("  --")).findFirst().orElse("");
     for (Matcher option = OPTION.matcher(advice); option.find(); ) {
+      assertThat(option.group(1)).as(advice).isEqualTo("field");
       String[] sides = option.group(2).replace("'", "").split("=", -1);
-      options =
-          switch (option.group(1)) {
-            case "field" -> options.withField(sides[0], sides[1]);
-            case "type" ->
-                options.withType(sides[0], Op.Type.valueOf(sides[1].toUpperCase(Locale.ROOT)));
-            case "ignore-field" -> options.ignoringField(sides[0]);
-            default -> throw new AssertionError(advice);
-          };
+      options = options.withField(sides[0], sides[1]);
     }
-    return options;
+    return new Mapping(options, Map.of(), SIGNATURES, Set.of());
   }
 
-  private static Validity validity(byte[] file, ImportOptions options) throws IOException {
-    History history = HistoryFormat.readAny(new ByteArrayInputStream(file), options).history();
-    return Linearizable.of(Models.named("cas-register-store").orElseThrow())
-        .withoutExplanation()
-        .check(history)
-        .validity();
+  /** Returns VALID, INVALID, or the text of a question. */
+  private static Object outcome(Map<String, byte[]> files, Mapping mapping) throws IOException {
+    try {
+      var read =
+          mapping.read(
+              List.copyOf(files.keySet()), name -> new ByteArrayInputStream(files.get(name)), null);
+      Verdict verdict = Judge.verdictOfFile(read, CHECKER);
+      return verdict.validity() == Validity.UNKNOWN ? verdict.reason() : verdict.validity();
+    } catch (MalformedHistoryException e) {
+      return String.valueOf(e.getMessage());
+    }
   }
 
   /**
@@ -127,7 +136,8 @@ class MetamorphicImportTest {
     Op other = op("write", 1, 7L).withProcess(2);
     Op read = op("read", 0, null).withProcess(1);
     ops.addAll(List.of(first, first.ok(), second, second.ok(), other, other.ok(), read));
-    ops.add(read.ok(List.of(0L, isStale ? 7L : 8L)));
+    Object old = random.nextBoolean() ? null : 7L;
+    ops.add(read.ok(Arrays.asList(0L, isStale ? old : (Object) 8L)));
     var history = History.builder();
     ops.forEach(op -> history.add(op.withTime(history.size() * 1_000_000L)));
     return history.build();

@@ -1,5 +1,6 @@
 package dev.ordeal.history.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -23,15 +24,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random way in which another program could write a history of a store: a layout, a syntax, and
- * names, order and extra fields. The history's values are {@code [key value]}, and its times are
- * whole milliseconds.
+ * One random way in which another program could write a history of a store: a layout, a syntax,
+ * names, nesting, types, extra fields and files. The history's values are {@code [key value]}, and
+ * its times are whole milliseconds.
  */
 final class Rendering {
   enum Layout {
@@ -82,6 +86,14 @@ final class Rendering {
   private final int timeFormat;
   private final int tickMillis;
   private final boolean hasCapitals;
+  private final long firstProcess;
+  private final boolean omitsNil;
+
+  /** The words for a success and for a failure. */
+  private List<String> statuses = List.of("ok", "fail");
+
+  /** Whether a read of nil is recorded as a failure. */
+  private boolean failsIfMissing;
 
   Rendering(Random random) {
     this.random = random;
@@ -91,6 +103,8 @@ final class Rendering {
     timeFormat = random.nextInt(4);
     tickMillis = 1 + random.nextInt(2);
     hasCapitals = random.nextBoolean();
+    firstProcess = pick(List.of(0L, 0L, 140_213_456_787_200L, -70L));
+    omitsNil = random.nextBoolean();
     if (!hasFields) {
       return;
     }
@@ -102,14 +116,18 @@ final class Rendering {
       List<String> known = Objects.requireNonNull(NAMES.get(meaning));
       names.put(meaning, random.nextInt(3) > 0 ? known.get(0) : pick(known));
     }
-    if (syntax != Syntax.CSV && syntax != Syntax.TSV && random.nextBoolean()) {
-      List.of("key", "value", "input")
-          .forEach(meaning -> names.computeIfPresent(meaning, (any, name) -> "body." + name));
-    }
     if (layout == Layout.WHOLE_OPERATIONS && random.nextBoolean()) {
       // A failure then shows only in its error.
       names.remove("type");
       names.put("error", pick(ERRORS));
+    } else if (random.nextBoolean()) {
+      names.put("error", pick(ERRORS));
+    } else if (layout == Layout.WHOLE_OPERATIONS) {
+      statuses = pick(List.of(statuses, List.of("True", "False"), List.of("200", "409")));
+    }
+    failsIfMissing = names.containsKey("error") && random.nextBoolean();
+    if (random.nextBoolean()) {
+      names.replaceAll((meaning, name) -> pick(List.of("", "", "", "body.", "meta.call.")) + name);
     }
     EXTRAS.stream().filter(any -> random.nextInt(4) == 0).forEach(extras::add);
     columns.addAll(names.values());
@@ -123,26 +141,42 @@ final class Rendering {
 
   /** Returns the fields whose meaning the importer does not know by their names. */
   List<String> unknownFields() {
-    return columns.stream()
-        .filter(name -> Meaning.ofField(name) == null)
-        .map(name -> name.replaceFirst("\\..*", ""))
-        .toList();
+    return columns.stream().filter(name -> Meaning.ofField(name) == null).toList();
   }
 
   /** Returns options that explain every field. */
-  ImportOptions options() {
-    ImportOptions options = ImportOptions.standard().withType("rejected", Op.Type.FAIL);
+  Mapping mapping(Signatures signatures) {
+    ImportOptions options = ImportOptions.standard();
     for (var name : names.entrySet()) {
       options = options.withField(name.getKey(), name.getValue());
     }
     for (String extra : extras) {
       options = options.ignoringField(extra);
     }
-    return options;
+    return translating(new Mapping(options, Map.of(), signatures, Set.of()));
   }
 
-  String text(History history) {
-    var ops = new ArrayList<>(history.stream().toList());
+  /** Returns a mapping that also explains every value. */
+  Mapping translating(Mapping fields) {
+    return fields
+        .translating("rejected", "fail")
+        .translating("not found", "nil")
+        .translating(statuses.get(0), "ok")
+        .translating(statuses.get(1), "fail");
+  }
+
+  /** Returns the text of one file, or of one for each client, by their names. */
+  Map<String, String> files(History history) {
+    var files = new TreeMap<String, String>();
+    boolean isSplit = random.nextInt(3) == 0;
+    history.stream()
+        .collect(Collectors.groupingBy(op -> isSplit ? op.process() : 0))
+        .forEach((client, ops) -> files.put("file" + client, text(history, ops)));
+    return files;
+  }
+
+  private String text(History history, List<Op> some) {
+    var ops = new ArrayList<>(some);
     if (layout == Layout.CLIENT_AFTER_CLIENT) {
       ops.sort(Comparator.comparingInt(Op::process));
     } else if (layout == Layout.WHOLE_OPERATIONS) {
@@ -166,7 +200,9 @@ final class Rendering {
 
   byte[] bytes(String text) throws IOException {
     if (random.nextInt(4) > 0) {
-      return text.getBytes(UTF_8);
+      return random.nextBoolean()
+          ? text.getBytes(UTF_8)
+          : text.replace("\n", "\r\n").getBytes(UTF_16);
     }
     var out = new ByteArrayOutputStream();
     try (var gzip = new GZIPOutputStream(out)) {
@@ -211,9 +247,18 @@ final class Rendering {
     Op invocation = op.type() == Op.Type.INVOKE ? op : history.invocation(op);
     boolean hasInput = layout == Layout.WHOLE_OPERATIONS || op.type() == Op.Type.INVOKE;
     var canonical = new LinkedHashMap<String, @Nullable Object>();
-    canonical.put("process", op.process());
-    canonical.put("type", type(op));
-    canonical.put("error", op.type() == Op.Type.FAIL ? "rejected" : null);
+    boolean isMissing =
+        failsIfMissing
+            && op.type() == Op.Type.OK
+            && op.f().equals("read")
+            && ((List<?>) Objects.requireNonNull(op.value())).get(1) == null;
+    canonical.put("process", firstProcess + op.process());
+    canonical.put(
+        "type",
+        op.type() == Op.Type.INVOKE
+            ? "invoke"
+            : statuses.get(op.type() == Op.Type.OK && !isMissing ? 0 : 1));
+    canonical.put("error", isMissing ? "not found" : op.type() == Op.Type.FAIL ? "rejected" : null);
     canonical.put("f", hasCapitals ? op.f().toUpperCase(Locale.ROOT) : op.f());
     canonical.put("key", ((List<?>) Objects.requireNonNull(op.value())).get(0));
     canonical.put("value", value(op));
@@ -229,15 +274,23 @@ final class Rendering {
     return named;
   }
 
-  private static Map<String, @Nullable Object> nested(Map<String, @Nullable Object> flat) {
-    var outer = new LinkedHashMap<String, @Nullable Object>();
-    var body = new LinkedHashMap<String, @Nullable Object>();
-    flat.forEach(
-        (name, value) ->
-            (name.startsWith("body.") ? body : outer).put(name.replace("body.", ""), value));
-    if (!body.isEmpty()) {
-      outer.put("body", body);
+  private Map<String, @Nullable Object> nested(Map<String, @Nullable Object> flat) {
+    if (syntax == Syntax.CSV || syntax == Syntax.TSV) {
+      return flat;
     }
+    var outer = new LinkedHashMap<String, @Nullable Object>();
+    var inner = new LinkedHashMap<String, Map<String, @Nullable Object>>();
+    flat.forEach(
+        (path, value) -> {
+          String[] parts = path.split("\\.", 2);
+          if (value != null || !omitsNil) {
+            (parts.length == 1
+                    ? outer
+                    : inner.computeIfAbsent(parts[0], any -> new LinkedHashMap<>()))
+                .put(parts[parts.length - 1], value);
+          }
+        });
+    inner.forEach((name, fields) -> outer.put(name, nested(fields)));
     return outer;
   }
 

@@ -6,17 +6,15 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.vocabulary.VocabularySignatures;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +45,7 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     protectFrom(page);
     History history = History.builder().build();
     Verdict verdict;
+    IntFunction<String> places = at -> "";
     try (var progress = ProgressLine.onTerminal(err())) {
       Optional<Mapping.Result> imported =
           runner.reading(
@@ -61,15 +60,16 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
                 Gap.Cause.CHECK_GAVE_UP,
                 "the time ended before the file was read: allow more time with --within");
       } else {
-        history = choice.withInitial(imported.get().history(), checker);
+        Checker typed = choice.checkerOf(imported.get());
+        Mapping.Result file = choice.withInitial(imported.get(), typed);
+        history = file.history();
+        places = file.places();
         progress.checking(history.size());
-        verdict =
-            Judge.verdictOfFile(
-                history, assumptions(imported.get(), checker), runner.limiting(checker));
+        verdict = Judge.verdictOfFile(file, runner.limiting(typed));
       }
     }
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
-    String text = VerdictText.ofFile(name(), history, conclusion);
+    String text = VerdictText.ofFile(name(), history, conclusion, places);
     out().print(text);
     printNotes(out());
     if (page != null) {
@@ -77,13 +77,5 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
       out().println("  report:      " + page);
     }
     return ExitCode.of(Optional.of(conclusion));
-  }
-
-  /** The alternative readings of the file start from the same initial value. */
-  private List<Assumption> assumptions(Mapping.Result file, Checker checker) {
-    UnaryOperator<History> withInitial = other -> choice.withInitial(other, checker);
-    return file.assumptions().stream()
-        .map(one -> new Assumption(() -> one.otherwise().get().map(withInitial), one.question()))
-        .toList();
   }
 }

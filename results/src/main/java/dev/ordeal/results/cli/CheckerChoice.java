@@ -17,6 +17,7 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
+import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Mapping.Trait;
 import dev.ordeal.results.internal.recheck.Recheck;
 import dev.ordeal.results.run.RunInfo;
@@ -149,13 +150,11 @@ final class CheckerChoice {
       public Verdict check(History history) {
         Verdict verdict = CheckerRunner.returned(checker.check(history));
         if (hasDefaultInitial()) {
-          var fromZero =
-              Linearizable.of(Models.holding(String.valueOf(modelName), 0L).orElseThrow());
           verdict =
               ImportRule.withUnknownInitial(
                   verdict,
                   new Reads(checker.vocabulary(), history),
-                  wording.on(fromZero.withoutExplanation()));
+                  value -> wording.on(startingAt(value)));
         }
         List<String> notes = notes(checker, renamed, history, verdict);
         return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
@@ -168,18 +167,27 @@ final class CheckerChoice {
     };
   }
 
+  private Checker startingAt(@Nullable Object value) {
+    return Linearizable.of(Models.holding(String.valueOf(modelName), value).orElseThrow())
+        .withoutExplanation();
+  }
+
+  /**
+   * Returns the checker for a file, in which the initial value has the type of the file's values.
+   */
+  Checker checkerOf(Mapping.Result file) {
+    initial = initial == null ? null : file.typing().apply(initial);
+    return checker();
+  }
+
   /** Returns what the import must know about the selected check. */
   Set<Trait> traits(Checker checker) {
     var traits = new HashSet<>(ImportTraits.of(checker.vocabulary()));
     // A provider can declare these only by its name.
-    if (String.valueOf(checkerName).matches("(?i).*(session|causal|sequential).*")) {
-      traits.addAll(Set.of(Trait.SESSIONS, Trait.PROCESSES));
-    } else if (String.valueOf(checkerName).startsWith("lock")) {
+    if (String.valueOf(checkerName).matches("lock.*|(?i).*(session|causal|sequential).*")) {
       traits.add(Trait.PROCESSES);
     }
-    if (hasDefaultInitial()) {
-      traits.add(Trait.DEFAULT_INITIAL);
-    } else if (initial != null) {
+    if (initial != null && value(initial) != null) {
       traits.add(Trait.GIVEN_INITIAL);
     }
     return traits;
@@ -269,14 +277,14 @@ final class CheckerChoice {
             + ")");
   }
 
-  /** Returns a history that begins with the initial value, if its model cannot hold that itself. */
-  History withInitial(History history, Checker checker) {
+  /** Returns a file that begins with the initial value, if its model cannot hold that itself. */
+  Mapping.Result withInitial(Mapping.Result file, Checker checker) {
     if (initial == null || !COUNTER.equals(modelName)) {
-      return history;
+      return file;
     } else if (!(value(initial) instanceof Long count)) {
       throw wrong("--initial of a counter must be a whole number, but was " + initial);
     } else {
-      return count == 0 ? history : InitialCount.prepend(count, history, checker.vocabulary());
+      return count == 0 ? file : InitialCount.prepend(count, file, checker.vocabulary());
     }
   }
 

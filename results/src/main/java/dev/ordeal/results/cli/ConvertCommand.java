@@ -2,12 +2,12 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.HistoryFormat;
-import dev.ordeal.history.formats.Signatures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,8 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
     protectFrom(output);
     History history;
     try (var progress = ProgressLine.onTerminal(err())) {
-      history = read(progress, Signatures.NONE, Set.of()).history();
+      // Unlike with Signatures.NONE, each client keeps its process, as a later check needs.
+      history = read(progress, f -> Optional.empty(), Set.of()).history();
     }
     try {
       if (output == null) {

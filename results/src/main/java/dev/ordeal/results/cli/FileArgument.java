@@ -7,11 +7,9 @@ import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.results.report.ValueText;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -36,9 +34,12 @@ abstract class FileArgument {
 
   @Parameters(
       paramLabel = "FILE",
+      arity = "1..*",
       description =
-          "A history file recorded by Ordeal or by another tool, or - for standard input.")
-  private Path file = Path.of("");
+          "A history file, several files of one run, a run folder, or - for standard input.")
+  private List<Path> arguments = List.of();
+
+  private @Nullable HistoryFiles files;
 
   @Option(
       names = "--format",
@@ -105,12 +106,7 @@ abstract class FileArgument {
   /** Reads the history from the file. */
   Mapping.Result read(ProgressLine progress, Signatures signatures, Set<Mapping.Trait> traits) {
     protectFrom(mappingFile);
-    if (!isStandardInput() && !Files.exists(file)) {
-      throw wrong("no such file: " + file);
-    }
-    if (!isStandardInput() && Files.isDirectory(file)) {
-      throw wrong(file + " is a directory, not a regular file: specify the history file in it");
-    }
+    String source = files().path();
     var mapping = new Mapping(options(), Map.of(), signatures, traits);
     for (var type : pairs("--type", types).entrySet()) {
       try {
@@ -119,11 +115,10 @@ abstract class FileArgument {
         throw wrong(String.valueOf(e.getMessage()));
       }
     }
-    Object source = isStandardInput() ? name() : file;
-    try (var raw = isStandardInput() ? System.in : new FileInputStream(file.toFile())) {
-      var in = progress.reading(raw, isStandardInput() ? 0 : Files.size(file));
+    try {
       Mapping.Result imported =
-          mapping.read(in, formatName == null ? null : format(formatName, any -> true));
+          files()
+              .read(mapping, formatName == null ? null : format(formatName, any -> true), progress);
       notes = imported.notes();
       preview = showsPreview ? imported.preview() : preview;
       if (mappingFile != null) {
@@ -142,8 +137,7 @@ abstract class FileArgument {
 
   /** Rejects an output file that is the input. */
   void protectFrom(@Nullable Path output) {
-    if (output != null
-        && PageFile.isSame(output, isStandardInput() ? Path.of("/dev/stdin") : file)) {
+    if (output != null && files().contains(output)) {
       throw wrong(output + " is the input, and would be overwritten: write to another file");
     }
   }
@@ -216,11 +210,16 @@ abstract class FileArgument {
 
   /** Returns the file name without its directory. */
   String name() {
-    return isStandardInput() ? "standard input" : String.valueOf(file.getFileName());
+    return files().name();
   }
 
-  private boolean isStandardInput() {
-    return file.toString().equals("-");
+  private HistoryFiles files() {
+    try {
+      files = files == null ? new HistoryFiles(arguments) : files;
+      return files;
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()));
+    }
   }
 
   PrintWriter out() {

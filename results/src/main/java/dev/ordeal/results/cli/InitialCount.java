@@ -4,16 +4,42 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.Mapping;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Gives the counters of a history an initial value, because the model starts at 0. */
 final class InitialCount {
   private InitialCount() {}
 
-  /** Returns a history in which a new client first adds a count to each counter. */
-  static History prepend(long count, History history, Vocabulary vocabulary) {
+  /** Returns a file in which a new client first adds a count to each counter, in every reading. */
+  static Mapping.Result prepend(long count, Mapping.Result file, Vocabulary vocabulary) {
+    UnaryOperator<History> prepended = history -> prepend(count, history, vocabulary);
+    History all = prepended.apply(file.history());
+    int added = all.size() - file.history().size();
+    var assumptions =
+        file.assumptions().stream()
+            .map(
+                one ->
+                    new Assumption(
+                        () -> one.otherwise().get().map(prepended),
+                        one.question(),
+                        one.mayHideViolation()))
+            .toList();
+    return new Mapping.Result(
+        all,
+        file.notes(),
+        file.limitations(),
+        file.preview(),
+        assumptions,
+        at -> at < added ? "--initial" : file.places().apply(at - added),
+        file.typing());
+  }
+
+  private static History prepend(long count, History history, Vocabulary vocabulary) {
     var inputs = new LinkedHashSet<Object>();
     for (Op op : vocabulary.read(history).plain()) {
       if (op.type() == Type.INVOKE && !op.isNemesis()) {

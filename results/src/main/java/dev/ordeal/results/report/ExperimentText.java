@@ -19,6 +19,7 @@ import dev.ordeal.results.report.internal.text.FailureGroup;
 import dev.ordeal.results.report.internal.text.FaultSummary;
 import dev.ordeal.results.report.internal.text.ListLimits;
 import dev.ordeal.results.report.internal.text.NodeDiagnosis;
+import dev.ordeal.results.report.internal.text.OpLines;
 import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;
 import dev.ordeal.results.report.internal.text.Suspect;
@@ -171,6 +172,7 @@ public final class ExperimentText {
         anomaly,
         ActiveFaults.of(timeline, anomaly),
         diagnosis,
+        OpLines.NO_PLACES,
         Math.max(LEAST_PROOF, end - screen.height() - below.height()));
     var explanation = new Screen();
     FailureText.explain(explanation, anomaly);

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -59,6 +60,11 @@ public final class FailureText {
    * Returns the verdict text of an invalid run. Other runs are passed on to {@link VerdictText}.
    */
   public static String render(RunInfo info, History history, Conclusion conclusion, Path dir) {
+    return render(info, history, conclusion, dir, OpLines.NO_PLACES);
+  }
+
+  static String render(
+      RunInfo info, History history, Conclusion conclusion, Path dir, IntFunction<String> places) {
     Verdict verdict = conclusion.verdict().orElse(null);
     if (verdict == null || verdict.anomalies().isEmpty()) {
       return VerdictText.render(info, history, conclusion, dir);
@@ -97,6 +103,7 @@ public final class FailureText {
         first,
         faults,
         diagnosis,
+        places,
         LINES - screen.height() - below.height() - closing.height());
     screen.add(below);
     VerdictText.metrics(screen, conclusion, summary, LINES - closing.height());
@@ -105,13 +112,18 @@ public final class FailureText {
 
   /** Adds the witness, the argument and the diagnosis, in about {@code most} lines. */
   static void proof(
-      Screen screen, Anomaly anomaly, ActiveFaults faults, NodeDiagnosis diagnosis, int most) {
-    int least = OpLines.witness(anomaly, faults, LEAST_WITNESS).size();
+      Screen screen,
+      Anomaly anomaly,
+      ActiveFaults faults,
+      NodeDiagnosis diagnosis,
+      IntFunction<String> places,
+      int most) {
+    int least = OpLines.witness(anomaly, faults, places, LEAST_WITNESS).size();
     List<String> clues = diagnosis.lines(most - least);
     int room = Math.max(LEAST_WITNESS, most - clues.size());
-    int needed = OpLines.witness(anomaly, faults, LINES).size();
+    int needed = OpLines.witness(anomaly, faults, places, LINES).size();
     int forWitness = Math.max(Math.min(needed, LEAST_BESIDE_ARGUMENT), room - height(anomaly));
-    screen.all(OpLines.witness(anomaly, faults, Math.min(room, forWitness)));
+    screen.all(OpLines.witness(anomaly, faults, places, Math.min(room, forWitness)));
     argument(screen, anomaly.argument(), room - Math.min(needed, forWitness));
     screen.all(clues);
   }

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.apiguardian.api.API;
 
 /**
@@ -81,8 +82,16 @@ public final class VerdictText {
    * shows the given name.
    */
   public static String ofFile(String name, History history, Conclusion conclusion) {
+    return ofFile(name, history, conclusion, OpLines.NO_PLACES);
+  }
+
+  /** Returns the verdict text for a history file, given where it has the op at each position. */
+  public static String ofFile(
+      String name, History history, Conclusion conclusion, IntFunction<String> places) {
     RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
-    return render(info, history, conclusion, NOWHERE);
+    return conclusion.outcome() == Outcome.INVALID
+        ? FailureText.render(info, history, conclusion, NOWHERE, places)
+        : render(info, history, conclusion, NOWHERE);
   }
 
   /**

@@ -52,7 +52,7 @@ class MappingTest {
   }
 
   private String advice() {
-    return out.toString().lines().filter(line -> line.startsWith("  --")).findFirst().orElseThrow();
+    return out.toString().lines().filter(line -> line.startsWith("  --")).findFirst().orElse("");
   }
 
   @Test
@@ -60,10 +60,14 @@ class MappingTest {
     Path saved = temp.resolve("mapping");
     assertThat(check(file(STALE), "cas-register-store", "")).isEqualTo(ExitCode.CORRUPT);
     assertThat(out.toString())
-        .contains("CAS.input=req.old,req.val", "--rename SET=write", "invoke CAS [a [1 2]]");
+        .contains(
+            "CAS.input=req.old,req.val",
+            "--rename SET=write",
+            "--type done=TYPE, the status of SET, CAS, GET");
+    String options = advice() + " --type done=ok --type 'timed out=info' --type 'not found=nil'";
 
     assertThat(
-            check(file(STALE), "cas-register-store", advice() + " --save-mapping '" + saved + "'"))
+            check(file(STALE), "cas-register-store", options + " --save-mapping '" + saved + "'"))
         .as("%s", out)
         .isEqualTo(ExitCode.INVALID);
     Path correct = file(STALE.replace("\"reply\":1", "\"reply\":2"));
@@ -80,40 +84,47 @@ class MappingTest {
       textBlock =
           """
           client,op,value,ts,took_ms / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 \
-          / 2,read,1,1700000000020,1 | --field start=ts | 1
+          / 2,read,1,1700000000020,1 | start=ts if | --field start=ts | 1
           client,op,value,ts,took_ms / 1,write,1,1700000000009,9 / 1,write,2,1700000000012,2 \
-          / 2,read,1,1700000000019,8 | --field end=ts | 0
+          / 2,read,1,1700000000019,8 | else --field end=ts | --field end=ts | 0
           client,op,value,ts,took / 1,write,1,1700000000000,1 / 1,write,2,1700000000002,9 \
-          / 2,read,1,1700000000020,1 | --field duration=took:ms | 1
+          / 2,read,1,1700000000020,1 | took:UNIT | --field start=ts --field duration=took:ms | 1
           client=1 op=write value=1 t0=1 t1=2 \
           / client=2 op=read value=7 t0=3 t1=4 err=timeout \
-          / client=2 op=read value=1 t0=5 t1=6 | --field error=err | 0
+          / client=2 op=read value=1 t0=5 t1=6 | --field error=err | `` | 0
           client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 \
-          / 2,read,1,,5,6 | 'ERR not leader=info' | 0
+          / 2,read,1,,5,6 | ERR not leader=TYPE | --type 'ERR not leader=info' | 0
           client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found \
-          | '*not found*=nil' | 1
+          | key * not found=TYPE | --type 'key * not found=nil' | 1
           {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} \
           / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} \
-          | --field input=body --field output=response | 1
+          | --field input=body --field output=response | `` | 1
           {"msg":"op start","client":1,"op":"read"} \
           / {"msg":"op done","client":1,"op":"read"} / {"msg":"workload finished"} \
-          | 'op done=ok' | 0
+          | op done=TYPE | --type 'op start=invoke' --type 'op done=ok' | 0
           client,op,value,start,end,status,detail / 0,write,1,1,2,ok, \
-          / 1,read,,5,6,error,key not found | 'key not found=nil' | 1
+          / 1,read,,5,6,error,key not found | error=TYPE \
+            | --type error=info --type 'key not found=nil' | 1
           client,op,value,start,end,error / 0,write,1,1,2, / 1,read,,5,6,KeyError \
-          | KeyError=nil | 1
+          | KeyError=TYPE | --type KeyError=nil | 1
           client,op,value,start,end,status,error / 0,write,1,1,2,ok, \
-          / 0,write,2,3,4,fail,timeout / 1,read,2,5,6,ok, | timeout=info | 0
+          / 0,write,2,3,4,fail,timeout / 1,read,2,5,6,ok, | timeout=TYPE | --type timeout=info | 0
           {"req":"req-1","msg":"start","client":1,"op":"write","value":1} \
-          / {"req":"req-1","msg":"done","client":1,"op":"write"} | start=invoke | 0
+          / {"req":"req-1","msg":"done","client":1,"op":"write"} | start=TYPE \
+            | --type start=invoke --type done=ok | 0
           `who | kind | val | t0 | t1 / ---+---+---+---+--- / 1 | write | 5 | 1 | 2 \
-          / 1 | read | 5 | 3 | 4 / (2 rows)` | --field f=kind | 0
+          / 1 | read | 5 | 3 | 4 / (2 rows)` | --field f=kind | `` | 0
           """)
-  void the_records_decide_what_is_suggested(String log, String suggested, int verdict)
-      throws IOException {
+  void the_advice_names_fields_and_asks_about_values(
+      String log, String suggested, String answers, int verdict) throws IOException {
     assertThat(check(file(log), "register", "")).as("%s", out).isEqualTo(ExitCode.CORRUPT);
-    assertThat(advice()).contains(suggested);
-    assertThat(check(file(log), "register", advice())).as("%s", out).isEqualTo(verdict);
+    assertThat(out.toString()).contains(suggested);
+    String advice = advice();
+    assertThat(advice).doesNotContain("--type", "--initial");
+    assertThat(check(file(log), "register", advice)).as("%s", out).isNotEqualTo(1 - verdict);
+    assertThat(check(file(log), "register", advice + " " + answers))
+        .as("%s", out)
+        .isEqualTo(verdict);
   }
 
   @ParameterizedTest
@@ -243,7 +254,9 @@ class MappingTest {
         "msg=\"acquire begin\" client=a lock=x / msg=\"acquire end\" client=a lock=x"
             + " / msg=\"acquire begin\" client=b lock=x / msg=\"acquire end\" client=b lock=x";
     assertThat(check(file(log), "mutex", "")).isEqualTo(ExitCode.CORRUPT);
-    assertThat(check(file(log), "mutex", advice())).as("%s", out).isEqualTo(ExitCode.INVALID);
+    assertThat(check(file(log), "mutex", advice() + " --type *begin=invoke --type *end=ok"))
+        .as("%s", out)
+        .isEqualTo(ExitCode.INVALID);
   }
 
   @Test

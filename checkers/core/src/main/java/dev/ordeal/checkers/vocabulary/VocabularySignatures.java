@@ -27,6 +27,12 @@ public final class VocabularySignatures implements Signatures {
     return known.computeIfAbsent(f, this::find);
   }
 
+  /** Returns whether the result of a function only acknowledges it, so that no checker reads it. */
+  public boolean isAcknowledged(String f) {
+    List<Word> words = of(f).map(one -> vocabulary.words(one.name())).orElse(List.of());
+    return !words.isEmpty() && words.stream().allMatch(Word::isAcknowledged);
+  }
+
   private Optional<Signature> find(String f) {
     FunctionLookup lookup = vocabulary.lookup(new Utterance(0, f, null, false, null));
     return switch (lookup.kind()) {

@@ -10,14 +10,21 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Something that an import assumed, and on which a violation must not rest.
+ * Something that an import assumed, and on which a verdict must not rest.
  *
  * @param otherwise the histories that the file would mean without it
  * @param question the assumption as a clause, followed by how the user can settle it
+ * @param mayHideViolation whether it could cause a false pass, rather than a false alarm
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record Assumption(Supplier<Stream<History>> otherwise, String question) {
+public record Assumption(
+    Supplier<Stream<History>> otherwise, String question, boolean mayHideViolation) {
+  /** Creates an assumption that could cause a false alarm. */
+  public Assumption(Supplier<Stream<History>> otherwise, String question) {
+    this(otherwise, question, false);
+  }
+
   /** Assumes that the ops at these positions follow the previous one, which had the same time. */
   public static Assumption ofLineOrder(History history, BitSet positions) {
     return new Assumption(
@@ -51,23 +58,22 @@ public record Assumption(Supplier<Stream<History>> otherwise, String question) {
             .formatted(FieldMapping.quoted(EdnPrinter.shown(field))));
   }
 
-  /** Assumes that the line of the op at a position is whole, so that its outcome is known. */
-  public static Assumption ofWholeLine(History history, int position) {
+  /** Assumes that the completions at these positions are not indeterminate. */
+  public static Assumption ofOutcomes(History history, BitSet positions, String question) {
     return new Assumption(
         () -> {
-          var cut = History.builder();
-          int process = history.stream().mapToInt(Op::process).max().orElse(0) + 1;
-          int invocation = history.type(position).completes() ? history.partner(position) : -1;
+          var open = History.builder();
+          int process = history.stream().mapToInt(Op::process).max().orElse(0);
           for (Op op : history) {
-            if (op.index() == invocation && !op.isNemesis()) {
-              cut.add(op.withProcess(process));
-            } else if (op.index() != position || invocation < 0) {
-              cut.add(op);
+            int end = op.type().completes() ? op.index() : history.partner(op.index());
+            if (end < 0 || !positions.get(end) || op.isNemesis()) {
+              open.add(op);
+            } else if (end != op.index()) {
+              open.add(op.withProcess(++process));
             }
           }
-          return Stream.of(cut.build());
+          return Stream.of(open.build());
         },
-        "its last line, which has no line ending, is complete. If that is truncated, remove it, and"
-            + " otherwise end it");
+        question);
   }
 }

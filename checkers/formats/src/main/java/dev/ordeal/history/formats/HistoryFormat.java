@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * compressed with gzip. Its format is detected from its first significant line.
  *
  * <p>Reading may need assumptions, which {@link Imported#notes} lists. To check a file, use {@code
- * Checkers.checkFile}, which reports no violation that rests on one of them.
+ * Checkers.checkFile}, which reports no verdict that rests on one of them.
  */
 public enum HistoryFormat {
   /** JSON Lines, the format of stored runs; see {@link JsonLines}. */
@@ -142,9 +142,12 @@ public enum HistoryFormat {
       DecodedText text = DecodedText.of(in);
       String head = Lines.clean(text.head());
       var guess = new FormatGuess(head, records.options());
-      switch (given != null
-          ? given
-          : guess.format().orElseThrow(() -> new MalformedHistoryException(unknown(head)))) {
+      HistoryFormat format =
+          given != null
+              ? given
+              : guess.format().orElseThrow(() -> new MalformedHistoryException(unknown(head)));
+      records.importer().readAs(format);
+      switch (format) {
         case JSON_LINES -> OpForms.read(text.utf8(), Dialect.JSON, records, null);
         case NOTATION -> NotationLines.read(text.utf8(), records);
         case EDN, PORCUPINE_KV -> OpForms.read(text.utf8(), Dialect.EDN, records, null);

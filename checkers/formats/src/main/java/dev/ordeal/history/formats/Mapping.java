@@ -1,6 +1,7 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.History;
+import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.internal.mapping.Outcomes;
 import dev.ordeal.history.formats.internal.readers.OpRecords;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +35,9 @@ public record Mapping(
    * @hidden
    */
   public enum Trait {
-    /** The session of a client continues after an indeterminate operation. */
-    SESSIONS,
+
     /** The verdict depends on which client ran an operation. */
     PROCESSES,
-    /** The model has registers, which start at nil only because no other value was specified. */
-    DEFAULT_INITIAL,
     /** The user has specified the initial value. */
     GIVEN_INITIAL
   }
@@ -46,18 +46,33 @@ public record Mapping(
    * A history, and how it was read.
    *
    * @param preview the first records, each followed by the ops that it became
+   * @param limitations what the file has that no checker uses
+   * @param places returns where the file has the op at a position, such as "line 4"
+   * @param typing converts the value of an option to EDN, with the type that it would have in the
+   *     file
    * @hidden
    */
   public record Result(
-      History history, List<String> notes, List<String> preview, List<Assumption> assumptions) {}
+      History history,
+      List<String> notes,
+      List<String> limitations,
+      List<String> preview,
+      List<Assumption> assumptions,
+      IntFunction<String> places,
+      UnaryOperator<String> typing) {}
+
+  /**
+   * Opens a file by its name.
+   *
+   * @hidden
+   */
+  public interface Opener {
+    InputStream open(String name) throws IOException;
+  }
 
   /** Creates a mapping for no particular check. */
   public Mapping(ImportOptions options) {
     this(options, Map.of(), Signatures.NONE, Set.of());
-  }
-
-  public Mapping with(ImportOptions others) {
-    return new Mapping(others, results, signatures, traits);
   }
 
   /**
@@ -84,6 +99,21 @@ public record Mapping(
   public Result read(InputStream in, @Nullable HistoryFormat format) throws IOException {
     var records = new OpRecords(this);
     HistoryFormat.read(in, format, records);
+    return records.result();
+  }
+
+  /** Reads the files of one run, such as one for each client, as one history. Closes them. */
+  public Result read(List<String> names, Opener files, @Nullable HistoryFormat format)
+      throws IOException {
+    var records = new OpRecords(this);
+    for (String name : names) {
+      records.beginFile(names.size() > 1 ? name : "");
+      try (InputStream in = files.open(name)) {
+        HistoryFormat.read(in, format, records);
+      } catch (MalformedHistoryException e) {
+        throw names.size() > 1 ? new MalformedHistoryException(name + ": " + e.getMessage(), e) : e;
+      }
+    }
     return records.result();
   }
 }

@@ -22,7 +22,7 @@ import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.checkers.internal.rules.SweepRule;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.Mapping;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -73,13 +73,8 @@ public final class Judge {
   /**
    * Checks a history that was imported from a file under some assumptions, and returns its verdict.
    */
-  public static Verdict verdictOfFile(
-      History history, List<Assumption> assumptions, Checker checker) {
-    Verdict checked = checker.check(history);
-    return ImportRule.check(checked, history, assumptions, checker)
-        .map(doubt -> Verdict.unknown(doubt.cause(), doubt.text()))
-        .orElse(checked)
-        .withEvidence(RunEvidence.imported(history));
+  public static Verdict verdictOfFile(Mapping.Result file, Checker checker) {
+    return ImportRule.check(file, checker).withEvidence(RunEvidence.imported(file.history()));
   }
 
   /** Returns a verdict whose validity is its outcome, for a caller that has no other. */

@@ -1,59 +1,90 @@
 package dev.ordeal.checkers.internal.rules;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.Mapping;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Withdraws a violation that may be due to how a file was read, and not to the system. */
+/** Withdraws a verdict that may be due to how a file was read, and not to the system. */
 public final class ImportRule {
   private ImportRule() {}
 
-  /** Returns why the violation that a checker found in a history is in doubt, if it is. */
-  public static Optional<Gap> check(
-      Verdict verdict, History history, List<Assumption> assumptions, Checker checker) {
-    if (verdict.validity() != Validity.INVALID) {
-      return Optional.empty();
+  /** Checks the history of a file, and its other readings if the verdict could depend on them. */
+  public static Verdict check(Mapping.Result file, Checker checker) {
+    Verdict verdict = checker.check(file.history());
+    return switch (verdict.validity()) {
+      case VALID -> ofPass(verdict, file, checker);
+      case INVALID -> ofViolation(verdict, file, checker);
+      default -> verdict;
+    };
+  }
+
+  private static Verdict ofPass(Verdict verdict, Mapping.Result file, Checker checker) {
+    var notes = new ArrayList<>(file.limitations());
+    for (Assumption one : file.assumptions()) {
+      List<Validity> others = one.mayHideViolation() ? outcomes(one, checker).toList() : List.of();
+      if (others.contains(Validity.INVALID)) {
+        return undecided("the history is valid only if " + one.question());
+      } else if (others.contains(Validity.UNKNOWN)) {
+        notes.add("It was not checked whether " + one.question() + ".");
+      }
     }
-    if (verdict.counts().containsKey("thin-air-read")
-        && new Reads(checker.vocabulary(), history).areUnrelated()) {
-      return Optional.of(
-          new Gap(
-              Gap.Cause.UNREADABLE_HISTORY,
-              "no read returned any value that was written, so the results are in another form or"
-                  + " field: compare them with --preview"));
+    notes.addAll(UpdateResults.notes(file.history(), checker.vocabulary()));
+    return verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
+  }
+
+  private static Verdict ofViolation(Verdict verdict, Mapping.Result file, Checker checker) {
+    var reads = new Reads(checker.vocabulary(), file.history());
+    if (verdict.counts().containsKey("thin-air-read") && reads.areUnrelated()) {
+      return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
+          "no read returned any value that was written, so the results are in another form or"
+              + " field: compare them with --preview");
     }
-    return assumptions.stream()
-        .filter(
-            one ->
-                one.otherwise()
-                    .get()
-                    .noneMatch(other -> checker.check(other).validity() == Validity.INVALID))
+    return Stream.concat(file.assumptions().stream(), reads.noStatus().stream())
+        .filter(one -> !one.mayHideViolation())
+        .filter(one -> outcomes(one, checker).noneMatch(Validity.INVALID::equals))
         .findFirst()
-        .map(
-            one ->
-                new Gap(
-                    Gap.Cause.CHECK_UNDECIDED, "the history is invalid only if " + one.question()));
+        .map(one -> undecided("the history is invalid only if " + one.question()))
+        .orElse(verdict);
+  }
+
+  private static Stream<Validity> outcomes(Assumption assumption, Checker checker) {
+    return assumption.otherwise().get().map(other -> checker.check(other).validity());
+  }
+
+  private static Verdict undecided(String question) {
+    return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, question);
   }
 
   /**
    * Returns a verdict for registers whose initial value the user did not state. A violation is
-   * withdrawn if the history suggests 0, and is valid from there.
+   * withdrawn if the history suggests another value for a missing one, and is valid with that.
    *
-   * @param fromZero the checker for registers that start at 0
+   * @param startingAt returns the checker for registers with an initial value
    */
-  public static Verdict withUnknownInitial(Verdict verdict, Reads reads, Checker fromZero) {
-    return verdict.validity() == Validity.INVALID
-            && reads.showZeroButNoNil()
-            && fromZero.check(reads.history()).validity() == Validity.VALID
-        ? Verdict.unknown(
-            Gap.Cause.CHECK_UNDECIDED,
-            "no read returned nil, and the history is valid if the registers start at 0: if they"
-                + " do, use --initial 0, and otherwise --initial=nil")
-        : verdict;
+  public static Verdict withUnknownInitial(
+      Verdict verdict, Reads reads, Function<@Nullable Object, Checker> startingAt) {
+    if (verdict.validity() != Validity.INVALID) {
+      return verdict;
+    } else if (reads.showZeroButNoNil()
+        && startingAt.apply(0L).check(reads.history()).validity() == Validity.VALID) {
+      return undecided(
+          "no read returned nil, and the history is valid if the registers start at 0: if they do,"
+              + " use --initial 0, and otherwise --initial=nil");
+    }
+    return reads
+        .noSentinel()
+        .filter(one -> outcomes(one, startingAt.apply(null)).allMatch(Validity.VALID::equals))
+        .map(one -> undecided(one.question()))
+        .orElse(verdict);
   }
 }

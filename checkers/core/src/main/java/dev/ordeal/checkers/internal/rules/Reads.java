@@ -5,15 +5,23 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.mapping.Translations;
+import dev.ordeal.history.formats.internal.mapping.Words;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The successful reads of an imported history, without which a verdict shows little. */
@@ -60,14 +68,84 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
         && Collections.disjoint(results, inputs);
   }
 
+  /** Returns the assumption that no result is a status, if one that no client wrote sounds so. */
+  Optional<Assumption> noStatus() {
+    BitSet statuses =
+        unwritten(result -> !result.matches("[-0-9]+|false|f") && Words.Outcome.isNegative(result));
+    return statuses.stream()
+        .mapToObj(history::get)
+        .findFirst()
+        .map(
+            op ->
+                Assumption.ofOutcomes(
+                    history,
+                    statuses,
+                    "the results that sound like errors are data. If not, translate them to nil,"
+                        + " fail or info, as in "
+                        + option(op, "TYPE")));
+  }
+
+  /** Returns the assumption that no value such as -1 stands for nil, if no read returned nil. */
+  Optional<Assumption> noSentinel() {
+    BitSet sentinels = unwritten(Set.of("0", "-1", "-", "")::contains);
+    sentinels.stream()
+        .filter(at -> !isRead(history.f(at)))
+        .boxed()
+        .toList()
+        .forEach(sentinels::clear);
+    Supplier<Stream<History>> withNil =
+        () -> {
+          var changed = History.builder();
+          history.forEach(op -> changed.add(sentinels.get(op.index()) ? op.withValue(null) : op));
+          return Stream.of(changed.build());
+        };
+    return sentinels.stream()
+        .mapToObj(history::get)
+        .findFirst()
+        .filter(any -> !results().contains(Optional.empty()))
+        .map(
+            op ->
+                new Assumption(
+                    withNil,
+                    "no read returned nil, and the history is valid with %s: if that is what the value means, use it, and otherwise --initial=nil"
+                        .formatted(option(op, "nil"))));
+  }
+
+  private static String option(Op op, String type) {
+    return Translations.option(op.f() + ".", last(op.value()).orElse(""), type);
+  }
+
+  /** Returns the positions of the results that pass a test, and that no update has in its input. */
+  private BitSet unwritten(Predicate<String> test) {
+    var written = new HashSet<Object>();
+    history
+        .invocations()
+        .filter(at -> !isRead(history.f(at)))
+        .forEach(at -> last(history.value(at)).ifPresent(written::add));
+    var positions = new BitSet();
+    for (int at = 0; at < history.size(); at++) {
+      positions.set(
+          at,
+          history.type(at) == Op.Type.OK
+              && !history.f(at).equals("txn")
+              && last(history.value(at))
+                  .filter(one -> !written.contains(one) && test.test("" + one))
+                  .isPresent());
+    }
+    return positions;
+  }
+
   /** Returns whether some read returned 0, and none returned nil. */
   boolean showZeroButNoNil() {
-    var results =
-        history.stream()
-            .filter(op -> op.type() == Op.Type.OK && isRead(op.f()))
-            .map(op -> last(op.value()))
-            .collect(Collectors.toSet());
+    var results = results();
     return results.contains(Optional.of("0")) && !results.contains(Optional.empty());
+  }
+
+  private Set<Optional<Object>> results() {
+    return history.stream()
+        .filter(op -> op.type() == Op.Type.OK && isRead(op.f()))
+        .map(op -> last(op.value()))
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -150,7 +150,9 @@ public final class PageExperiments {
       if (shown.add(Symptom.of(anomaly))) {
         screen
             .cause("", anomaly.because())
-            .all(OpLines.witness(anomaly, ActiveFaults.of(timeline, anomaly), WITNESS_LINES));
+            .all(
+                OpLines.witness(
+                    anomaly, ActiveFaults.of(timeline, anomaly), OpLines.NO_PLACES, WITNESS_LINES));
       }
     }
     return screen.text();

@@ -2,6 +2,7 @@ package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.report.ValueText;
 import java.util.ArrayList;
@@ -14,13 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats ops as aligned lines in the history notation, with times rounded to milliseconds. */
+/** Formats ops as aligned lines in the history notation. */
 public final class OpLines {
+  /** The places of ops that come from no file. Their times are rounded to milliseconds. */
+  public static final IntFunction<String> NO_PLACES = at -> "";
+
   private static final long MILLISECOND = 1_000_000;
   private static final int F_WIDTH = 30;
   private static final int LEAST_ROOM = 3;
@@ -58,14 +65,17 @@ public final class OpLines {
   /**
    * Formats the witness of an anomaly with the nemesis ops in between. The violating op is marked
    * with the anomaly's name. Long values keep the elements that the explanation names.
+   *
+   * @param places returns where a file has the op at a position
    */
-  public static List<String> witness(Anomaly anomaly, ActiveFaults faults, int most) {
+  public static List<String> witness(
+      Anomaly anomaly, ActiveFaults faults, IntFunction<String> places, int most) {
     List<Op> ops = withNemesis(anomaly, faults);
     Note note = Note.of(anomaly);
     for (int room = Math.min(most, ops.size()); ; room--) {
       var shown = window(ops.size(), Math.max(0, ops.indexOf(anomaly.breaks())), room);
       faults.essential().stream().map(ops::indexOf).filter(at -> at >= 0).forEach(shown::add);
-      List<String> lines = elided(ops, shown, note);
+      List<String> lines = elided(ops, shown, note, places);
       if (lines.size() <= most || room <= LEAST_ROOM) {
         return lines;
       }
@@ -90,8 +100,9 @@ public final class OpLines {
     return shown;
   }
 
-  private static List<String> elided(List<Op> ops, TreeSet<Integer> shown, Note note) {
-    var rows = rows(shown.stream().map(ops::get).toList(), note).iterator();
+  private static List<String> elided(
+      List<Op> ops, TreeSet<Integer> shown, Note note, IntFunction<String> places) {
+    var rows = rows(shown.stream().map(ops::get).toList(), note, places).iterator();
     var lines = new ArrayList<String>();
     int next = 0;
     for (int at : shown) {
@@ -131,12 +142,21 @@ public final class OpLines {
 
   /** Formats ops in aligned columns. */
   public static List<String> columns(List<Op> ops) {
-    return rows(ops, Note.NONE).stream().flatMap(List::stream).toList();
+    return rows(ops, Note.NONE, NO_PLACES).stream().flatMap(List::stream).toList();
   }
 
   /** Returns the lines of each op. An error that does not fit follows its op in full, once. */
-  private static List<List<String>> rows(List<Op> ops, Note note) {
-    int time = width(ops.stream().map(op -> seconds(op.time())).toList());
+  private static List<List<String>> rows(List<Op> ops, Note note, IntFunction<String> places) {
+    boolean isFile = places != NO_PLACES;
+    LongFunction<String> clock =
+        isFile ? Notation.apart(ops.stream().mapToLong(Op::time)) : OpLines::seconds;
+    Function<Op, String> place =
+        op ->
+            isFile && op.index() >= 0
+                ? ValueText.escape(places.apply(op.index()), NAME_WIDTH) + "  "
+                : "";
+    int where = width(ops.stream().map(place).toList());
+    int time = width(ops.stream().map(op -> clock.apply(op.time())).toList());
     int who = width(ops.stream().map(OpLines::who).toList());
     int f = width(ops.stream().map(OpLines::f).toList());
     var inputs = new HashMap<Integer, @Nullable Object>();
@@ -145,8 +165,9 @@ public final class OpLines {
     for (Op op : ops) {
       String text =
           INDENT
-              + " ".repeat(time - seconds(op.time()).length())
-              + seconds(op.time())
+              + pad(place.apply(op), where)
+              + " ".repeat(time - clock.apply(op.time()).length())
+              + clock.apply(op.time())
               + "  "
               + pad(who(op), who)
               + " "

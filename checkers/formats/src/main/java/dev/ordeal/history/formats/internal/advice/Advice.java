@@ -1,299 +1,409 @@
 package dev.ordeal.history.formats.internal.advice;
 
-import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.internal.mapping.Composite;
+import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Durations;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
+import dev.ordeal.history.formats.internal.mapping.Outcomes;
+import dev.ordeal.history.formats.internal.mapping.Translations;
 import dev.ordeal.history.formats.internal.mapping.Words;
+import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Suggests the options for a file whose mapping is incomplete. A name proposes a meaning, and the
- * records must support it. If they support several fields, those are listed instead.
+ * Suggests the options for a file whose mapping is incomplete. A name proposes the meaning of a
+ * field, and the records must support it. What a value means is left to the user. This class is
+ * mutable.
  */
-public record Advice(Sample sample, Proposal proposal, SampleReader reader) {
-  /** Imports some records, to try a proposed mapping. */
-  public interface SampleReader {
-    /** Throws an {@code IllegalArgumentException} if the mapping does not fit the rows. */
-    Mapping.Result read(List<Sample.Row> rows, boolean isLog, Mapping mapping, boolean isPartial);
-  }
-
+public final class Advice {
   private static final String FUNCTION = "op|operation|cmd|command|action";
   private static final String PROCESS =
       "client|thread|worker|process|proc|pid|tid|cid|session|conn|actor|goroutine|owner|holder|who";
+  private static final String KEY =
+      "key|k|pk|register|reg|object|obj|account|resource|path|url|lock|queue";
   private static final String TIME = "time|timestamp|ts|t|at|ns|us|ms|nanos|micros|millis";
   private static final String START =
-      "start\\w*|begin|began|call\\w*|invok\\w*|invocation"
-          + "|sent|send|req|request\\w*|issued|submit\\w*|t0";
+      "start\\w*|begin|began|call\\w*|invo[kc]\\w*|sen[td]|req|request\\w*|issued|submit\\w*|t0";
   private static final String END =
-      "end|ended|return\\w*|ret|finish\\w*|complet\\w*|done"
+      "end|ended|ret(urn\\w*)?|finish\\w*|complet\\w*|done"
           + "|recv|received|resp\\w*|reply|ack\\w*|t1";
   private static final String ID = "id|uuid|seq|no|xid|rid";
-  private static final int MOST_QUESTIONS = 12;
+  private static final String VALUE = "value|val|v|data|payload|body|item|element|elem|member";
+  private static final String INPUT =
+      "input|in|args?|argument|param|req|request|write|written|new|delta|amount|by";
+  private static final String OUTPUT =
+      "output|out|result|res|ret|retval|return\\w*|resp|response|reply|read|observed|got|items";
+  private static final String LEGEND =
+      """
+      Say what these values mean. TYPE is invoke, ok, fail (no effect), info (indeterminate, as an
+      error is by default), or the result nil, true or false. FUNCTION.VALUE selects one function\
+      """;
+  private static final int MOST_LINES = 24;
 
-  /** Returns the description of a problem, followed by any advice. */
-  public static String of(String problem, Sample sample, Mapping mapping, SampleReader reader) {
-    return problem + new Advice(sample, new Proposal(sample, mapping), reader).text(problem);
+  private final List<Map<String, Object>> rows;
+  private final Signatures signatures;
+
+  private final Translations translations;
+
+  /** The fields that have no meaning yet, and the field or fields of each meaning. */
+  private final List<String> free;
+
+  private final Map<String, String> chosen;
+  private final Map<String, List<Map<String, Object>>> calls = new LinkedHashMap<>();
+  private final StringJoiner options = new StringJoiner(" ");
+  private final List<String> questions = new ArrayList<>();
+
+  /** The options for the values that the user must translate, each with its functions. */
+  private final Map<String, Set<String>> open = new LinkedHashMap<>();
+
+  /** Whether invocations and completions have separate records. */
+  private boolean hasEvents;
+
+  public Advice(Sample sample, Mapping mapping, FieldMapping given) {
+    rows = sample.rows;
+    signatures = mapping.signatures();
+
+    translations = new Translations(mapping.options().types().keySet());
+    chosen = new HashMap<>(mapping.options().fields());
+    free = new ArrayList<>(sample.names());
+    free.removeIf(given::isNamed);
   }
 
-  private String text(String problem) {
-    function();
-    if (proposal.has(Meaning.F)) {
-      var outcomes = new OutcomeAdvice(proposal);
-      times(outcomes.hasEvents);
-      process(outcomes.hasEvents);
-      proposal.choose(Meaning.KEY, proposal.free(Meaning.KEY).filter(this::couldBeKey), "key");
-      outcomes.chooseFields();
-      new ValueAdvice(proposal, outcomes).map();
-      outcomes.ignoreRedundant();
-      rename(outcomes.functions());
-    }
-    if (proposal.arguments.isEmpty() && proposal.questions.isEmpty()) {
-      return "";
-    }
-    List<String> preview = List.of();
-    try {
-      var rows = sample.rows.subList(0, sample.consecutive);
-      preview = reader.read(rows, sample.isLog, proposal.mapping, false).preview();
-    } catch (IllegalArgumentException open) {
-      proposal.questions.add(String.valueOf(open.getMessage()));
-      proposal.questions.remove(problem);
+  /** Returns the advice as further lines of an error, or an empty text. */
+  public String text() {
+    Predicate<Object> isFunction =
+        f ->
+            f instanceof String text && (signatures.of(text).isPresent() || Words.isFunction(text));
+    choose(
+        Meaning.F,
+        name -> 2 * count(name, isFunction) >= count(name, any -> true),
+        FUNCTION,
+        "method|fn|func|verb|kind|type|name");
+    choose(Meaning.F, name -> Words.has(name, FUNCTION + "|f|function") && !Words.has(name, ID));
+    if (!field(Meaning.F).isEmpty()) {
+      choose(Meaning.TYPE, this::hasInvocations, "event|ev|phase|type|kind|dir");
+      // A message such as "acquire begin" is both the function and the type.
+      set(
+          "type",
+          hasInvocations(field(Meaning.F))
+                  && count(field(Meaning.F), f -> !("" + f).contains(" ")) == 0
+              ? field(Meaning.F)
+              : "");
+      hasEvents = hasInvocations(field(Meaning.TYPE));
+      times();
+      choose(
+          Meaning.PROCESS,
+          name -> Words.has(name, PROCESS) && isSequential(name),
+          "client",
+          "thread");
+      choose(
+          Meaning.PROCESS,
+          name -> hasEvents && Words.has(name, ID + "|req|request") && isSequential(name));
+      choose(
+          Meaning.KEY,
+          name ->
+              Words.has(
+                      Words.last(name), 2 * values(rows, name).size() < rows.size() ? KEY : "key|k")
+                  && !Words.has(name, "idempotency|api|partition|routing"),
+          "key");
+
+      var pending = new HashMap<@Nullable Object, Object>();
+      for (var row : rows) {
+        // A response may leave the function to its request.
+        Object f =
+            pending.compute(
+                row.get(field(Meaning.PROCESS)),
+                (client, last) -> row.getOrDefault(field(Meaning.F), hasEvents ? last : null));
+        Optional.ofNullable(f)
+            .ifPresent(any -> calls.computeIfAbsent("" + f, none -> new ArrayList<>()).add(row));
+      }
+      outcomes();
+      data();
+      calls.forEach(this::askAbout);
     }
     return section(
             "The records support these options. Check that they match what the fields mean",
-            Stream.of(String.join(" ", proposal.arguments)))
+            Stream.of(options.toString()))
+        + section("The records do not decide", questions.stream().distinct().map(one -> "- " + one))
         + section(
-            "The records do not decide",
-            proposal.questions.stream().limit(MOST_QUESTIONS).map(one -> "- " + one))
-        + section("With these options, the first records become", preview.stream());
+            LEGEND,
+            open.entrySet().stream()
+                .map(one -> "- " + one.getKey() + FieldMapping.names(one.getValue().stream())));
   }
 
   private static String section(String title, Stream<String> lines) {
-    String text = lines.collect(Collectors.joining("\n  "));
+    String text = lines.limit(MOST_LINES).collect(Collectors.joining("\n  "));
     return text.isEmpty() ? "" : "\n" + title + ":\n  " + text;
   }
 
-  private void function() {
-    var texts = proposal.free(Meaning.F, Meaning.TYPE).filter(this::isText).toList();
-    var known = texts.stream().filter(this::hasKnownFunctions).toList();
-    proposal.choose(
-        Meaning.F,
-        known.isEmpty()
-            ? texts.stream().filter(name -> Words.has(name, FUNCTION + "|f|function"))
-            : known.stream(),
-        FUNCTION,
-        "method|fn|func|verb|kind|type|name");
+  private String field(Meaning meaning) {
+    return chosen.getOrDefault(meaning.word(), "");
   }
 
-  private boolean isText(String name) {
-    return proposal.rows.values(name).stream().allMatch(String.class::isInstance);
+  private long count(String field, Predicate<Object> test) {
+    return rows.stream().map(row -> row.get(field)).filter(Objects::nonNull).filter(test).count();
   }
 
-  private boolean hasKnownFunctions(String name) {
-    Rows having = proposal.rows.having(name);
-    var known = new HashSet<>(having.values(name));
-    known.removeIf(
-        f -> proposal.mapping.signatures().of("" + f).isEmpty() && !Words.isFunction("" + f));
-    return 2 * having.where(row -> known.contains(row.get(name))).size() >= having.size();
+  private static List<Object> values(List<Map<String, Object>> some, String field) {
+    return some.stream().flatMap(row -> Stream.ofNullable(row.get(field))).distinct().toList();
   }
 
-  private void rename(Set<String> functions) {
-    Signatures signatures = proposal.mapping.signatures();
-    for (String f : functions) {
-      var canonical = signatures.of(f);
-      if (canonical.isPresent() && canonical.get().isSynonym()) {
-        proposal.add("--rename", f + "=" + canonical.get().name());
-      } else if (canonical.isEmpty()
-          && functions.stream().anyMatch(one -> signatures.of(one).isPresent())) {
-        proposal.questions.add(
-            "--rename "
-                + FieldMapping.quoted(EdnPrinter.shown(f) + "=FUNCTION")
-                + ", or --ignore if it changes nothing");
+  /** Returns the first field that is the only one with some of these words, or an empty name. */
+  private static String only(List<String> fields, String... words) {
+    return Stream.of(words)
+        .map(some -> fields.stream().filter(name -> Words.has(name, some)).toList())
+        .filter(named -> named.size() == 1)
+        .map(named -> named.get(0))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Chooses the only supported field, or the one that its name prefers. Otherwise lists them. */
+  private void choose(Meaning meaning, Predicate<String> isSupported, String... words) {
+    List<String> all = free.stream().filter(isSupported).toList();
+    all.stream()
+        .filter(name -> Meaning.ofField(name) == meaning)
+        .forEach(name -> set(meaning.word(), name));
+    set(meaning.word(), all.size() == 1 ? all.get(0) : only(all, words));
+    if (!chosen.containsKey(meaning.word()) && !all.isEmpty()) {
+      questions.add(
+          all.stream()
+              .map(name -> FieldMapping.option(meaning, name))
+              .collect(Collectors.joining(" or ")));
+    }
+  }
+
+  /** Gives a meaning to some fields. That needs an option, unless a name alone implies it. */
+  private void set(String meaning, String name) {
+    Meaning implied = Meaning.ofField(name);
+    if (!name.isEmpty() && chosen.putIfAbsent(meaning, name) == null) {
+      free.remove(name);
+      if (implied == null
+          || !implied.word().equals(meaning)
+          || free.stream().anyMatch(one -> Meaning.ofField(one) == implied)) {
+        options.add("--field " + FieldMapping.quoted(meaning + "=" + name));
       }
     }
   }
 
-  private boolean isTime(String name) {
-    List<Object> values = proposal.rows.values(name);
-    return !Words.has(name, ID + "|code|status|value|key|timeout|" + Words.DURATION)
-        && values.stream().allMatch(value -> Timestamps.of(value) != null)
-        && (values.stream().allMatch(value -> value.toString().contains(":"))
-            || Words.has(Words.last(name), TIME + "|" + START + "|" + END));
+  private static boolean isInvocation(@Nullable Object word) {
+    return Outcome.of(word) == Outcome.INVOCATION;
   }
 
-  private void times(boolean hasEvents) {
+  private boolean hasInvocations(String name) {
+    long invocations = count(name, Advice::isInvocation);
+    return 3 * invocations >= count(field(Meaning.F), any -> true)
+        && invocations < count(name, any -> true);
+  }
+
+  private static double time(Map<String, Object> row, String field) {
+    Number time = Timestamps.of(row.get(field));
+    return time == null ? Double.NaN : time.doubleValue();
+  }
+
+  private void times() {
     var times =
-        proposal.free(Meaning.TIME, Meaning.START, Meaning.END).filter(this::isTime).toList();
-    String start =
-        proposal.isDeclared(Meaning.START)
-            ? proposal.field(Meaning.START)
-            : Proposal.only(times, START);
-    var later = times.stream().filter(end -> follows(start, end)).toList();
+        free.stream()
+            .filter(
+                name -> !Words.has(name, ID + "|code|status|value|key|timeout|" + Words.DURATION))
+            .filter(name -> count(name, value -> Timestamps.of(value) == null) == 0)
+            .filter(
+                name ->
+                    count(name, value -> ("" + value).contains(":")) > 0
+                        || Words.has(Words.last(name), TIME + "|" + START + "|" + END))
+            .toList();
+    String start = chosen.getOrDefault("start", only(times, START));
     String end =
-        proposal.isDeclared(Meaning.END) ? proposal.field(Meaning.END) : Proposal.only(later, END);
-    var plain = times.stream().filter(name -> !Words.has(name, START + "|" + END)).toList();
-    boolean hasBoth = !start.isEmpty() && !end.isEmpty();
-    if (hasEvents && !(plain.isEmpty() && hasBoth)) {
-      proposal.choose(Meaning.TIME, plain.stream());
-      return;
-    }
-    String other = plain.size() == 1 ? plain.get(0) : "";
-    String first = start.isEmpty() ? other : start;
-    String last = end.isEmpty() ? other : end;
-    boolean isPair = !first.isEmpty() && !last.isEmpty() && !first.equals(last);
-    String duration = Proposal.only(proposal.free().toList(), Words.DURATION, "duration|elapsed");
-    boolean hasUnit = Durations.hasUnit(duration, proposal.rows.values(duration));
-    if (hasBoth || duration.isEmpty() || (isPair && !hasUnit)) {
-      if (isPair && follows(first, last)) {
-        proposal.set(Meaning.START, first);
-        proposal.set(Meaning.END, last);
-      } else if (times.size() > 1) {
-        proposal.questions.add(
-            "which of " + FieldMapping.names(times.stream()) + " are the start and the end");
+        chosen.getOrDefault(
+            "end", only(times.stream().filter(one -> follows(start, one)).toList(), END));
+    String plain =
+        only(times.stream().filter(name -> !Words.has(name, START + "|" + END)).toList(), ".+");
+    String first = start.isEmpty() ? plain : start;
+    String last = end.isEmpty() ? plain : end;
+    String duration =
+        chosen.getOrDefault("duration", only(free, Words.DURATION, "duration|elapsed"));
+    if (hasEvents && !plain.isEmpty()) {
+      set("time", plain);
+    } else if (!first.isEmpty() && !last.isEmpty() && !first.equals(last) && follows(first, last)) {
+      set("start", first);
+      set("end", last);
+    } else if (!duration.isEmpty() && !hasEvents) {
+      set(start.isEmpty() ? "end" : "start", start.isEmpty() ? end : start);
+      if (Durations.hasUnit(duration, values(rows, duration))) {
+        set("duration", duration);
+      } else {
+        questions.add(
+            FieldMapping.option(Meaning.DURATION, duration + ":UNIT") + ", with ns, us, ms or s");
       }
-    } else if (!start.isEmpty()) {
-      duration(duration, hasUnit, start, List.of(Meaning.START));
-    } else {
-      // Without any field for it, the time of a log's line is the end.
-      boolean isEnd = !end.isEmpty() || other.isEmpty();
-      duration(
-          duration,
-          hasUnit,
-          last,
-          isEnd ? List.of(Meaning.END) : List.of(Meaning.START, Meaning.END));
+      if (!plain.isEmpty() && first.equals(last)) {
+        questions.add(
+            "%s if %s is when an operation began, or else %s"
+                .formatted(
+                    FieldMapping.option(Meaning.START, plain),
+                    plain,
+                    FieldMapping.option(Meaning.END, plain)));
+      }
+    } else if (times.size() > 1) {
+      questions.add(
+          "which of " + FieldMapping.names(times.stream()) + " are the start and the end");
     }
   }
 
+  /** An operation that never ended may have the end 0 or -1. */
   private boolean follows(String start, String end) {
-    for (var row : proposal.rows.all()) {
-      Number from = Timestamps.of(row.get(start));
-      Number to = Timestamps.of(row.get(end));
-      if (from != null
-          && to != null
-          && 0 < to.doubleValue()
-          && to.doubleValue() < from.doubleValue()) {
+    return rows.stream().noneMatch(row -> 0 < time(row, end) && time(row, end) < time(row, start));
+  }
+
+  /** Returns whether the operations that have equal values in a field do not overlap. */
+  private boolean isSequential(String client) {
+    var previous = new HashMap<@Nullable Object, Map<String, Object>>();
+    BiPredicate<Map<String, Object>, Map<String, Object>> beginsEarly =
+        (one, other) ->
+            hasEvents
+                ? isInvocation(one.get(field(Meaning.TYPE)))
+                : time(one, field(Meaning.START)) < time(other, field(Meaning.END));
+    for (var row : rows.subList(0, Math.min(rows.size(), Sample.CONSECUTIVE))) {
+      var last = previous.put(row.get(client), row);
+      if (last != null && beginsEarly.test(row, last) && beginsEarly.test(last, row)) {
+        questions.add(
+            client
+                + " is no process, as its operations overlap: use other fields, or --field process="
+                + " for none");
         return false;
       }
     }
     return true;
   }
 
-  /**
-   * Chooses the unit of a duration, and whether the time beside it is the start or the end. With
-   * too large a unit or the wrong end, the operations of a busy client overlap.
-   */
-  private void duration(String field, boolean hasUnit, String time, List<Meaning> readings) {
-    List<Meaning> fitting = readings;
-    for (String unit : hasUnit ? List.of("") : List.of(":s", ":ms", ":us", ":ns")) {
-      ImportOptions timed =
-          proposal.mapping.options().withField(Meaning.DURATION.word(), field + unit);
-      if (!hasUnit || readings.size() > 1) {
-        fitting =
-            readings.stream()
-                .filter(
-                    one ->
-                        clients(PROCESS)
-                            .anyMatch(
-                                client -> fits(client, timed.withField(one.word(), time), false)))
-                .toList();
+  /** Returns the requests or the responses among some records. A whole operation is both. */
+  private List<Map<String, Object>> side(List<Map<String, Object>> some, boolean areRequests) {
+    return some.stream()
+        .filter(row -> !hasEvents || isInvocation(row.get(field(Meaning.TYPE))) == areRequests)
+        .toList();
+  }
+
+  private List<Map<String, Object>> responses(Predicate<Role> role) {
+    return calls.entrySet().stream()
+        .filter(one -> role.test(signatures.role(one.getKey())))
+        .flatMap(one -> side(one.getValue(), false).stream())
+        .toList();
+  }
+
+  /** A field in which the reads have their data is no status, whatever the writes have there. */
+  private void outcomes() {
+    var all = responses(any -> true);
+    var reads = responses(Role.READ::equals);
+    Predicate<String> hasWords =
+        name ->
+            count(name, word -> word instanceof String && Outcome.of(word) == Outcome.SUCCESS) > 0
+                && values(reads, name).stream().allMatch(word -> Outcome.of(word) != null);
+    choose(
+        hasEvents ? Meaning.ERROR : Meaning.TYPE,
+        name ->
+            !Words.isDescriptive(name)
+                && !Words.has(name, Words.ERROR)
+                && count(name, any -> true) >= 0.9 * all.size()
+                && (Words.has(name, "status|outcome|sqlstate|code|rc|ok|success")
+                    || hasWords.test(name)),
+        "status|outcome",
+        "result|code|rc|state",
+        "ok|success");
+    choose(Meaning.ERROR, name -> Words.has(name, Words.ERROR));
+  }
+
+  /** Returns the fields that could hold data, and that have more than the zero of a struct. */
+  private List<String> filled(List<Map<String, Object>> some) {
+    return free.stream()
+        .filter(
+            name ->
+                !Words.isDescriptive(name)
+                    && !Words.has(name, "id|bytes|size|len|time|version|rev"))
+        .filter(name -> !List.of("", 0L, false).containsAll(values(some, name)))
+        .toList();
+  }
+
+  private void data() {
+    var inputs = new LinkedHashMap<String, String>();
+    calls.forEach(
+        (f, some) -> {
+          Role role = signatures.role(f);
+          var fields = new ArrayList<>(filled(role == Role.READ ? List.of() : side(some, true)));
+          fields.removeIf(name -> Words.has(name, OUTPUT) && !Words.has(name, INPUT));
+          String from = only(fields, "from|old|expected|expect|exp|prev|compare|cmp");
+          fields.remove(from);
+          String to = only(fields, "new|to", VALUE, INPUT + "|" + VALUE);
+          inputs.put(
+              f, role == Role.WRITE || from.isEmpty() || to.isEmpty() ? to : from + "," + to);
+          String flag =
+              only(
+                  free.stream().filter(name -> !values(some, name).isEmpty()).toList(),
+                  "ok|success|succeeded|swapped|applied|affected|acquired|granted|released");
+          set(f + ".output", role.isConditional() ? flag : "");
+        });
+    String output = only(filled(responses(Role.READ::equals)), OUTPUT + "|" + VALUE, VALUE);
+    String input = inputs.values().stream().filter(free::contains).findFirst().orElse("");
+    set(input.equals(output) || Meaning.ofField(input) == Meaning.VALUE ? "value" : "input", input);
+    set(
+        input.equals(output) || Meaning.ofField(output) == Meaning.VALUE ? "value" : "output",
+        output);
+    inputs.forEach((f, own) -> set(f + ".input", own.equals(input) ? "" : own));
+  }
+
+  /** Lists the types and errors of a function, and those of its results that may be no data. */
+  private void askAbout(String f, List<Map<String, Object>> some) {
+    signatures
+        .of(f)
+        .filter(Signatures.Signature::isSynonym)
+        .ifPresent(one -> options.add("--rename " + FieldMapping.quoted(f + "=" + one.name())));
+    if (signatures.of(f).isEmpty()
+        && calls.keySet().stream().anyMatch(one -> signatures.of(one).isPresent())) {
+      questions.add(
+          "--rename " + FieldMapping.quoted(EdnPrinter.shown(f) + "=FUNCTION") + ", or --ignore");
+    }
+    String error = field(Meaning.ERROR);
+    ask(f, some, field(Meaning.TYPE), "", word -> Outcomes.standard("" + word) == null);
+    ask(f, some, error, "", word -> Outcomes.isError(word) || !Words.has(error, Words.ERROR));
+    ask(
+        f,
+        some,
+        chosen.getOrDefault(f + ".output", chosen.getOrDefault("output", field(Meaning.VALUE))),
+        f + ".",
+        word ->
+            word instanceof String text
+                ? Outcome.isNegative(text)
+                    || (text.matches("-?") && signatures.role(f) == Role.READ)
+                : word instanceof Long && chosen.containsKey(f + ".output"));
+  }
+
+  private void ask(
+      String f,
+      List<Map<String, Object>> some,
+      String field,
+      String prefix,
+      Predicate<Object> isUnclear) {
+    for (Object value : values(some, field)) {
+      if (isUnclear.test(value) && translations.word(value, f, true) == null) {
+        String line = Translations.option(prefix, value, "TYPE") + ", the " + field + " of ";
+        open.computeIfAbsent(line, any -> new LinkedHashSet<>()).add(f);
       }
-      if (hasUnit || !fitting.isEmpty()) {
-        proposal.set(Meaning.DURATION, field + unit);
-        break;
-      }
     }
-    if (!proposal.has(Meaning.DURATION)) {
-      proposal.questions.add(FieldMapping.option(Meaning.DURATION, field + ":UNIT"));
-    }
-    if (fitting.size() == 1 || readings.size() == 1) {
-      proposal.set((fitting.isEmpty() ? readings : fitting).get(0), time);
-    } else {
-      proposal.questions.add(
-          "%s if %s is when an operation began, or else %s"
-              .formatted(
-                  FieldMapping.option(Meaning.START, time),
-                  time,
-                  FieldMapping.option(Meaning.END, time)));
-    }
-  }
-
-  private Stream<String> clients(String words) {
-    return proposal.isDeclared(Meaning.PROCESS)
-        ? Stream.of(proposal.field(Meaning.PROCESS))
-        : proposal.free(Meaning.PROCESS).filter(name -> Words.has(name, words));
-  }
-
-  /** A request id pairs events too. Whole operations need no process, if their times are known. */
-  private void process(boolean hasEvents) {
-    Predicate<String> fits = name -> fits(name, proposal.mapping.options(), hasEvents);
-    var fitting = clients(PROCESS).filter(fits).toList();
-    if (!fitting.isEmpty()) {
-
-      var plain = fitting.stream().filter(name -> !Words.isDescriptive(name)).toList();
-      proposal.choose(Meaning.PROCESS, (plain.isEmpty() ? fitting : plain).stream(), "client");
-    } else if (hasEvents) {
-      var ids = clients(ID + "|req|request").toList();
-      var pairs = clients(PROCESS).flatMap(client -> ids.stream().map(id -> client + "," + id));
-      proposal.choose(Meaning.PROCESS, Stream.concat(ids.stream(), pairs).filter(fits).limit(1));
-    } else if (proposal.mapping.traits().contains(Mapping.Trait.PROCESSES)) {
-      proposal.choose(Meaning.PROCESS, clients(Words.PLACE).filter(fits));
-    } else if ((proposal.has(Meaning.START) || proposal.has(Meaning.DURATION))
-        && clients(PROCESS).noneMatch(name -> proposal.isImplied(name, Meaning.PROCESS))) {
-      proposal.declare(Meaning.PROCESS.word(), "");
-    }
-  }
-
-  /** Returns whether the operations that have equal values in a field do not overlap. */
-  private boolean fits(String client, ImportOptions options, boolean hasEvents) {
-    ImportOptions tried =
-        options.withField("process", client).withField("error", "").withType("*", Type.OK);
-    var kept = new HashSet<String>();
-    tried.fields().values().forEach(names -> kept.addAll(Composite.of(names).names()));
-    Stream.of(Meaning.F, Meaning.TYPE, Meaning.TIME, Meaning.START, Meaning.END)
-        .map(proposal::field)
-        .forEach(kept::add);
-    var rows = new ArrayList<Sample.Row>();
-    for (int i = 0; i < sample.consecutive; i++) {
-      var fields = new LinkedHashMap<>(proposal.rows.all().get(i));
-      fields.keySet().retainAll(kept);
-      boolean hasClient = fields.keySet().containsAll(Composite.of(client).names());
-      boolean hasFunction = fields.containsKey(proposal.field(Meaning.F));
-      if (hasFunction && !hasClient) {
-        return false;
-      } else if (hasFunction || (hasClient && OutcomeAdvice.isEvent(proposal, fields))) {
-        rows.add(new Sample.Row(sample.rows.get(i).line(), fields, sample.rows.get(i).logged()));
-      }
-    }
-    try {
-      reader.read(
-          rows,
-          false,
-          proposal.mapping.with(hasEvents ? tried : tried.withField("type", "")),
-          true);
-      return true;
-    } catch (IllegalArgumentException overlap) {
-      return false;
-    }
-  }
-
-  private boolean couldBeKey(String name) {
-    String last = Words.last(name);
-    return !Words.has(last, "idempotency|api|partition|routing")
-        && (Words.has(last, "key|k|pk|register|reg")
-            || (Words.has(last, "object|obj|account|row|doc|resource|path|url|lock|queue|counter")
-                && proposal.rows.values(name).size() < proposal.rows.size() / 2));
   }
 }

@@ -1,70 +1,78 @@
 package dev.ordeal.history.formats.internal.advice;
 
+import dev.ordeal.history.formats.internal.mapping.FieldVisitor;
+import dev.ordeal.history.formats.internal.mapping.Meaning;
+import dev.ordeal.history.formats.internal.mapping.Words;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Records of a file for {@link Advice}: the first ones, and later ones that show something new.
+ * Flat records of a file for {@link Advice}: the first ones, and later ones that show a new value.
  * This class is mutable.
  */
 public final class Sample {
-  private static final int FEW_RECORDS = 200;
-  private static final int MOST_RECORDS = 2_000;
+  /** This many leading rows are consecutive in the file. */
+  static final int CONSECUTIVE = 100;
+
+  private static final int MOST_ROWS = 2_000;
   private static final int MOST_TOKENS = 200_000;
   private static final int MOST_VALUES = 32;
 
-  /** A record, with the time of its line in a log. */
-  public record Row(int line, Map<?, ?> fields, @Nullable Number logged) {}
+  /** A nested map with such a field holds parts of an operation, and is no value. */
+  private static final String PARTS =
+      "key|k|value|val|v|op|operation|old|new|expected|err|status|code|message"
+          + "|ok|found|client|thread|ms|ns|date";
 
-  public final List<Row> rows = new ArrayList<>();
-
-  /** The number of leading rows that are consecutive in the file. */
-  int consecutive;
-
-  /** Whether the records come from a log, in which not every map is an op. */
-  public boolean isLog;
-
-  private final Map<String, Set<Object>> seen = new HashMap<>();
-  private long offered;
+  final List<Map<String, Object>> rows = new ArrayList<>();
+  private final Map<String, Set<Object>> seen = new LinkedHashMap<>();
   private long tokens;
 
-  /** Considers a record. Once advice is needed, all its values are looked at. */
-  public void offer(Tape tape, int map, int line, @Nullable Number logged, boolean isNeeded) {
-    boolean isNext =
-        consecutive == offered++
-            && consecutive < (isNeeded ? MOST_RECORDS : FEW_RECORDS)
-            && tokens < MOST_TOKENS;
-    if ((isNeeded && rows.size() < 2 * MOST_RECORDS && isNew(tape, map, "")) || isNext) {
-      rows.add(new Row(line, (Map<?, ?>) Objects.requireNonNull(tape.object(map)), logged));
-      consecutive += isNext ? 1 : 0;
+  /** Considers a record. After the first ones, that is only done if advice may be needed. */
+  public void offer(Tape tape, int map, boolean isNeeded) {
+    if (rows.size() >= (isNeeded ? MOST_ROWS : CONSECUTIVE) || tokens >= MOST_TOKENS) {
+      return;
+    }
+    var row = new LinkedHashMap<String, Object>();
+    FieldVisitor.walk(
+        tape,
+        map,
+        "",
+        (path, at) -> row.computeIfAbsent(path, any -> tape.object(at)) instanceof Map);
+    boolean isNew = rows.size() < CONSECUTIVE;
+    for (var field : row.entrySet()) {
+      // A field of many values may still have a rare status word, which has no digits.
+      boolean isWord =
+          field.getValue() instanceof String text && text.chars().noneMatch(Character::isDigit);
+      Set<Object> values = seen.computeIfAbsent(field.getKey(), any -> new HashSet<>());
+      isNew |= values.size() < (isWord ? 2 : 1) * MOST_VALUES && values.add(field.getValue());
+    }
+    if (isNew) {
+      rows.add(row);
       tokens += tape.next(map) - map;
     }
   }
 
-  /** A field of many values may still have a rare status word, which has no digits. */
-  private boolean isNew(Tape tape, int map, String prefix) {
-    boolean isNew = false;
-    for (int key = map + 1;
-        key < tape.next(map) && seen.size() < MOST_RECORDS;
-        key = tape.next(key + 1)) {
-      String name = prefix + tape.text(key);
-      if (tape.kind(key + 1) == Tape.MAP) {
-        isNew |= isNew(tape, key + 1, name + ".");
-      } else {
-        Set<Object> values = seen.computeIfAbsent(name, any -> new HashSet<>());
-        boolean isWord =
-            tape.kind(key + 1) == Tape.STRING
-                && tape.text(key + 1).chars().noneMatch(Character::isDigit);
-        isNew |= values.size() < (isWord ? 2 : 1) * MOST_VALUES && values.add(tape.hash(key + 1));
+  /** Returns the fields. A nested map is one field, unless it holds parts of an operation. */
+  public List<String> names() {
+    var envelopes = new HashSet<String>();
+    for (String name : seen.keySet()) {
+      if (!Words.has(Words.outer(name), "value|val|" + Words.ERROR)
+          && (Meaning.ofField(Words.last(name)) != null || Words.has(Words.last(name), PARTS))) {
+        Stream.iterate(Words.outer(name), path -> !path.isEmpty(), Words::outer)
+            .forEach(envelopes::add);
       }
     }
-    return isNew;
+    return seen.keySet().stream()
+        .filter(name -> !envelopes.contains(name))
+        .filter(
+            name -> envelopes.contains(Words.outer(name)) || !seen.containsKey(Words.outer(name)))
+        .limit(MOST_ROWS)
+        .toList();
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,22 +29,10 @@ public final class Clients {
   private static final int FIRST_NAME = NO_CLIENT - 1;
 
   /** The names that other tools give to the nemesis, reduced to lower-case letters. */
-  private static final Set<String> NEMESES =
-      Set.of(
-          "chaos",
-          "chaosmonkey",
-          "chaosmesh",
-          "monkey",
-          "gremlin",
-          "fault",
-          "faults",
-          "faultinjector",
-          "faultinjection",
-          "injector",
-          "disruptor",
-          "adversary",
-          "toxiproxy",
-          "pumba");
+  private static final Pattern NEMESES =
+      Pattern.compile(
+          "nemesis.*|chaos(monkey|mesh)?|monkey|gremlin|fault(s|injector|injection)?|injector"
+              + "|disruptor|adversary|toxiproxy|pumba");
 
   private static final int NAMES_SHOWN = 5;
   private static final Pattern NUMBER = Pattern.compile("[pP]([0-9]{1,9})");
@@ -65,9 +52,7 @@ public final class Clients {
     String name = form instanceof String text ? text.strip() : "";
     if (name.isEmpty()) {
       throw new MalformedHistoryException(
-          "process "
-              + EdnPrinter.shown(form)
-              + " must be a non-negative number, a name or nemesis");
+          "process " + EdnPrinter.shown(form) + " must be a whole number, a name or nemesis");
     }
     Integer known = names.get(name);
     if (known != null) {
@@ -88,17 +73,16 @@ public final class Clients {
 
   private static boolean isNemesis(String name) {
     String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
-    return letters.startsWith("nemesis") || NEMESES.contains(letters);
+    return NEMESES.matcher(letters).matches();
   }
 
-  /** Returns the provisional process number for a number in the file. */
+  /** Returns the provisional process number for a number, which is a name if it is out of range. */
   public int numbered(long number) {
     if (number == Op.NEMESIS) {
       return Op.NEMESIS;
     }
     if (number < 0 || number > Integer.MAX_VALUE) {
-      throw new MalformedHistoryException(
-          "process " + number + " is out of range: a process number must be from 0 to 2147483647");
+      return names.computeIfAbsent(Long.toString(number), next -> FIRST_NAME - names.size());
     }
     highest = Math.max(highest, (int) number);
     return (int) number;

@@ -62,20 +62,17 @@ public final class CurrentRecord {
     if (tape.kind(value) != Tape.MAP) {
       return false;
     }
-    int size = tape.size();
-    boolean isOp = hasEssentialFields(fields.flattened(value));
-    tape.truncate(size);
-    return isOp;
-  }
-
-  private boolean hasEssentialFields(int at) {
+    var flat = new HashMap<String, Integer>();
+    FieldVisitor.walk(
+        tape, value, "", (path, at) -> flat.put(path, at) == null && fields.hasNamedItem(path));
     int essential = 0;
-    for (int key = at + 1; key < tape.next(at); key = tape.next(key + 1)) {
-      List<Meaning> meanings = fields.meaningsOf(tape.text(key));
+    for (var field : flat.entrySet()) {
+      List<Meaning> meanings = fields.meaningsOf(field.getKey());
       boolean isType = meanings.contains(Meaning.TYPE);
-      Type type = isType ? outcomes.find(key + 1, "") : Outcomes.standard(tape, key + 1);
+      Type type =
+          isType ? outcomes.find(field.getValue(), "") : Outcomes.standard(tape, field.getValue());
       // Loggers have the level info.
-      if (type != null && (isType || (type != Type.INFO && tape.count(at) > 3))) {
+      if (type != null && (isType || (type != Type.INFO && flat.size() > 3))) {
         return true;
       }
       essential += Collections.disjoint(meanings, ESSENTIAL) ? 0 : 1;
@@ -256,6 +253,7 @@ public final class CurrentRecord {
   public int input(RecordedOp op, Role role, boolean isAlone) {
     int input = input(isAlone);
     if (role == Role.WRITE
+        && Clients.isClient(op.process)
         && !tape.isNil(input)
         && tape.kind(input) < Tape.LIST
         && !fields.isComposed(Meaning.INPUT)

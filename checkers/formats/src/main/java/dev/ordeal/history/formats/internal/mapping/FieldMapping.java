@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +28,17 @@ public final class FieldMapping {
   private static final int MOST_FIELDS = 1_000;
   private static final int SHOWN_FIELDS = 12;
 
-  /** A name that occurs in the records. */
-  static final class Field {
+  /** A longer list is a collection, and no tuple of fields. */
+  private static final int MOST_ITEMS = 5;
+
+  /** In {@code --field process}, this stands for the name of a record's file. */
+  public static final String FILE = "FILE";
+
+  /** A run may have no record with one of these. */
+  private static final Set<String> OPTIONAL = Set.of("type", "error", "value", "input", "output");
+
+  /** A name or a path that occurs in the records. */
+  final class Field {
     final String name;
     final Meaning[] meanings;
 
@@ -41,16 +48,31 @@ public final class FieldMapping {
     /** Whether the options leave no doubt that it has no meaning. */
     final boolean isDismissed;
 
+    /** Whether options name its items, and not the whole. */
+    final boolean isEnvelope;
+
+    final boolean isOpened;
     boolean isUsed;
 
     /** The position of its value in the last record that had it. */
     int at;
 
-    Field(String name, List<Meaning> meanings, boolean isPreferred, boolean isDismissed) {
+    Field(String name) {
+      Meaning implied = Meaning.ofField(name);
       this.name = name;
-      this.meanings = meanings.toArray(new Meaning[0]);
-      this.isPreferred = isPreferred;
-      this.isDismissed = isDismissed;
+      meanings = meaningsOf(name).toArray(new Meaning[0]);
+      isPreferred =
+          options.fields().containsValue(name)
+              || (implied != null && implied.word().equals(Meaning.letters(name)));
+      isDismissed = implied != null || isNamed(name);
+      isEnvelope = hasNamedItem(name) && !isNamed(name);
+      isOpened = hasNamedItem(name) || (meanings.length == 0 && !isNamed(name));
+    }
+
+    /** Takes its value in the current record, so that nothing is asked about that. */
+    void use() {
+      isUsed = true;
+      at = Tape.ABSENT;
     }
   }
 
@@ -60,14 +82,15 @@ public final class FieldMapping {
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
   /** The fields of the previous record, which the next one usually has in the same order. */
-  private Field[] previous = {};
+  private final List<Field> previous = new ArrayList<>();
 
-  /** Whether no two of them had the same meaning. */
+  /** Whether none of them was nested, and no two had the same meaning. */
   private boolean isUnambiguous;
 
-  /** The declared names that may lead into nested maps, such as {@code request.key}. */
-  private final List<String> paths = new ArrayList<>();
+  /** The fields that options name, and that the file must have. */
+  private final Set<String> required = new LinkedHashSet<>();
 
+  private String file = "";
   private final Set<String> named = new LinkedHashSet<>();
 
   /** The options that apply to one function, or that name several fields or a unit. */
@@ -91,18 +114,37 @@ public final class FieldMapping {
             (meaning, text) -> {
               var composite = Composite.of(text);
               named.addAll(composite.names());
+              if (!meaning.contains(".") && (!OPTIONAL.contains(meaning) || text.contains(","))) {
+                required.addAll(composite.names());
+              }
               if (meaning.contains(".")
+                  || text.equals(FILE)
                   || (!text.isEmpty() && !composite.names().equals(List.of(text)))) {
                 composites.put(meaning, composite);
               }
             });
     named.addAll(options.ignoredFields());
-    named.stream().filter(name -> name.indexOf('.') > 0).forEach(paths::add);
   }
 
-  /** Returns whether an option names a field. */
-  public boolean isNamed(String name) {
-    return named.contains(name);
+  /** Sets the name of the file that has the next records. */
+  public void beginFile(String name) {
+    file = name;
+  }
+
+  /** Returns whether an option names a field, or one that contains it. */
+  public boolean isNamed(String path) {
+    return named.stream().anyMatch(one -> path.equals(one) || path.startsWith(one + "."));
+  }
+
+  /** Returns whether an option names a field inside this one. */
+  public boolean hasNamedItem(String path) {
+    return named.stream().anyMatch(one -> one.startsWith(path + "."));
+  }
+
+  /** Like {@link #isDeclared}, unless the field has not occurred, and so may be misspelled. */
+  boolean isSettled(Meaning meaning) {
+    String name = options.fields().get(meaning.word());
+    return name != null && (name.isEmpty() || has(meaning));
   }
 
   /** Returns whether an option says which field has this meaning, or that none has. */
@@ -139,59 +181,9 @@ public final class FieldMapping {
     return meanings;
   }
 
-  private Field field(String name) {
-    Field known = fields.get(name);
-    if (known != null) {
-      return known;
-    } else if (fields.size() == MOST_FIELDS) {
-      throw new MalformedHistoryException(
-          "the ops exceed the limit of " + MOST_FIELDS + " different fields");
-    }
-    Meaning implied = Meaning.ofField(name);
-    boolean isPreferred =
-        options.fields().containsValue(name)
-            || (implied != null && implied.word().equals(Meaning.letters(name)));
-    boolean isDismissed = implied != null || named.contains(name);
-    var field = new Field(name, meaningsOf(name), isPreferred, isDismissed);
-    fields.put(name, field);
-    return field;
-  }
-
-  /** Returns the position of a map in which the nested fields that options name are fields too. */
-  public int flattened(int map) {
-    if (paths.isEmpty()) {
-      return map;
-    }
-    var flat = new LinkedHashMap<String, @Nullable Object>();
-    flatten(
-        "",
-        tape.object(map),
-        path -> paths.stream().anyMatch(one -> one.startsWith(path + ".")),
-        flat);
-    int at = tape.size();
-    tape.add(flat);
-    return at;
-  }
-
-  /** Adds a value under its path, or else its items under theirs if that path is to be opened. */
-  public static void flatten(
-      String path,
-      @Nullable Object value,
-      Predicate<String> opens,
-      Map<String, @Nullable Object> flat) {
-    String prefix = path.isEmpty() ? "" : path + ".";
-    if (value instanceof Map<?, ?> map && (path.isEmpty() || opens.test(path))) {
-      map.forEach((name, item) -> flatten(prefix + name, item, opens, flat));
-    } else if (value instanceof List<?> items && opens.test(path)) {
-      IntStream.range(0, items.size()).forEach(i -> flatten(prefix + i, items.get(i), opens, flat));
-    } else {
-      flat.put(path, value);
-    }
-  }
-
   /** Makes the map at a position of the tape the current record. */
   public void read(int map) {
-    if (!isUnambiguous || tape.count(map) != previous.length || !readAsPrevious(map)) {
+    if (!isUnambiguous || tape.count(map) != previous.size() || !readAsPrevious(map)) {
       reread(map);
     }
     composed.clear();
@@ -206,11 +198,11 @@ public final class FieldMapping {
       if (composite == null || (f.isEmpty() && tape.find(map, composite.text()) != Tape.ABSENT)) {
         continue;
       }
-      Object value = composite.value(take(map, composite.names()));
+      Object value = composite.value(take(composite.names()));
       positions[i] = value == null ? Tape.ABSENT : tape.size();
       tape.add(value != null && MEANINGS[i] == Meaning.PROCESS ? value.toString() : value);
       if (sources[i] == null && f.isEmpty()) {
-        sources[i] = new Field(composite.text(), List.of(), true, true);
+        sources[i] = new Field(composite.text());
       }
       composed.add(MEANINGS[i]);
       isUnambiguous = false;
@@ -218,13 +210,15 @@ public final class FieldMapping {
   }
 
   /** Returns the values of some fields, none of which is the record's {@code value} any longer. */
-  private List<@Nullable Object> take(int map, List<String> names) {
+  private List<@Nullable Object> take(List<String> names) {
     var items = new ArrayList<@Nullable Object>();
+    required.addAll(names);
     for (String name : names) {
-      int at = tape.find(map, name);
-      items.add(tape.object(at));
-      if (at != Tape.ABSENT) {
-        field(name).isUsed = true;
+      Field field = fields.get(name);
+      int at = field != null && previous.contains(field) ? field.at : Tape.ABSENT;
+      items.add(field == null && name.equals(FILE) ? file : tape.object(at));
+      if (field != null) {
+        field.isUsed = true;
       }
       if (at == at(Meaning.VALUE)) {
         positions[Meaning.VALUE.ordinal()] = Tape.ABSENT;
@@ -240,8 +234,10 @@ public final class FieldMapping {
 
   private boolean readAsPrevious(int map) {
     int key = map + 1;
-    for (Field field : previous) {
-      if (!field.name.equals(tape.text(key))) {
+    for (int i = 0; i < previous.size(); i++) {
+      Field field = previous.get(i);
+      if (!field.name.equals(tape.text(key))
+          || (field.isOpened && tape.kind(key + 1) >= Tape.LIST)) {
         return false;
       }
       field.at = key + 1;
@@ -256,25 +252,49 @@ public final class FieldMapping {
   private void reread(int map) {
     Arrays.fill(positions, Tape.ABSENT);
     unused.clear();
-    previous = new Field[tape.count(map)];
+    previous.clear();
     isUnambiguous = true;
-    for (int key = map + 1, i = 0; i < previous.length; key = tape.next(key + 1), i++) {
-      Field field = field(tape.text(key));
-      previous[i] = field;
-      field.at = key + 1;
-      for (Meaning meaning : field.meanings) {
-        assign(field, meaning);
-      }
-      if (field.meanings.length == 0 && !field.isDismissed) {
-        unused.add(field);
-      }
-    }
+    FieldVisitor.walk(tape, map, "", this::add);
     for (int i = 0; i < positions.length; i++) {
       Field source = sources[i];
       if (positions[i] != Tape.ABSENT && source != null) {
         source.isUsed = true;
       }
     }
+  }
+
+  /** Adds a field to the current record, and returns whether its items are fields too. */
+  private boolean add(String path, int at) {
+    if (fields.size() >= MOST_FIELDS / 2 && !fields.containsKey(path)) {
+      if (isInsideUnused(path)) {
+        // The keys of this map are data. It still counts as one unused field.
+        return false;
+      } else if (fields.size() == MOST_FIELDS) {
+        throw new MalformedHistoryException(
+            "the ops exceed the limit of " + MOST_FIELDS + " different fields");
+      }
+    }
+    Field field = fields.computeIfAbsent(path, Field::new);
+    boolean isOpened = field.isOpened && tape.kind(at) >= Tape.LIST;
+    previous.add(field);
+    field.at = at;
+    isUnambiguous &= !isOpened;
+    if (isOpened && field.isEnvelope) {
+      field.isUsed = true;
+      return true;
+    }
+    for (Meaning meaning : field.meanings) {
+      assign(field, meaning);
+    }
+    if (field.meanings.length == 0 && !field.isDismissed) {
+      unused.add(field);
+    }
+    return isOpened && (tape.kind(at) == Tape.MAP || tape.count(at) <= MOST_ITEMS);
+  }
+
+  private boolean isInsideUnused(String path) {
+    Field outer = fields.get(Words.outer(path));
+    return outer != null && !outer.isEnvelope && !named.contains(path);
   }
 
   private void assign(Field field, Meaning meaning) {
@@ -313,7 +333,7 @@ public final class FieldMapping {
   Unmapped missing(String what, String fix) {
     return new Unmapped(
         "an op has %s; its fields are %s. Use %s"
-            .formatted(what, names(Stream.of(previous).map(field -> field.name)), fix));
+            .formatted(what, names(previous.stream().map(field -> field.name)), fix));
   }
 
   /** Returns the option that gives a field a meaning. */
@@ -349,9 +369,16 @@ public final class FieldMapping {
     return unused;
   }
 
-  /** Rejects an option that names a field which the file does not have. */
+  /** Rejects an option that names a field which the file should have, but does not. */
   public void requireNamedFields() {
-    for (String name : named) {
+    for (String name : fields.keySet()) {
+      Meaning implied = isNamed(name) ? null : Meaning.ofField(name);
+      if (implied != null) {
+        required.addAll(Composite.of(options.fields().getOrDefault(implied.word(), "")).names());
+      }
+    }
+    required.remove(FILE);
+    for (String name : fields.isEmpty() ? named : required) {
       boolean isPart =
           composites.values().stream()
               .anyMatch(one -> one.names().contains(name) && fields.containsKey(one.text()));
@@ -372,20 +399,29 @@ public final class FieldMapping {
     var used = new ArrayList<String>();
     for (Meaning meaning : MEANINGS) {
       for (Field field : fields.values()) {
-        if (field.isUsed && !meaning.isOwn() && List.of(field.meanings).contains(meaning)) {
+        if (field.isUsed
+            && !field.isEnvelope
+            && !meaning.isOwn()
+            && List.of(field.meanings).contains(meaning)) {
           String word = meaning.word();
           used.add(word.equals(field.name) ? word : word + "=" + EdnPrinter.shown(field.name));
         }
       }
     }
     composites.forEach((meaning, one) -> used.add(meaning + "=" + EdnPrinter.shown(one.text())));
-    var others = new ArrayList<String>();
-    for (Field field : fields.values()) {
-      if (!field.isUsed) {
-        others.add(field.name);
-      }
-    }
-    String rest = others.isEmpty() ? "" : "; unused: " + names(others.stream());
+    String others =
+        names(
+            fields.values().stream()
+                .filter(field -> !field.isUsed && !isInsideUnused(field.name))
+                .map(field -> field.name));
+    String absent =
+        names(
+            named.stream()
+                .filter(name -> !fields.containsKey(name) && !name.equals(FILE))
+                .sorted());
+    String rest =
+        (others.isEmpty() ? "" : "; unused: " + others)
+            + (absent.isEmpty() ? "" : "; absent: " + absent);
     return used.isEmpty()
         ? Optional.empty()
         : Optional.of("fields " + String.join(", ", used) + rest);

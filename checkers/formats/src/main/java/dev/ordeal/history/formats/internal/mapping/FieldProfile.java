@@ -5,7 +5,9 @@ import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ final class FieldProfile {
   private final @Nullable LongColumn places;
 
   private boolean variesInProcess;
+  private boolean variesInFunction;
+  private final Map<String, Long> firsts = new HashMap<>();
 
   /** Whether each client may count its own operations in it. */
   private final boolean isCounter;
@@ -37,9 +41,6 @@ final class FieldProfile {
 
   /** Whether it says that an operation failed which counts as successful. */
   boolean reportsFailure;
-
-  /** Whether it says that a read found nothing which counts as failed or indeterminate. */
-  boolean reportsMissing;
 
   private final Set<Long> words = new HashSet<>();
 
@@ -93,10 +94,8 @@ final class FieldProfile {
     varies |= hash != first;
     isScalar &= tape.kind(at) < Tape.LIST;
     isOfFailures &= op.type == Type.FAIL || op.type == Type.INFO;
-    if (!isTyped && op.type == Type.OK) {
-      reportsFailure |=
-          (isLevel && words.size() < 2 && words.add(hash) && words.size() > 1)
-              || (tape.kind(at) == Tape.MAP && hasError(tape, at));
+    if (!isTyped && op.type == Type.OK && isLevel) {
+      reportsFailure |= words.size() < 2 && words.add(hash) && words.size() > 1;
     }
     if (places != null) {
       places.add((long) row << 32 | hash >>> 32);
@@ -127,6 +126,7 @@ final class FieldProfile {
     long before = invoked.put(op.process, isInvocation ? hash : 0);
     if (isInvocation || isWhole) {
       inputs.add(op.f);
+      variesInFunction |= firsts.computeIfAbsent(op.f, any -> hash) != hash;
       repeats |= sample.size() < SAMPLE && !sample.add(isCounter ? hash + op.process : hash);
     }
     changesInOperation |= !isInvocation && before != 0 && before != hash;
@@ -140,22 +140,6 @@ final class FieldProfile {
     if (isTime) {
       addTime(tape.kind(at) < Tape.LIST ? tape.object(at) : "", op.process);
     }
-  }
-
-  private static boolean hasError(Tape tape, int map) {
-    for (int key = map + 1; key < tape.next(map); key = tape.next(key + 1)) {
-      if (Words.has(tape.text(key), Words.ERROR)
-          ? Outcomes.isError(tape.object(key + 1))
-          : tape.kind(key + 1) == Tape.MAP && hasError(tape, key + 1)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Records that a read that does not count as successful has this value. */
-  void addOfFailedRead(@Nullable Object value) {
-    reportsMissing = reportsMissing || Outcome.of(value) == Outcome.MISSING;
   }
 
   private void addTime(@Nullable Object value, int process) {
@@ -185,7 +169,12 @@ final class FieldProfile {
 
   /** Returns whether the values could name the objects that the operations work on. */
   boolean couldBeKey() {
-    return isScalar && !isDate && !changesInOperation && sample.size() > 1 && !isId();
+    return isScalar
+        && !isDate
+        && !changesInOperation
+        && (variesInFunction || count < MANY)
+        && sample.size() > 1
+        && !isId();
   }
 
   /**

@@ -7,18 +7,21 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.PackedHistory;
 import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.Mapping;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.Signatures;
+import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Lines;
+import dev.ordeal.history.internal.ids.Callers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
@@ -28,37 +31,38 @@ import org.jspecify.annotations.Nullable;
  * without any times, the distance is one millisecond. Two ops keep equal times only if their order
  * is unknown. If no order between clients is known at all, every op has the time 0.
  *
- * <p>A process that continues after an {@code info} gets a new number, which is higher than all
- * numbers in the file. {@link ImportedNemesis} pairs the ops of the nemesis, and {@link
- * Invocations} completes a file that has only completions.
+ * <p>{@link ImportedNemesis} pairs the ops of the nemesis, and {@link Invocations} completes a file
+ * that has only completions.
  */
 public final class Importer {
   private static final long MILLISECOND = 1_000_000L;
-
-  /** In place of the current number of a process: it must get a new one. */
-  private static final long RETIRED = -1;
-
-  private static final long UNCHANGED = -2;
 
   private final Mapping mapping;
   private final ImportOptions options;
   private final Clients clients = new Clients();
   private final RecordedOps ops = new RecordedOps();
   private final ImportedNemesis nemesis = new ImportedNemesis();
-  private final ByProcess aliases = new ByProcess(UNCHANGED);
+
+  /** The client of each process that stands in for one. */
+  private final Map<Integer, Integer> callers = new TreeMap<>();
+
+  /** The rows whose lines may have been cut off. */
+  private final BitSet lastRows = new BitSet();
+
+  private HistoryFormat format = HistoryFormat.EDN;
   private final List<String> notes = new ArrayList<>();
   private long jitter;
   private long unit;
-  private boolean mayBeTruncated;
-  private int fresh;
+
   private long step = MILLISECOND;
   private boolean isOwn;
   private boolean areTiesKept;
   private boolean hasInvocations;
   private boolean hasSpans;
+  private boolean hasInfos;
   private boolean hasFaultsOfClients;
   private int timed;
-  private int casResults;
+
   private int marks;
 
   public Importer(Mapping mapping) {
@@ -88,7 +92,12 @@ public final class Importer {
 
   /** Notes whether the file may have been cut off in its last line. */
   public void endsWith(Lines lines) {
-    mayBeTruncated = lines.mayBeTruncated();
+    lastRows.set(Math.max(0, ops.size() - 1), lines.mayBeTruncated());
+  }
+
+  /** Notes the format of the file, which decides the types of the values in options. */
+  public void readAs(HistoryFormat newFormat) {
+    format = newFormat;
   }
 
   /** Declares one of Ordeal's own formats: times are nanoseconds, and equal ones simultaneous. */
@@ -112,7 +121,7 @@ public final class Importer {
       if (op.type != Type.INFO) {
         throw new MalformedHistoryException(
             "an op with process nil must have the type info: give this op a process");
-      } else if (!FaultNames.isFault(op.f)) {
+      } else if (!Words.isFault(op.f)) {
         marks++;
         return;
       }
@@ -120,9 +129,11 @@ public final class Importer {
     }
     if (op.process != Op.NEMESIS) {
       hasInvocations |= op.type == Type.INVOKE;
-      hasFaultsOfClients |= op.type == Type.INFO && FaultNames.isFault(op.f);
+      hasFaultsOfClients |= op.type == Type.INFO && Words.isFault(op.f);
     }
     hasSpans |= op.beginsSpan;
+    hasInfos |= op.type == Type.INFO;
+
     timed += op.time == RecordedOp.NONE ? 0 : 1;
     ops.add(op);
   }
@@ -141,16 +152,16 @@ public final class Importer {
         Math.min(ops.size(), records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1));
     int[] positions = new int[possibleKeys.isEmpty() ? shownRows : ops.size()];
     var byLines = new BitSet();
-    int lastRow = ops.size() - 1;
-    int lastOp = 0;
+    var lastOps = new BitSet();
+    var failures = new BitSet();
+    var lines = new LongColumn();
     if (hasFaultsOfClients) {
       nameNemesis();
     }
     clients.note().ifPresent(notes::add);
     order();
-    fresh = clients.fresh();
-    if (mapping.traits().contains(Mapping.Trait.SESSIONS)) {
-      keepSessions();
+    if (hasInfos) {
+      renumber();
     }
     boolean notesTies =
         mayBeMerged && !areTiesKept && !ops.isIndexed() && options.order() == Order.TOLD_BY_FILE;
@@ -166,58 +177,105 @@ public final class Importer {
             && !ops.isTied(at)) {
           byLines.set(last);
         }
-        lastOp = ops.row(at) == lastRow ? last : lastOp;
+        while (lines.size() <= last) {
+          lines.add(ops.line(at));
+        }
+        if (lastRows.get(ops.row(at))) {
+          lastOps.set(last);
+        }
+        if (ops.type(at).compareTo(Type.OK) > 0 && ops.process(at) != Op.NEMESIS) {
+          failures.set(last);
+        }
         if (ops.row(at) < positions.length) {
           positions[ops.row(at)] = last;
         }
       } catch (IllegalArgumentException e) {
-        throw new MalformedHistoryException("line " + ops.line(at) + ": " + e.getMessage(), e);
+        throw ops.error(ops.line(at), String.valueOf(e.getMessage()));
       }
     }
     if (marks > 0) {
       notes.add("skipped info ops without a process (" + marks + ")");
     }
-    if (casResults > 0) {
-      notes.add(
-          casResults
-              + (casResults == 1
-                  ? " failed compare-and-set is treated as a result"
-                  : " failed compare-and-sets are treated as results")
-              + ": the register did not hold the expected value");
-    }
-    History all = history.finish();
+    var assumptions = new ArrayList<Assumption>();
+    var limitations = new ArrayList<String>();
+    History recorded = history.finish();
+    History all =
+        failures.isEmpty()
+            ? recorded
+            : new FailedOperations(recorded, failures, mapping)
+                .finish(notes, limitations, assumptions);
     var preview = new ArrayList<String>();
     for (int row = 0; row < shownRows; row++) {
       Optional.ofNullable(records.get(row)).ifPresent(preview::add);
       preview.add(
           "  -> " + EdnPrinter.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
     }
-    var assumptions = new ArrayList<Assumption>();
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
     }
-    if (mayBeTruncated && all.size() > 0) {
-      assumptions.add(Assumption.ofWholeLine(all, lastOp));
+    if (!lastOps.isEmpty()) {
+      assumptions.add(
+          Assumption.ofOutcomes(
+              all,
+              lastOps,
+              "its last line, which has no line ending, is complete. If that is truncated, remove"
+                  + " it, and otherwise end it"));
     }
     for (FieldProfile field : possibleKeys) {
       assumptions.add(
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
-    return new Mapping.Result(all, notes, preview, assumptions);
+    SourceLines files = ops.lines;
+    boolean hasCells =
+        format == HistoryFormat.CSV || (format == HistoryFormat.JEPSEN_LOG && mayBeMerged);
+    boolean isJson = format == HistoryFormat.JSON_LINES && !isOwn;
+    return new Mapping.Result(
+        all,
+        notes,
+        limitations,
+        preview,
+        assumptions,
+        at -> files.place((int) lines.get(at)),
+        text ->
+            (hasCells && !text.startsWith("\"")) || (isJson && Cells.ofOption(text) instanceof Long)
+                ? EdnPrinter.text(Cells.ofOption(text))
+                : text);
   }
 
   /**
-   * Gives each indeterminate operation a process of its own, so that its client keeps its number.
+   * Separates an indeterminate operation from the later ones of its client, because a process ends
+   * with it. For a check, the client keeps its number. Otherwise it gets a new one, as in Jepsen.
    */
-  private void keepSessions() {
-    var invoked = new ByProcess(-1);
+  private void renumber() {
+    var invocations = new ByProcess(-1);
+    var previous = new ByProcess(-1);
+    int fresh = clients.fresh();
     for (int at = 0; at < ops.size(); at++) {
-      int process = ops.process(at);
-      int invocation = (int) invoked.put(process, ops.type(at) == Type.INVOKE ? at : -1);
-      if (ops.type(at) == Type.INFO && invocation >= 0 && Clients.isClient(process) && fresh > 0) {
-        ops.setProcess(invocation, fresh);
+      int client = ops.process(at);
+      int last = (int) previous.put(client, at);
+      int invocation = ops.type(at) == Type.INVOKE ? (int) invocations.put(client, at) : -1;
+      if (last < 0 || client == Op.NEMESIS) {
+        continue;
+      } else if (ops.type(last) != Type.INFO || invocation < 0) {
+        ops.setProcess(at, ops.process(last));
+      } else if (fresh < 0) {
+        throw ops.error(
+            ops.line(at),
+            "a client that continues after an indeterminate (info) operation needs a new process"
+                + " number, but none is left");
+      } else if (mapping.signatures() == Signatures.NONE) {
         ops.setProcess(at, fresh++);
+      } else {
+        callers.put(fresh, clients.number(client));
+        ops.setProcess(invocation, fresh);
+        ops.setProcess(last, fresh++);
       }
+    }
+    if (!callers.isEmpty()) {
+      notes.add(
+          "from p"
+              + clients.fresh()
+              + " on, a process is one indeterminate operation of a client that continued");
     }
   }
 
@@ -225,7 +283,7 @@ public final class Importer {
   private void nameNemesis() {
     var clientOps = new ByProcess(0);
     for (int at = 0; at < ops.size(); at++) {
-      if (ops.type(at) != Type.INFO || !FaultNames.isFault(ops.f(at))) {
+      if (ops.type(at) != Type.INFO || !Words.isFault(ops.f(at))) {
         clientOps.put(ops.process(at), 1);
       }
     }
@@ -276,29 +334,14 @@ public final class Importer {
       return;
     }
     Type type = ops.type(at);
-    int process = process(recorded, type);
-    if (type == Type.FAIL && options.isFailedCasAnswer() && isResult(ops.op(at, time))) {
-      casResults++;
-      history.builder().add(ops.op(at, time).withProcess(process).ok(no(ops.op(at, time).value())));
+    int process = clients.number(recorded);
+    if (type == Type.INFO
+        && callers.containsKey(process)
+        && mapping.traits().contains(Mapping.Trait.PROCESSES)) {
+      history.builder().add(Callers.marked(ops.op(at, time), callers.get(process)));
     } else {
       history.add(time, process, type, ops.cause(at), ops.f(at), ops.value(at));
     }
-  }
-
-  private int process(int recorded, Type type) {
-    long alias = aliases.get(recorded);
-    if (alias == RETIRED && type == Type.INVOKE) {
-      if (fresh < 0) {
-        throw new MalformedHistoryException(
-            "a client that continues after an indeterminate (info) operation needs a new process"
-                + " number, but none is left");
-      }
-      alias = fresh++;
-      aliases.put(recorded, alias);
-    } else if (type == Type.INFO) {
-      aliases.put(recorded, RETIRED);
-    }
-    return alias < 0 ? clients.number(recorded) : (int) alias;
   }
 
   private long time(int at, HistoryBuilder builder) {
@@ -311,20 +354,5 @@ public final class Importer {
       return recorded;
     }
     return recorded == last && (areTiesKept || ops.isTied(at)) ? last : last + step;
-  }
-
-  private boolean isResult(Op failed) {
-    return mapping.signatures().role(failed.f()) == Role.COMPARE && failed.error() == null;
-  }
-
-  /**
-   * Returns the result of a failed comparison: false, or {@code [key false]} for a keyed register.
-   */
-  private static Object no(@Nullable Object input) {
-    if (input instanceof List<?> pair && pair.size() == 2 && pair.get(1) instanceof List) {
-      Object key = pair.get(0);
-      return key == null || key instanceof List ? false : List.of(key, false);
-    }
-    return false;
   }
 }

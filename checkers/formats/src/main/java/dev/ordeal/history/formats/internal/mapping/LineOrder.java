@@ -75,17 +75,15 @@ final class LineOrder {
     }
     for (int at = 0; at < ops.size(); at++) {
       if (ops.start(at) == RecordedOp.NONE) {
-        throw new MalformedHistoryException(
-            "line " + ops.line(at) + ": this op has no time, but others have a start and an end");
+        throw ops.error(ops.line(at), "this op has no time, but others have a start and an end");
       } else if (ops.end(at) < ops.start(at)) {
-        throw new MalformedHistoryException(
-            "line "
-                + ops.line(at)
-                + ": the operation ends before it starts. If it never ended, leave its end empty");
+        throw ops.error(
+            ops.line(at),
+            "the operation ends before it starts. If it never ended, leave its end empty");
       }
     }
     int back = firstBack();
-    int line = back < 0 ? 0 : ops.line(back);
+    int line = ops.line(Math.max(0, back));
     int directions = directions();
     if (directions == BACKWARD) {
       ops.sortBy(at -> -ops.line(at));
@@ -97,7 +95,7 @@ final class LineOrder {
       refuseSimultaneousOperations();
     }
     byTime();
-    if (back >= 0 && requested == Order.TOLD_BY_FILE) {
+    if ((back >= 0 || !ops.lines.file().isEmpty()) && requested == Order.TOLD_BY_FILE) {
       refuseClocksFarApart(line);
     }
     return By.SPANS;
@@ -124,10 +122,10 @@ final class LineOrder {
       if (isInstant
           && ends.put(ops.process(at), ops.end(at)) == ops.end(at)
           && Clients.isClient(ops.process(at))) {
-        throw new MalformedHistoryException(
-            ("line %d: two operations of one client have the same start and end, and the lines are"
-                    + " not in the order of time: record finer times, or sort the lines")
-                .formatted(ops.line(at)));
+        throw ops.error(
+            ops.line(at),
+            "two operations of one client have the same start and end, and the lines are"
+                + " not in the order of time: record finer times, or sort the lines");
       }
     }
   }
@@ -149,11 +147,11 @@ final class LineOrder {
               : firstBack() < 0;
       ops.sortBy(ops::index);
       if (wasInOrder && (firstBack() >= 0 || ops.time(0) == RecordedOp.NONE)) {
-        throw new MalformedHistoryException(
-            ("line %d: the index contradicts the order of the lines, and no time confirms it. If it"
-                 + " is not the position of the event, use --ignore-field index; otherwise sort the"
-                 + " lines")
-                .formatted(line));
+        throw ops.error(
+            line,
+            "the index contradicts the order of the lines, and no time confirms it. If it"
+                + " is not the position of the event, use --ignore-field index; otherwise sort the"
+                + " lines");
       }
       return Optional.of(By.INDEX);
     }
@@ -167,7 +165,16 @@ final class LineOrder {
       refuseClocksFarApart(line);
       return Optional.of(By.TIME);
     }
-    if (restart >= 0 && ops.time(restart) == RecordedOp.NONE) {
+    if (!ops.lines.file().isEmpty() && !isNumberedInOrder && ops.size() > 0) {
+      if (ops.time(0) == RecordedOp.NONE) {
+        throw new MalformedHistoryException(
+            "the files have no times. If they follow one another, use --order lines; otherwise use"
+                + " --order none");
+      }
+      byTime();
+      refuseClocksFarApart(ops.line(0));
+      return Optional.of(By.TIME);
+    } else if (restart >= 0 && ops.time(restart) == RecordedOp.NONE) {
       throw refused(
           ops.line(restart),
           "the indexes restart here, so the file contains several histories; they cannot be merged,"
@@ -213,8 +220,8 @@ final class LineOrder {
     }
   }
 
-  private static MalformedHistoryException refused(int line, String why) {
-    return new MalformedHistoryException("line " + line + ": " + why + FIX);
+  private MalformedHistoryException refused(int line, String why) {
+    return ops.error(line, why + FIX);
   }
 
   private boolean reordersClient() {
@@ -307,7 +314,9 @@ final class LineOrder {
     if (gap > GAP && gap / GAP_TIMES > all - gap) {
       throw refused(
           line,
-          "time goes back here, and the times before and after are "
+          (ops.lines.file().isEmpty()
+                  ? "time goes back here, and the times before and after are "
+                  : "the files are ")
               + Notation.seconds(gap)
               + " apart: the clocks of these clients are unrelated");
     }

@@ -8,14 +8,11 @@ import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,15 +31,24 @@ public final class Outcomes {
               + "|not.?found)(?![a-z0-9])");
 
   /** In place of the position of a result: the record has its own. */
-  static final int OWN = -2;
+  public static final int OWN = -2;
 
   private final Tape tape;
   private final FieldMapping fields;
   private final Mapping mapping;
-  private final Map<String, Type> translations;
+  private final Translations translations;
 
-  /** The translated words that have a star, the longest first. */
-  private final Map<String, Pattern> patterns = new LinkedHashMap<>();
+  /** Whether an option has chosen a field as the error that is named as a status. */
+  private final boolean isErrorStatus;
+
+  private final boolean isErrorInverted;
+  private final boolean isErrorNamed;
+
+  /** The position of the reason why the current record is no success. */
+  private int error;
+
+  /** The position of the value that was translated to the result. */
+  private int source;
 
   /** The position of the result that the current record has by a translation, or {@link #OWN}. */
   private int result = OWN;
@@ -56,15 +62,11 @@ public final class Outcomes {
     this.tape = tape;
     this.fields = fields;
     this.mapping = mapping;
-    translations = mapping.options().types();
-    translations.keySet().stream()
-        .filter(word -> word.contains("*"))
-        .sorted(Comparator.comparing((String word) -> -word.length()).thenComparing(word -> word))
-        .forEach(
-            word ->
-                patterns.put(
-                    word,
-                    Pattern.compile(Pattern.quote(word).replace("*", "\\E.*\\Q"), Pattern.DOTALL)));
+    translations = new Translations(mapping.options().types().keySet());
+    String name = mapping.options().fields().get("error");
+    isErrorNamed = name == null || Words.has(name, Words.ERROR);
+    isErrorStatus = name != null && !isErrorNamed && Words.has(name, Words.STATUS);
+    isErrorInverted = name != null && isErrorStatus && Words.has(name, "ok|success|succeeded");
   }
 
   /** Returns the type with this name, in any case, or null. */
@@ -90,42 +92,33 @@ public final class Outcomes {
     return value != null && !NO_ERRORS.contains(value.toString().strip().toLowerCase(Locale.ROOT));
   }
 
-  /**
-   * Returns the type to which an option translates a value, or null.
-   *
-   * @param isWord whether an option also applies if it does not name the function
-   */
+  private @Nullable String word(int at, String f, boolean isWord) {
+    return mapping.options().types().isEmpty()
+        ? null
+        : translations.word(tape.object(at), f, isWord);
+  }
+
+  /** Returns the type to which an option translates a value, or null, and notes its result. */
   private @Nullable Type translated(int at, String f, boolean isWord) {
-    if (translations.isEmpty()) {
-      return null;
-    }
-    String text = tape.isNil(at) ? "" : String.valueOf(tape.object(at));
-    String ofFunction = f + "." + text;
-    String word = translations.containsKey(ofFunction) || !isWord ? ofFunction : text;
-    for (var pattern : patterns.entrySet()) {
-      if (isWord
-          && !translations.containsKey(word)
-          && standard(text) == null
-          && Stream.of(ofFunction, text).anyMatch(pattern.getValue().asMatchPredicate())) {
-        word = pattern.getKey();
-      }
-    }
-    if (mapping.results().containsKey(word)) {
+    String word = word(at, f, isWord);
+    if (word != null && mapping.results().containsKey(word)) {
+      source = at;
       result = tape.size();
       tape.add(mapping.results().get(word).orElse(null));
     }
-    return translations.get(word);
+    return word == null ? null : mapping.options().types().get(word);
   }
 
   /** Returns the type that a value names, or null. */
   @Nullable Type find(int at, String f) {
-    Type type = translated(at, f, true);
-    return type != null ? type : standard(tape, at);
+    String word = word(at, f, true);
+    return word != null ? mapping.options().types().get(word) : standard(tape, at);
   }
 
   /** Returns the type that a value names, or rejects it. */
   public Type named(int at, String f) {
-    Type type = find(at, f);
+    Type type = translated(at, f, true);
+    type = type != null ? type : standard(tape, at);
     if (type != null) {
       return type;
     }
@@ -139,33 +132,84 @@ public final class Outcomes {
   /** Returns the type of the current record. */
   public Type type(String f, Role role) {
     result = OWN;
+    error = fields.at(Meaning.ERROR);
     int word = fields.at(Meaning.TYPE);
     Type given = word == ABSENT ? untyped(f) : named(word, f);
     if (given == Type.INVOKE) {
       return given;
     }
     boolean isStandard = standard(tape, word) == given;
-    int error = fields.at(tape.isNil(fields.at(Meaning.ERROR)) ? Meaning.CAUSE : Meaning.ERROR);
+    int own = tape.isNil(error) ? fields.at(Meaning.CAUSE) : error;
     hasNoError |=
         !isStandard
-            && tape.kind(error) < Tape.LIST
-            && (tape.isNil(error) || !isError(tape.object(error)));
-    Type type = tape.isNil(error) ? given : byError(given, isStandard, error, f, role);
+            && tape.kind(own) < Tape.LIST
+            && (tape.isNil(own) || !isError(tape.object(own)));
+    Type type = tape.isNil(own) ? given : byError(given, isStandard, own, f, role);
+    if (type != Type.OK
+        && (role == Role.READ || role == Role.COMPARE)
+        && word(own, f, true) == null
+        && FailedOperations.observation(tape.object(own)) == null) {
+      type = byOtherReason(type, f, role);
+    }
     if (hasNoError && hasEmptyError) {
       throw new Unmapped(
           "some records have no error and others an empty collection: translate that, as in --type"
               + " '{}=info'");
     }
-    return type == Type.FAIL ? type : byResult(type, isStandard, f, role);
+    return unlessMissing(type == Type.FAIL ? type : byResult(type, isStandard, f, role), role);
+  }
+
+  /** Returns the type of a tuple, given the positions of its type and its error. */
+  public Type type(int word, int reason, String f, Role role) {
+    Type given = named(word, "");
+    result = OWN;
+    error = reason;
+    return given == Type.INVOKE || given == Type.OK || tape.isNil(error)
+        ? given
+        : unlessMissing(byError(given, true, error, f, role), role);
+  }
+
+  /** A failure may report what it observed in any field, which is then its error. */
+  private Type byOtherReason(Type given, String f, Role role) {
+    var candidates =
+        IntStream.concat(
+            IntStream.of(fields.at(Meaning.OUTPUT), fields.at(Meaning.VALUE))
+                .filter(at -> tape.kind(at) != Tape.LIST && tape.kind(at) != Tape.LONG),
+            fields.unused().stream()
+                .filter(
+                    one -> tape.kind(one.at) == Tape.STRING || Words.has(one.name, Words.STATUS))
+                .mapToInt(one -> one.at));
+    var reason =
+        candidates.filter(at -> FailedOperations.observation(tape.object(at)) != null).findFirst();
+    error = reason.orElse(error);
+    fields.unused().stream().filter(one -> one.at == error).forEach(FieldMapping.Field::use);
+    return reason.isEmpty() ? given : byError(given, true, error, f, role);
+  }
+
+  /** A comparison that found nil has failed. {@link FailedOperations} turns it into a read. */
+  private Type unlessMissing(Type type, Role role) {
+    boolean isMissing =
+        role == Role.COMPARE
+            && type == Type.OK
+            && result >= 0
+            && tape.isNil(result)
+            && (source == error || Outcome.of(tape.object(source)) == Outcome.MISSING);
+    error = isMissing ? source : error;
+    return isMissing ? Type.FAIL : type;
   }
 
   /** Returns the position of the result that a translation gave the record, or {@link #OWN}. */
-  int result() {
+  public int result() {
     return result;
   }
 
+  /** Returns the position of the current record's error. */
+  public int error() {
+    return error;
+  }
+
   private Type untyped(String f) {
-    Type translated = fields.has(Meaning.TYPE) ? find(ABSENT, f) : null;
+    Type translated = fields.has(Meaning.TYPE) ? translated(ABSENT, f, true) : null;
     if (translated != null) {
       return translated;
     } else if (fields.has(Meaning.TYPE)
@@ -185,12 +229,19 @@ public final class Outcomes {
     Object text = tape.object(error);
     boolean isDeclared = fields.isDeclared(Meaning.ERROR);
     int before = result;
+    // An option for results such as "" or 0 does not mean the lack of an error.
+    boolean isNone =
+        "".equals(text) || (isErrorNamed && tape.kind(error) < Tape.LIST && !isError(text));
     Type translated =
-        translated(error, f, !"".equals(text) && (isDeclared || tape.kind(error) >= Tape.STRING));
+        isNone ? null : translated(error, f, isDeclared || tape.kind(error) >= Tape.LONG);
     if (translated == Type.FAIL || translated == Type.INFO) {
       return translated;
     } else if (result != before || (translated == Type.OK && given == Type.OK)) {
       return Type.OK;
+    } else if (given == Type.OK
+        && isErrorStatus
+        && (isErrorInverted || (isError(text) && Outcome.of(text) == Outcome.SUCCESS))) {
+      throw untranslated("the status", text, "has no type");
     } else if (!isError(text)) {
       hasEmptyError |= !isStandard && tape.kind(error) >= Tape.LIST;
       return given;
@@ -242,10 +293,10 @@ public final class Outcomes {
   }
 
   private static Unmapped untranslated(String what, @Nullable Object word, String doubt) {
-    String text = EdnPrinter.shown("" + word);
     return new Unmapped(
-        "%s \"%s\" %s. Translate it to ok, nil, fail or info with --type %s"
-            .formatted(what, text, doubt, FieldMapping.quoted(text + "=TYPE")));
+        "%s \"%s\" %s. Translate it to ok, nil, fail or info with %s"
+            .formatted(
+                what, EdnPrinter.shown("" + word), doubt, Translations.option("", word, "TYPE")));
   }
 
   /** Returns how many operations were made indeterminate by an error, if any were. */

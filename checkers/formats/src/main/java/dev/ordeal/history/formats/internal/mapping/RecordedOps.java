@@ -29,6 +29,7 @@ public final class RecordedOps {
   private static final int F_SHIFT = 8;
   private static final int MOST_FUNCTIONS = 1 << 20;
 
+  public final SourceLines lines = new SourceLines();
   private final ArenaWriter values = new ArenaWriter();
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<String> functions = new ArrayList<>();
@@ -89,6 +90,11 @@ public final class RecordedOps {
 
   int line(int at) {
     return (int) (linesAndProcesses.get(row(at)) >>> 32);
+  }
+
+  /** Returns an error that names a line. */
+  public MalformedHistoryException error(int line, String why) {
+    return new MalformedHistoryException(lines.place(line) + ": " + why);
   }
 
   int process(int at) {

@@ -66,12 +66,6 @@ public final class UnusedFields {
         var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
         int type = mapping.at(Meaning.TYPE);
         profile.add(tape, field.at, op, ops.size(), isWhole, type != Tape.ABSENT);
-        if (op.type != Type.OK
-            && op.type != Type.INVOKE
-            && Outcomes.standard(tape, type) == null
-            && signatures.role(op.f) == Role.READ) {
-          profile.addOfFailedRead(tape.object(field.at));
-        }
         hasDoubtfulField |= !profile.isDescriptive;
       }
     }
@@ -169,7 +163,7 @@ public final class UnusedFields {
 
   /** Returns the fields that were not asked about, although they could be the missing key. */
   public List<FieldProfile> possibleKeys() {
-    return mapping.has(Meaning.KEY) || mapping.isDeclared(Meaning.KEY) || !hasOtherThanTransactions
+    return mapping.has(Meaning.KEY) || mapping.isSettled(Meaning.KEY) || !hasOtherThanTransactions
         ? List.of()
         : profiles.values().stream().filter(FieldProfile::couldBeKeyDespiteName).toList();
   }
@@ -177,9 +171,7 @@ public final class UnusedFields {
   /** Returns the missing meanings that a field could have, the likeliest first. */
   private List<Meaning> meanings(FieldProfile field) {
     var possible = new ArrayList<Meaning>();
-    if (field.reportsMissing && !mapping.has(Meaning.ERROR)) {
-      return List.of(Meaning.ERROR);
-    } else if (field.isOfFailures) {
+    if (field.isOfFailures) {
       return possible;
     }
     boolean isPlain = field.varies && field.isScalar;
@@ -194,8 +186,7 @@ public final class UnusedFields {
     if (isPlain && !field.isDate) {
       addIfMissing(possible, Meaning.PROCESS);
     }
-    if (field.reportsFailure
-        && (mapping.has(Meaning.ERROR) || !mapping.isDeclared(Meaning.ERROR))) {
+    if (field.reportsFailure && (mapping.has(Meaning.ERROR) || !mapping.isSettled(Meaning.ERROR))) {
       possible.add(Meaning.ERROR);
     }
     if (field.isDescriptive) {
@@ -227,12 +218,12 @@ public final class UnusedFields {
       }
     } else if ((field.varies || field.count < records)
         && !(field.isId() && field.count == records)) {
-      if (lack(field.inputs, Role.READ, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
+      if (lack(field.inputs, Role.READ, withInput) && !mapping.isSettled(Meaning.INPUT)) {
         possible.add(Meaning.INPUT);
       }
       if ((lack(field.outputs, Role.WRITE, withResult)
               || field.couldBeOutcome(successes(field.outputs)))
-          && !mapping.isDeclared(Meaning.OUTPUT)) {
+          && !mapping.isSettled(Meaning.OUTPUT)) {
         possible.add(Meaning.OUTPUT);
       }
     }
@@ -251,7 +242,7 @@ public final class UnusedFields {
   }
 
   private void addIfMissing(List<Meaning> possible, Meaning meaning) {
-    if (!mapping.has(meaning) && !mapping.isDeclared(meaning)) {
+    if (!mapping.has(meaning) && !mapping.isSettled(meaning)) {
       possible.add(meaning);
     }
   }

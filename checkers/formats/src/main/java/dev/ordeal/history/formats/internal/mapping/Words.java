@@ -17,9 +17,11 @@ public final class Words {
   /** What a status word says, in the order in which the words are tried. */
   public enum Outcome {
     MISSING(
-        "not found|notfound|no such|nonode|enoent|does not exist|miss|missing|absent"
+        "not found|notfound|no such|nonode|enoent|(not|doesn t) exists?|miss|missing|absent"
             + "|(nil|null|none|empty) ?$|^(http )?404|no rows|no key|key error"),
-    MISMATCH("mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|^(http )?412"),
+    MISMATCH(
+        "mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|not match"
+            + "|already exists|(bad|wrong) version|compare failed|^(http )?412"),
     NO_EFFECT("conflict|rejected|refused|econnrefused|denied|busy|^(http )?409|rolled back"),
     FAILURE(
         "errors?|err|fail\\w*|timeout|timed out|timedout|etimedout|deadline|unavailable"
@@ -56,6 +58,10 @@ public final class Words {
       return outcome != null && outcome.compareTo(SUCCESS) < 0;
     }
   }
+
+  /** The errors that leave open whether an operation took effect. */
+  static final String TIMEOUT =
+      "timeout|timed out|e?timedout|deadline|e?conn\\w* ?reset|indeterminate";
 
   public static final String ERROR =
       "err|errors?|errno|errmsg|exception|exc|failure|failed|timed out|timedout";
@@ -99,6 +105,20 @@ public final class Words {
     return path.substring(path.lastIndexOf('.') + 1);
   }
 
+  /** Returns the path of the field that contains a nested one, or an empty name. */
+  public static String outer(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('.')));
+  }
+
+  /** Returns whether a function is named as those of a nemesis are in Jepsen and other tools. */
+  public static boolean isFault(String f) {
+    return has(
+        f.toLowerCase(Locale.ROOT),
+        "(start|stop|kill|crash|restart|reboot|pause|resume|hammer|partition|cut|isolate|split|drop"
+            + "|block|heal|recover|slow|fast|flaky|delay|corrupt|truncate|clock|bump|strobe|skew"
+            + "|reset|join|leave|grow|shrink|fault|nemesis|chaos|inject)[0-9]*");
+  }
+
   public static boolean isFunction(String text) {
     return has(text, "read|write|get|put|set|cas|add");
   }
@@ -109,6 +129,6 @@ public final class Words {
 
   /** Returns whether a field only describes an operation, as a rule. */
   public static boolean isDescriptive(String path) {
-    return has(path, DESCRIPTIVE) && !has(last(path), "key|value");
+    return has(path, DESCRIPTIVE) && !has(last(path), "key|value|start|end|status");
   }
 }

@@ -72,7 +72,7 @@ public final class NotationLines {
     Clients clients = importer.clients();
     int process = isNamed ? clients.of(named.group(2)) : clients.numbered(op.process());
     ArenaWriter values = importer.ops().values();
-    recorded.begin(number, process, op.type(), op.f());
+    recorded.begin(importer.ops().lines.number(number), process, op.type(), op.f());
     recorded.time = op.time();
     recorded.value = values.size();
     values.write(op.value());

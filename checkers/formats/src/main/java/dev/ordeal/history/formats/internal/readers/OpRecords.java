@@ -14,7 +14,6 @@ import dev.ordeal.history.formats.internal.mapping.ByProcess;
 import dev.ordeal.history.formats.internal.mapping.Clients;
 import dev.ordeal.history.formats.internal.mapping.CurrentRecord;
 import dev.ordeal.history.formats.internal.mapping.Durations;
-import dev.ordeal.history.formats.internal.mapping.FaultNames;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.mapping.Importer;
 import dev.ordeal.history.formats.internal.mapping.KeyedValues;
@@ -24,6 +23,7 @@ import dev.ordeal.history.formats.internal.mapping.RecordedOp;
 import dev.ordeal.history.formats.internal.mapping.RecordedOps;
 import dev.ordeal.history.formats.internal.mapping.Unmapped;
 import dev.ordeal.history.formats.internal.mapping.UnusedFields;
+import dev.ordeal.history.formats.internal.mapping.Words;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.util.Collections;
@@ -83,6 +83,14 @@ public final class OpRecords {
     values = new KeyedValues(tape, ops);
   }
 
+  /** Begins the records of the next file. The only one has an empty name. */
+  public void beginFile(String name) {
+    tape.truncate(0);
+
+    ops.lines.beginFile(name);
+    fields.beginFile(name);
+  }
+
   /** Returns the tape from which records are read. */
   Tape tape() {
     return tape;
@@ -121,13 +129,12 @@ public final class OpRecords {
     int first = ops.size();
     try {
       if (problem == null) {
-        addFlat(line, fields.flattened(map), logged);
+        addFlat(line, map, logged);
       }
     } catch (Unmapped e) {
-      problem = inLine(line, e);
+      problem = ops.error(ops.lines.number(line), String.valueOf(e.getMessage()));
     }
-    sample.offer(
-        tape, map, line, logged, problem != null || skipped > ops.size() || unused.mayNeedAdvice());
+    sample.offer(tape, map, problem != null || skipped > ops.size() || unused.mayNeedAdvice());
     if (preview.size() < PREVIEWED && ops.size() > first) {
       String text = EdnPrinter.text(tape.object(map));
       preview.put(
@@ -138,16 +145,16 @@ public final class OpRecords {
 
   /** Counts a line or a record that holds no op. A map is kept for advice. */
   void skip(int line, int map) {
-    firstSkipped = skipped++ == 0 ? line : firstSkipped;
+    firstSkipped = skipped++ == 0 ? ops.lines.number(line) : firstSkipped;
     if (tape.kind(map) == Tape.MAP) {
-      sample.isLog = true;
-      sample.offer(tape, map, line, null, problem != null || skipped > ops.size());
+
+      sample.offer(tape, map, problem != null || skipped > ops.size());
     }
   }
 
   /** Returns whether records were read that hold ops, or that advice may turn into ops. */
   public boolean hasRecords() {
-    return ops.size() > 0 || !sample.rows.isEmpty();
+    return ops.size() > 0 || !sample.names().isEmpty();
   }
 
   /** Returns whether a value has the name of a function anywhere in it. */
@@ -173,17 +180,13 @@ public final class OpRecords {
       return;
     }
     String f = current.function(open);
-    Role role = roles.get(f);
-    if (role == null) {
-      role = mapping.signatures().role(f);
-      roles.put(f, role);
-    }
+    Role role = role(f);
     fields.compose(map, f);
     int own = fields.at(Meaning.ORDEAL);
     int ownType = correction(own, "type");
     Type type = outcomes.type(f, role);
     type = ownType != ABSENT ? outcomes.named(ownType, f) : type;
-    op.begin(line, process(line, type, f), type, f);
+    op.begin(ops.lines.number(line), process(line, type, f), type, f);
     int invocation = (int) pending.get(op.process);
     if (type != Type.INVOKE
         && invocation != NO_INVOCATION
@@ -214,10 +217,15 @@ public final class OpRecords {
     }
     int ownValue = correction(own, "value");
     if (ownValue != ABSENT) {
-      add(ABSENT, ownValue, fields.at(Meaning.ERROR), false);
+      add(ABSENT, ownValue, outcomes.error(), false);
     } else {
-      add(fields.at(Meaning.KEY), value, fields.at(Meaning.ERROR), input == value);
+      add(fields.at(Meaning.KEY), value, outcomes.error(), input == value);
     }
+  }
+
+  private Role role(String f) {
+    Role role = roles.get(f);
+    return role != null ? role : roles.computeIfAbsent(f, mapping.signatures()::role);
   }
 
   /** Returns the original value of a field that Ordeal's export has changed. */
@@ -253,7 +261,7 @@ public final class OpRecords {
     op.type = type;
     op.beginsSpan = false;
     op.setTime(end == null ? start : end);
-    add(fields.at(Meaning.KEY), output, fields.at(Meaning.ERROR), false);
+    add(fields.at(Meaning.KEY), output, outcomes.error(), false);
   }
 
   /** Without a start or an end, an operation ended when it was logged. */
@@ -293,10 +301,13 @@ public final class OpRecords {
     }
     boolean isWhole = fields.at(Meaning.START) != ABSENT || fields.isDeclared(Meaning.DURATION);
     boolean isPaired = !isWhole && (type == Type.INVOKE || pending.get(0) != NO_INVOCATION);
-    if (type == Type.INFO && !isWhole && (fields.has(Meaning.PROCESS) || FaultNames.isFault(f))) {
+    if (type == Type.INFO && !isWhole && (fields.has(Meaning.PROCESS) || Words.isFault(f))) {
       return Clients.NO_CLIENT;
     }
-    lineWithoutProcess = lineWithoutProcess == 0 ? line : lineWithoutProcess;
+    lineWithoutProcess = lineWithoutProcess == 0 ? ops.lines.number(line) : lineWithoutProcess;
+    if (!isWhole && !ops.lines.file().isEmpty()) {
+      return importer.clients().of(ops.lines.file());
+    }
     return isPaired ? importer.clients().numbered(0) : importer.clients().another();
   }
 
@@ -331,9 +342,17 @@ public final class OpRecords {
     int type = tape.next(tuple + 1);
     int f = tape.next(type);
     int value = items > 3 ? tape.next(f) : ABSENT;
-    op.begin(line, process(tuple + 1), outcomes.named(type, ""), CurrentRecord.function(tape, f));
+    int error = items > 4 ? tape.next(value) : ABSENT;
+    int size = tape.size();
+    String name = CurrentRecord.function(tape, f);
+    op.begin(
+        ops.lines.number(line),
+        process(tuple + 1),
+        outcomes.type(type, error, name, role(name)),
+        name);
     op.setTime(time);
-    add(ABSENT, value, items > 4 ? tape.next(value) : ABSENT, false);
+    add(ABSENT, outcomes.result() == Outcomes.OWN ? value : outcomes.result(), error, false);
+    tape.truncate(size);
   }
 
   /** Returns the input of the pending invocation of the process that a value names, as a list. */
@@ -348,47 +367,29 @@ public final class OpRecords {
   /** Checks the mapping of the fields, and returns the history. A rejection comes with advice. */
   public Mapping.Result result() {
     try {
-      if (problem == null && ops.size() > 0) {
-        fields.requireNamedFields();
-      }
-      return finish(false);
+      return finish();
     } catch (MalformedHistoryException | Unmapped e) {
       throw new MalformedHistoryException(
-          Advice.of(String.valueOf(e.getMessage()), sample, mapping, OpRecords::read), e);
+          e.getMessage()
+              + new Advice(sample, mapping, fields).text()
+              + (ops.lines.file().isEmpty()
+                  ? ""
+                  : "\n"
+                      + "If each file is a client, use --field process=FILE. If each numbers its"
+                      + " own clients, use --field process=FILE,NAME."),
+          e);
     }
   }
 
-  /**
-   * Imports some records of a sample, to test a mapping.
-   *
-   * @param isPartial whether the mapping may leave fields unexplained
-   */
-  private static Mapping.Result read(
-      List<Sample.Row> rows, boolean isLog, Mapping mapping, boolean isPartial) {
-    var records = new OpRecords(mapping);
-    for (Sample.Row row : rows) {
-      records.tape.truncate(0);
-      records.tape.add(row.fields());
-      if (!isLog || records.current.looksLikeOp(0)) {
-        records.addMap(row.line(), 0, row.logged());
-      }
-    }
-    return records.finish(isPartial);
-  }
-
-  private Mapping.Result finish(boolean isPartial) {
+  private Mapping.Result finish() {
     if (problem != null) {
       throw problem;
     } else if (ops.size() == 0 && skipped > 0) {
       throw new Unmapped(
           "no record has a function; the fields are %s. Use --field f=NAME"
-              .formatted(
-                  FieldMapping.names(
-                      sample.rows.stream()
-                          .flatMap(row -> row.fields().keySet().stream())
-                          .map(String::valueOf)
-                          .distinct())));
-    } else if (!isPartial) {
+              .formatted(FieldMapping.names(sample.names().stream())));
+    } else if (ops.size() > 0) {
+      fields.requireNamedFields();
       unused.check();
       current.checkIncrements();
     }
@@ -405,11 +406,11 @@ public final class OpRecords {
     }
     if (skipped > 0) {
       importer.note(
-          "skipped lines without an op (%d), first line %d".formatted(skipped, firstSkipped));
+          "skipped lines without an op (%d), first %s"
+              .formatted(skipped, ops.lines.place(firstSkipped)));
     }
     if (lineWithoutProcess != 0 && fields.has(Meaning.PROCESS)) {
-      throw new MalformedHistoryException(
-          "line " + lineWithoutProcess + ": this op has no process, but others have one");
+      throw ops.error(lineWithoutProcess, "this op has no process, but others have one");
     }
     values.finish();
     outcomes.note().ifPresent(importer::note);

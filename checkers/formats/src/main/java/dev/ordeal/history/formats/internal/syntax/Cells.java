@@ -4,12 +4,17 @@ import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.PlainData;
 import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Gives types to the texts of a table's cells, and of a log's {@code name=value} pairs. */
+/**
+ * Gives types to unquoted texts: a table's cells, a log's {@code name=value} pairs, the items of
+ * the lists in them, and the values in options.
+ */
 public final class Cells {
   private static final Set<String> NULLS =
       Set.of("", "NULL", "null", "nil", "\\N", "None", "NaN", "<nil>");
@@ -28,6 +33,21 @@ public final class Cells {
     this.tape = tape;
     edn = new EdnReader(Dialect.EDN, tape);
     json = new EdnReader(Dialect.JSON, tape);
+    edn.readAsCells();
+    json.readAsCells();
+  }
+
+  /** Returns the value of an option: a keyword, a text in double quotes, or else a cell. */
+  public static @Nullable Object ofOption(String text) {
+    if (text.matches(":[^\\s]+|\".*\"")) {
+      return text.substring(1, text.length() - (text.startsWith(":") ? 0 : 1));
+    }
+    var tape = new Tape();
+    try {
+      return tape.object(new Cells(tape).add(Map.of("", text), 1) + 2);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   /** Adds a record to the tape, and returns its position. */
@@ -35,23 +55,22 @@ public final class Cells {
     int row = tape.open(Tape.MAP);
     for (var cell : cells.entrySet()) {
       tape.addText(cell.getKey());
-      addCell(cell.getValue(), line);
+      if (!addCollection(cell.getValue(), line)) {
+        tape.add(scalar(cell.getValue(), line));
+      }
     }
     tape.close(row, cells.size());
     tape.roundWholeNumbers(row);
     return row;
   }
 
-  private void addCell(String cell, int line) throws IOException {
-    if (NULLS.contains(cell)) {
-      tape.addNil();
-    } else if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
-      tape.add(cell.equalsIgnoreCase("true"));
-    } else if (NUMBER.matcher(cell).matches()) {
-      tape.add(EdnAtoms.atom(cell, line));
-    } else if (!addCollection(cell, line)) {
-      tape.addText(cell);
+  static @Nullable Object scalar(String text, int line) {
+    if (NULLS.contains(text)) {
+      return null;
+    } else if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+      return text.equalsIgnoreCase("true");
     }
+    return NUMBER.matcher(text).matches() ? EdnAtoms.atom(text, line) : text;
   }
 
   /** Adds a cell that holds JSON, EDN or an array of PostgreSQL, and returns whether it does. */

@@ -45,6 +45,7 @@ public final class EdnReader {
   private Tape tape;
   private final KnownKeys knownKeys = new KnownKeys();
   private @Nullable Items taker;
+  private boolean isCell;
 
   /** Creates a reader of UTF-8 bytes that rejects a form of more than {@code formBytes}. */
   public EdnReader(InputStream in, int formBytes, Dialect dialect, Tape tape) {
@@ -75,6 +76,11 @@ public final class EdnReader {
   /** Offers the lists of maps in the fields of top-level maps. A list that is taken stays empty. */
   public void offerItems(@Nullable Items newTaker) {
     taker = newTaker;
+  }
+
+  /** Types each unquoted token as {@link Cells} does. */
+  void readAsCells() {
+    isCell = true;
   }
 
   /** Adds the following forms to another tape. */
@@ -149,7 +155,7 @@ public final class EdnReader {
       items(']', depth);
     } else if (c == '{') {
       entries(depth);
-    } else if (c > '9' || (c < '0' && c != '-') || !in.readLong(tape)) {
+    } else if (c > '9' || (c < '0' && c != '-') || isCell || !in.readLong(tape)) {
       other(c, depth);
     }
   }
@@ -185,7 +191,7 @@ public final class EdnReader {
         if (token.isEmpty()) {
           throw in.wrong("\"" + (char) c + "\" was found where a value is expected");
         }
-        tape.add(EdnAtoms.atom(token, in.line()));
+        tape.add(isCell ? Cells.scalar(token, in.line()) : EdnAtoms.atom(token, in.line()));
       }
     }
   }
@@ -259,7 +265,7 @@ public final class EdnReader {
     int opened = in.line();
     in.advance();
     int list = tape.open(Tape.LIST);
-    int count = in.readLongs(tape);
+    int count = isCell ? 0 : in.readLongs(tape);
     for (; !closed(bracket, opened, depth); count++) {
       form(depth + 1);
     }

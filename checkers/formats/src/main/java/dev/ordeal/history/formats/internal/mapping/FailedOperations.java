@@ -1,0 +1,203 @@
+package dev.ordeal.history.formats.internal.mapping;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.Assumption;
+import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
+import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
+import dev.ordeal.history.internal.ids.Callers;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Interprets the reasons of failures, which checkers ignore although "key does not exist" is an
+ * observation. A reason that an option or Maelstrom defines becomes a result. One that only sounds
+ * like an observation becomes an {@link Assumption}, and the others are reported as unchecked. This
+ * class is mutable.
+ */
+final class FailedOperations {
+  /** The name of Maelstrom's error 20. */
+  private static final String NO_KEY = "key-does-not-exist";
+
+  /** The errors, Maelstrom's among them, that concern the servers and not the data. */
+  private static final String OF_SERVERS =
+      Words.TIMEOUT
+          + "|unavailable|refused|^(crash|abort|txn conflict|not supported|malformed request)"
+          + "|^node not|leader|host|peer|quorum|connection";
+
+  private static final int SHOWN = 4;
+
+  private final History history;
+  private final Mapping mapping;
+  private final Translations translations;
+
+  /** What the completions at some positions have observed, and what others may have. */
+  private final Map<Integer, Outcome> certain = new HashMap<>();
+
+  private final Map<Integer, Outcome> possible = new HashMap<>();
+  private final Set<String> options = new LinkedHashSet<>();
+  private final Set<String> unchecked = new LinkedHashSet<>();
+  private final BitSet timeouts = new BitSet();
+
+  /** Considers the failed and indeterminate completions at some positions. */
+  FailedOperations(History history, BitSet positions, Mapping mapping) {
+    this.history = history;
+    this.mapping = mapping;
+    translations = new Translations(mapping.options().types().keySet());
+    positions.stream().mapToObj(history::get).forEach(this::add);
+  }
+
+  /** Returns what an error says about the data: missing, a mismatch, or null. */
+  static @Nullable Outcome observation(@Nullable Object error) {
+    if (error == null || Words.has("" + Translations.name(error), OF_SERVERS)) {
+      return null;
+    }
+    Collection<?> parts =
+        error instanceof Map<?, ?> map ? map.values() : error instanceof List<?> list ? list : null;
+    Outcome outcome =
+        parts == null
+            ? Outcome.of(error)
+            : parts.stream()
+                .map(FailedOperations::observation)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    return outcome == Outcome.MISSING || outcome == Outcome.MISMATCH ? outcome : null;
+  }
+
+  private void add(Op op) {
+    Role role = mapping.signatures().role(op.f());
+    Object error = Callers.ownError(op);
+    String word = error == null ? null : translations.word(error, op.f(), true);
+    Outcome seen = role == Role.READ || role == Role.COMPARE ? observation(error) : null;
+    boolean isFailure = op.type() == Type.FAIL;
+    if (word != null) {
+      if (role == Role.COMPARE && Optional.empty().equals(mapping.results().get(word))) {
+        certain.put(op.index(), Outcome.MISSING);
+      }
+    } else if (isFailure
+        && seen != null
+        && NO_KEY.equals(Translations.name(error))
+        && mapping.signatures().of("write").isPresent()
+        && !mapping.traits().contains(Mapping.Trait.GIVEN_INITIAL)) {
+      certain.put(op.index(), seen);
+    } else if (seen == Outcome.MISSING || (seen != null && role == Role.COMPARE)) {
+      possible.put(op.index(), seen);
+      options.add(
+          Translations.option(op.f() + ".", error, seen == Outcome.MISSING ? "nil" : "false"));
+    } else if (isFailure && error == null && role == Role.COMPARE) {
+      if (mapping.options().isFailedCasAnswer()) {
+        certain.put(op.index(), Outcome.MISMATCH);
+      } else {
+        unchecked.add(op.f() + " without an error (see --failed-cas-answers)");
+      }
+    } else if (Outcomes.isError(error)) {
+      String name = EdnPrinter.shown(Translations.name(error));
+      // Only in a field named type is fail known to mean that there was no effect.
+      timeouts.set(
+          op.index(),
+          isFailure
+              && mapping.options().fields().containsKey("type")
+              && Words.has(name, Words.TIMEOUT));
+      if (unchecked.size() < SHOWN && !Words.has(name, OF_SERVERS)) {
+        unchecked.add(op.f() + " ! " + name);
+      }
+    }
+  }
+
+  /** Returns the history with the certain observations, and adds to the lists of a result. */
+  History finish(List<String> notes, List<String> limitations, List<Assumption> assumptions) {
+    History known = certain.isEmpty() ? history : with(history, certain);
+    int mismatches = Collections.frequency(certain.values(), Outcome.MISMATCH);
+    if (mismatches > 0) {
+      notes.add(
+          mismatches
+              + (mismatches == 1
+                  ? " failed compare-and-set is treated as a result"
+                  : " failed compare-and-sets are treated as results")
+              + ": the register did not hold the expected value");
+    }
+    if (certain.size() > mismatches) {
+      notes.add(
+          "failures that found no key are reads of nil (" + (certain.size() - mismatches) + ")");
+    }
+    if (!unchecked.isEmpty()) {
+      limitations.add(
+          "The reasons of failures were not checked, such as: "
+              + String.join("; ", unchecked)
+              + ".");
+    }
+    if (!possible.isEmpty()) {
+      assumptions.add(
+          new Assumption(
+              () -> Stream.of(with(known, possible)),
+              "the errors of failed operations say nothing about the data. If they do, use "
+                  + String.join(" ", options.stream().limit(SHOWN).toList())
+                  + "; otherwise translate them to fail or info",
+              true));
+    }
+    if (!timeouts.isEmpty()) {
+      assumptions.add(
+          Assumption.ofOutcomes(
+              known,
+              timeouts,
+              "operations that timed out had no effect. Translate their errors to fail or info, as"
+                  + " in "
+                  + Translations.option("", known.get(timeouts.nextSetBit(0)).error(), "info")));
+    }
+    return known;
+  }
+
+  /**
+   * Returns a history in which some failures are reads of nil, or comparisons that returned false.
+   */
+  private History with(History ops, Map<Integer, Outcome> observed) {
+    Predicate<String> isRead = f -> mapping.signatures().role(f) == Role.READ;
+    String read = ops.invocations().mapToObj(ops::f).filter(isRead).findFirst().orElse("read");
+    var changed = History.builder();
+    for (Op op : ops) {
+      boolean isEnd = op.type().completes();
+      Outcome seen = observed.get(isEnd ? op.index() : ops.partner(op.index()));
+      if (seen == null) {
+        changed.add(op);
+        continue;
+      }
+      Object input = isEnd ? ops.invocation(op).value() : op.value();
+      boolean wasRead = isRead.test(op.f());
+      boolean becomesRead = !wasRead && seen == Outcome.MISSING && input instanceof List;
+      Object result = wasRead || becomesRead ? null : Boolean.FALSE;
+      if (input instanceof List<?> pair
+          && pair.size() == 2
+          && pair.get(0) != null
+          && !(pair.get(0) instanceof List)
+          && (wasRead || pair.get(1) instanceof List || pair.get(1) instanceof Map)) {
+        result = Arrays.asList(pair.get(0), result);
+      }
+      changed.add(
+          new Op(
+              op.index(),
+              op.time(),
+              op.process(),
+              isEnd ? Type.OK : Type.INVOKE,
+              becomesRead ? read : op.f(),
+              isEnd || becomesRead ? result : input,
+              op.error()));
+    }
+    return changed.build();
+  }
+}
