@@ -70,13 +70,23 @@ public final class JsonFields {
     fields.forEach(field -> requireInAny(selected, field));
     var rows = new RowList(fields.size());
     for (Object item : selected) {
-      if (!(item instanceof Map<?, ?> object && object.keySet().containsAll(fields))) {
+      if (!fields.stream().allMatch(field -> has(item, field))) {
         rows.omitField();
       }
 
       rows.addRow(fields.stream().<@Nullable Object>map(field -> value(item, field)).toList());
     }
     return rows;
+  }
+
+  /** Returns whether an item has a field, even if its value is null. */
+  private static boolean has(@Nullable Object item, String field) {
+    int slash = field.startsWith("/") ? field.lastIndexOf('/') : -1;
+    String name =
+        slash < 0 ? field : field.substring(slash + 1).replace("~1", "/").replace("~0", "~");
+    return value(item, field) != null
+        || (parsed(value(item, field.substring(0, Math.max(0, slash)))) instanceof Map<?, ?> object
+            && object.containsKey(name));
   }
 
   /** Returns whether an item satisfies every condition. */

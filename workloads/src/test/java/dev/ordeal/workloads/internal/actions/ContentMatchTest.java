@@ -2,6 +2,8 @@ package dev.ordeal.workloads.internal.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +23,14 @@ class ContentMatchTest {
       String sent, String stored, boolean mayOmit, boolean isEqual) {
     assertThat(new ContentMatch().matches(JsonFields.parsed(sent), stored, mayOmit))
         .isEqualTo(isEqual);
+  }
+
+  @Test
+  void a_null_at_a_pointer_is_no_omitted_field() {
+    var fields = List.of("/order/count");
+    String one = "{\"order\":{\"count\":1}}";
+    assertThat(JsonFields.ALL.rows(List.of(one, one.replace("1", "null")), fields).omitsFields())
+        .isFalse();
+    assertThat(JsonFields.ALL.rows(List.of(one, "{\"order\":{}}"), fields).omitsFields()).isTrue();
   }
 }
