@@ -1,6 +1,7 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.harness.client.Client;
+import org.apiguardian.api.API;
 
 /**
  * A connector whose clients share state that must be new for each run, such as a database table. A
@@ -20,9 +21,11 @@ public interface RunConnector extends Client.Connector {
   }
 
   /** Notifies the connector of one run that a fault begins or ends. */
+  @API(status = API.Status.INTERNAL)
   default void onFault() {}
 
   /** Returns whether an observer of any run has read a list whose end was not announced. */
+  @API(status = API.Status.INTERNAL)
   default boolean mayBeCutOff(String observer) {
     return false;
   }

@@ -131,4 +131,15 @@ class ControlSessionTest {
 
     assertThat(stacks).hasValue(2);
   }
+
+  @Test
+  void a_surplus_row_that_would_not_recur_is_inconclusive(Trial trial) {
+    Consumer<List<Object>> numbers =
+        rows -> rows.addAll(stacks.get() == 1 ? List.of(-7L, -8L) : List.of(-7L));
+    Run run = changing(trial, true, numbers).exclude("app*", "one fault suffices").run();
+
+    assertThatThrownBy(run::assertValid)
+        .isInstanceOf(InconclusiveError.class)
+        .hasMessageContaining("may be damage");
+  }
 }

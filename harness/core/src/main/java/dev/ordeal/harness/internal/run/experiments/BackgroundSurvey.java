@@ -106,4 +106,16 @@ final class BackgroundSurvey {
     }
     return results.get(number);
   }
+
+  /** Returns whether a session has more rows than a control, which may be repetitions or damage. */
+  boolean isAmbiguous(ForeignRows session) {
+    return session.unexplained().keySet().stream()
+        .filter(kind -> !kind.isUnlimitedIn(background))
+        .map(RowKind::general)
+        .anyMatch(
+            type -> {
+              BackgroundRows known = background.getOrDefault(type.name(), BackgroundRows.ANY);
+              return known.areAmbiguous() && type.countIn(session.last()) > known.total();
+            });
+  }
 }

@@ -27,6 +27,8 @@ final class ControlSessions {
   private final ExperimentFolder folder;
   private final Listener listener;
   private final AtomicBoolean hasTestedObservers = new AtomicBoolean();
+  private Duration listTestedFor = Duration.ZERO;
+  private boolean isListCut;
 
   /**
    * Receives what happens here.
@@ -87,6 +89,18 @@ final class ControlSessions {
       return false;
     }
     boolean isRepeated = violations.isEmpty() && explained.equals(rows.unexplained().keySet());
+    if (isRepeated && shared.survey().isAmbiguous(rows)) {
+      // A repetition would pass if the surplus rows are damage that does not recur.
+      run(Duration.ZERO, "whether the system passes", any -> true);
+      shared
+          .dispatcher()
+          .stop(
+              "session "
+                  + session.number()
+                  + " has rows that may be damage or the application's own: exclude its own in the"
+                  + " observer");
+      return true;
+    }
     listener.problems.accept(
         ("session %d %s the application also writes these of its"
                 + " unexplained rows without faults: %s")
@@ -122,12 +136,21 @@ final class ControlSessions {
         && found.stream().allMatch(one -> connector.mayBeCutOff(one.observer()))
         && shared.stacks().isIndependent()
         && !session.hasFailedEarly()
-        && !hasTestedObservers.getAndSet(true)
-        && failsToObserve(
-            run(
-                outlasting(session),
-                "whether the list also stops growing",
-                ControlSessions::failsToObserve));
+        && stopsGrowing(session);
+  }
+
+  /** Runs a control, unless an earlier one has decided this for a list that is as long. */
+  private synchronized boolean stopsGrowing(SessionRunner session) {
+    if (!isListCut && session.lastCheck().compareTo(listTestedFor) > 0) {
+      listTestedFor = outlasting(session);
+      isListCut =
+          failsToObserve(
+              run(
+                  listTestedFor,
+                  "whether the list also stops growing",
+                  ControlSessions::failsToObserve));
+    }
+    return isListCut;
   }
 
   private static boolean failsToObserve(SessionRunner session) {
