@@ -78,6 +78,10 @@ public final class SuspiciousEndings {
         boolean isFound = !isOfKey(history.value(end));
         found += isFound ? 1 : 0;
         notFound += isFound ? 0 : 1;
+      } else if (history.type(end) == Op.Type.OK
+          && (history.f(end).equalsIgnoreCase("read") || history.f(end).equalsIgnoreCase("get"))) {
+        // An imported read may have its result in its invocation too.
+        found++;
       }
       if (history.type(end) != Op.Type.INFO) {
         known.add(history.f(end));

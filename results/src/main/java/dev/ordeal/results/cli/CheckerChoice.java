@@ -387,6 +387,10 @@ final class CheckerChoice {
     try {
       return JepsenEdn.value(text);
     } catch (MalformedHistoryException e) {
+      if (text.matches("[\\w.:-]+")) {
+        // A cell may hold such a text, such as a date, without quotes.
+        return text;
+      }
       throw wrong("--initial is not a valid EDN value: " + e.getMessage());
     }
   }

@@ -175,7 +175,7 @@ abstract class FileArgument {
   private Map<String, String> pairs(String option, List<String> arguments) {
     var pairs = new LinkedHashMap<String, String>();
     for (String argument : arguments) {
-      String[] sides = argument.split("=", 2);
+      String[] sides = argument.split(option.equals("--type") ? "=(?=[^=]*$)" : "=", 2);
       if (sides.length < 2) {
         throw wrong(option + " needs two names with = between them, but was \"" + argument + "\"");
       } else if (pairs.put(sides[0], sides[1]) != null) {

@@ -95,7 +95,7 @@ class MappingTest {
           client,op,result,value,start,end / 1,write,OK,1,1,2 / 1,write,ERR not leader,2,3,4 \
           / 2,read,1,,5,6 | ERR not leader=TYPE | --type 'ERR not leader=info' | 0
           client,op,value,start,end,error / 1,write,1,1,2, / 2,read,,3,4,key 7 not found \
-          | key * not found=TYPE | --type 'key * not found=nil' | 1
+          | key 7 not found=TYPE | --type 'key * not found=nil' | 1
           {"client":1,"op":"write","body":{"rev":1,"on":true},"start":1,"end":2} \
           / {"client":1,"op":"read","response":{"rev":0,"on":true},"start":3,"end":4} \
           | --field input=body --field output=response | `` | 1

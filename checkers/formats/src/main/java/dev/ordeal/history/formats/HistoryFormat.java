@@ -141,6 +141,11 @@ public enum HistoryFormat {
     try {
       DecodedText text = DecodedText.of(in);
       String head = Lines.clean(text.head());
+      String file = records.importer().ops().lines.file();
+      if (head.isEmpty() && !file.isEmpty()) {
+        records.importer().note(file + " is empty");
+        return;
+      }
       var guess = new FormatGuess(head, records.options());
       HistoryFormat format =
           given != null

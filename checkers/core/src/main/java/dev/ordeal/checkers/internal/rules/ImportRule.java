@@ -23,7 +23,14 @@ public final class ImportRule {
     return switch (verdict.validity()) {
       case VALID -> ofPass(verdict, file, checker);
       case INVALID -> ofViolation(verdict, file, checker);
-      default -> verdict;
+      default ->
+          verdict.evidence().causes().stream()
+                  .anyMatch(gap -> gap.cause() == Gap.Cause.UNREADABLE_HISTORY)
+              ? verdict.withEvidence(
+                  Evidence.noting(
+                      "--type translates a result, as in cas.0=false, acquire.nil=fail, or"
+                          + " read.=nil for an empty text."))
+              : verdict;
     };
   }
 

@@ -87,7 +87,7 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
 
   /** Returns the assumption that no value such as -1 stands for nil, if no read returned nil. */
   Optional<Assumption> noSentinel() {
-    BitSet sentinels = unwritten(Set.of("0", "-1", "-", "")::contains);
+    BitSet sentinels = unwritten(Set.of("0", "-1", "-", "", "N/A", "n/a", "NA")::contains);
     sentinels.stream()
         .filter(at -> !isRead(history.f(at)))
         .boxed()

@@ -50,11 +50,12 @@ public final class Advice {
   private static final String INPUT =
       "input|in|args?|argument|param|req|request|write|written|new|delta|amount|by";
   private static final String OUTPUT =
-      "output|out|result|res|ret|retval|return\\w*|resp|response|reply|read|observed|got|items";
+      "out(put|come)?|result|res|ret(val)?|return\\w*|resp|response|reply|read|observed|got|items";
   private static final String LEGEND =
       """
       Say what these values mean. TYPE is invoke, ok, fail (no effect), info (indeterminate, as an
-      error is by default), or the result nil, true or false. FUNCTION.VALUE selects one function\
+      error is by default), or the result nil, true or false. FUNCTION.VALUE selects one function,
+      and * is any text\
       """;
   private static final int MOST_LINES = 24;
 
@@ -311,22 +312,34 @@ public final class Advice {
   private void outcomes() {
     var all = responses(any -> true);
     var reads = responses(Role.READ::equals);
-    Predicate<String> hasWords =
-        name ->
-            count(name, word -> word instanceof String && Outcome.of(word) == Outcome.SUCCESS) > 0
-                && values(reads, name).stream().allMatch(word -> Outcome.of(word) != null);
+    Predicate<Object> isSuccess =
+        word -> word instanceof String && Outcome.of(word) == Outcome.SUCCESS;
+    Predicate<String> isStatus =
+        name -> {
+          boolean isNamed = Words.has(name, "status|outcome|sqlstate|code|rc|ok|success");
+          return count(name, isSuccess) == 0
+              ? isNamed
+              : (isNamed || values(all, name).size() > 1)
+                  && (values(reads, name).stream().anyMatch(isSuccess)
+                      || values(reads, name).stream().allMatch(Outcome::isNegative));
+        };
     choose(
         hasEvents ? Meaning.ERROR : Meaning.TYPE,
         name ->
             !Words.isDescriptive(name)
                 && !Words.has(name, Words.ERROR)
                 && count(name, any -> true) >= 0.9 * all.size()
-                && (Words.has(name, "status|outcome|sqlstate|code|rc|ok|success")
-                    || hasWords.test(name)),
+                && isStatus.test(name),
         "status|outcome",
         "result|code|rc|state",
         "ok|success");
     choose(Meaning.ERROR, name -> Words.has(name, Words.ERROR));
+    choose(
+        Meaning.ERROR,
+        name ->
+            Words.has(name, Words.REASON)
+                && count(name, Outcomes::isError) < all.size()
+                && count(name, Outcome::isNegative) > 0);
   }
 
   /** Returns the fields that could hold data, and that have more than the zero of a struct. */
@@ -399,8 +412,14 @@ public final class Advice {
       String field,
       String prefix,
       Predicate<Object> isUnclear) {
+    var alike = new HashMap<String, Integer>();
     for (Object value : values(some, field)) {
-      if (isUnclear.test(value) && translations.word(value, f, true) == null) {
+      // Messages that differ only in their numbers must leave room for the others.
+      if (isUnclear.test(value)
+          && translations.word(value, f, true) == null
+          && (value instanceof Long
+              || alike.merge(("" + value).replaceAll("[0-9]+", ""), 1, Integer::sum)
+                  <= MOST_LINES / 6)) {
         String line = Translations.option(prefix, value, "TYPE") + ", the " + field + " of ";
         open.computeIfAbsent(line, any -> new LinkedHashSet<>()).add(f);
       }

@@ -27,7 +27,7 @@ public final class Sample {
   /** A nested map with such a field holds parts of an operation, and is no value. */
   private static final String PARTS =
       "key|k|value|val|v|op|operation|old|new|expected|err|status|code|message"
-          + "|ok|found|client|thread|ms|ns|date";
+          + "|ok|found|client|thread|ms|ns|date|method|cmd|action|begin|t0";
 
   final List<Map<String, Object>> rows = new ArrayList<>();
   private final Map<String, Set<Object>> seen = new LinkedHashMap<>();

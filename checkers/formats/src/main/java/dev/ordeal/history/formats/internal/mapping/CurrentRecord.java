@@ -165,6 +165,7 @@ public final class CurrentRecord {
           incremented.add(tape.hash(fields.at(Meaning.KEY))) ? repeatedIncrement : op.f;
     }
     if (fields.isComposed(Meaning.OUTPUT)
+        || (role == Role.WRITE && output != ABSENT && !tape.isNil(fields.at(Meaning.START)))
         || (fields.isDeclared(Meaning.OUTPUT) && fields.has(Meaning.OUTPUT))) {
       return output;
     } else if (tape.isNil(output) || tape.isNil(value) || tape.hash(output) == tape.hash(value)) {

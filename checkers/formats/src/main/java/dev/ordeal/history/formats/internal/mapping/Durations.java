@@ -1,5 +1,6 @@
 package dev.ordeal.history.formats.internal.mapping;
 
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
 import java.math.BigDecimal;
@@ -103,6 +104,11 @@ public final class Durations {
               && sign * (recorded - neighbour) <= grain / 2 + tick;
       ops.setTime(isStartKnown ? 2 * i + 1 : 2 * i, isCut ? neighbour : widened);
     }
+  }
+
+  public String note() {
+    return "each duration is extended by the resolution of the times, "
+        + Notation.seconds(tick + grain);
   }
 
   public boolean covers(RecordedOps ops) {

@@ -96,16 +96,17 @@ final class FailedOperations {
         && mapping.signatures().of("write").isPresent()
         && !mapping.traits().contains(Mapping.Trait.GIVEN_INITIAL)) {
       certain.put(op.index(), seen);
+    } else if (isFailure
+        && role == Role.COMPARE
+        && mapping.options().isFailedCasAnswer()
+        && (error == null || seen == Outcome.MISMATCH)) {
+      certain.put(op.index(), Outcome.MISMATCH);
     } else if (seen == Outcome.MISSING || (seen != null && role == Role.COMPARE)) {
       possible.put(op.index(), seen);
       options.add(
           Translations.option(op.f() + ".", error, seen == Outcome.MISSING ? "nil" : "false"));
     } else if (isFailure && error == null && role == Role.COMPARE) {
-      if (mapping.options().isFailedCasAnswer()) {
-        certain.put(op.index(), Outcome.MISMATCH);
-      } else {
-        unchecked.add(op.f() + " without an error (see --failed-cas-answers)");
-      }
+      unchecked.add(op.f() + " without an error (see --failed-cas-answers)");
     } else if (Outcomes.isError(error)) {
       String name = EdnPrinter.shown(Translations.name(error));
       // Only in a field named type is fail known to mean that there was no effect.
@@ -148,7 +149,7 @@ final class FailedOperations {
               () -> Stream.of(with(known, possible)),
               "the errors of failed operations say nothing about the data. If they do, use "
                   + String.join(" ", options.stream().limit(SHOWN).toList())
-                  + "; otherwise translate them to fail or info",
+                  + " (* is any text); otherwise translate them to fail or info",
               true));
     }
     if (!timeouts.isEmpty()) {

@@ -54,6 +54,9 @@ public final class FieldMapping {
     final boolean isOpened;
     boolean isUsed;
 
+    /** Whether it has served as the error of a failure. */
+    boolean isReason;
+
     /** The position of its value in the last record that had it. */
     int at;
 
@@ -67,12 +70,6 @@ public final class FieldMapping {
       isDismissed = implied != null || isNamed(name);
       isEnvelope = hasNamedItem(name) && !isNamed(name);
       isOpened = hasNamedItem(name) || (meanings.length == 0 && !isNamed(name));
-    }
-
-    /** Takes its value in the current record, so that nothing is asked about that. */
-    void use() {
-      isUsed = true;
-      at = Tape.ABSENT;
     }
   }
 
@@ -364,6 +361,10 @@ public final class FieldMapping {
     return source == null ? meaning.word() : source.name;
   }
 
+  List<Field> current() {
+    return previous;
+  }
+
   /** Returns the fields of the current record that have no meaning, but might need one. */
   List<Field> unused() {
     return unused;
@@ -413,7 +414,7 @@ public final class FieldMapping {
         names(
             fields.values().stream()
                 .filter(field -> !field.isUsed && !isInsideUnused(field.name))
-                .map(field -> field.name));
+                .map(field -> field.name + (field.isReason ? " (except as an error)" : "")));
     String absent =
         names(
             named.stream()

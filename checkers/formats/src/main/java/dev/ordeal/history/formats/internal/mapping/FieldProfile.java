@@ -167,12 +167,17 @@ final class FieldProfile {
     return !repeats && sample.size() > 1 && (isIdentifying || sample.size() >= MANY);
   }
 
+  /** Returns whether the function determines the value, as it does a line of source code. */
+  boolean followsFunction() {
+    return !variesInFunction && !isStatus && count >= MANY;
+  }
+
   /** Returns whether the values could name the objects that the operations work on. */
   boolean couldBeKey() {
     return isScalar
         && !isDate
         && !changesInOperation
-        && (variesInFunction || count < MANY)
+        && !followsFunction()
         && sample.size() > 1
         && !isId();
   }

@@ -143,11 +143,10 @@ public final class Importer {
    *
    * @param records the text of the first records, by the row of their first op
    * @param mayBeMerged whether the file may have been merged from several by sorting its lines
-   * @param possibleKeys the unused fields that could be the key although their names suggest
-   *     otherwise
    */
   public Mapping.Result result(
-      Map<Integer, String> records, boolean mayBeMerged, List<FieldProfile> possibleKeys) {
+      Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
+    List<FieldProfile> possibleKeys = unused.possibleKeys();
     int shownRows =
         Math.min(ops.size(), records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1));
     int[] positions = new int[possibleKeys.isEmpty() ? shownRows : ops.size()];
@@ -159,6 +158,16 @@ public final class Importer {
       nameNemesis();
     }
     clients.note().ifPresent(notes::add);
+    if (!ops.lines.file().isEmpty() && ops.hasClientInSeveralFiles()) {
+      if (mayBeMerged
+          && !options.fields().containsKey("process")
+          && (!hasInvocations || mapping.traits().contains(Mapping.Trait.PROCESSES))) {
+        throw new Unmapped(
+            "several files have the same process: if it is one client, use --field process=NAME");
+      }
+      notes.add(
+          "a process in several files is one client; otherwise use --field process=FILE,NAME");
+    }
     order();
     if (hasInfos) {
       renumber();
@@ -197,7 +206,7 @@ public final class Importer {
       notes.add("skipped info ops without a process (" + marks + ")");
     }
     var assumptions = new ArrayList<Assumption>();
-    var limitations = new ArrayList<String>();
+    var limitations = new ArrayList<>(unused.unusedReasons().toList());
     History recorded = history.finish();
     History all =
         failures.isEmpty()

@@ -9,10 +9,10 @@ import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,7 +146,6 @@ public final class Outcomes {
             && (tape.isNil(own) || !isError(tape.object(own)));
     Type type = tape.isNil(own) ? given : byError(given, isStandard, own, f, role);
     if (type != Type.OK
-        && (role == Role.READ || role == Role.COMPARE)
         && word(own, f, true) == null
         && FailedOperations.observation(tape.object(own)) == null) {
       type = byOtherReason(type, f, role);
@@ -169,21 +168,36 @@ public final class Outcomes {
         : unlessMissing(byError(given, true, error, f, role), role);
   }
 
-  /** A failure may report what it observed in any field, which is then its error. */
+  /** A failure may report an observation or a timeout in any field, which is then its error. */
   private Type byOtherReason(Type given, String f, Role role) {
-    var candidates =
-        IntStream.concat(
-            IntStream.of(fields.at(Meaning.OUTPUT), fields.at(Meaning.VALUE))
-                .filter(at -> tape.kind(at) != Tape.LIST && tape.kind(at) != Tape.LONG),
-            fields.unused().stream()
-                .filter(
-                    one -> tape.kind(one.at) == Tape.STRING || Words.has(one.name, Words.STATUS))
-                .mapToInt(one -> one.at));
-    var reason =
-        candidates.filter(at -> FailedOperations.observation(tape.object(at)) != null).findFirst();
-    error = reason.orElse(error);
-    fields.unused().stream().filter(one -> one.at == error).forEach(FieldMapping.Field::use);
-    return reason.isEmpty() ? given : byError(given, true, error, f, role);
+    boolean mayObserve = role == Role.READ || role == Role.COMPARE;
+    for (FieldMapping.Field field : fields.current()) {
+      boolean isUnused = fields.unused().contains(field);
+      boolean isResult =
+          field.at == fields.at(Meaning.OUTPUT)
+              || (mayObserve && field.at == fields.at(Meaning.VALUE));
+      Object reason =
+          switch (tape.kind(field.at)) {
+            case Tape.STRING -> isUnused || isResult ? tape.text(field.at) : null;
+            case Tape.LONG ->
+                isUnused && Words.has(field.name, Words.STATUS + "|" + Words.REASON)
+                    ? tape.object(field.at)
+                    : null;
+            default -> null;
+          };
+      if (reason != null
+          && ((mayObserve && FailedOperations.observation(reason) != null)
+              || (tape.isNil(error)
+                  && (Words.has("" + reason, Words.TIMEOUT)
+                      || (Words.has(field.name, Words.REASON)
+                          && find(field.at, f) == Type.INFO))))) {
+        error = field.at;
+        field.isReason = true;
+        field.at = ABSENT;
+        return byError(given, true, error, f, role);
+      }
+    }
+    return given;
   }
 
   /** A comparison that found nil has failed. {@link FailedOperations} turns it into a read. */
@@ -217,7 +231,10 @@ public final class Outcomes {
             && fields.at(Meaning.START) == ABSENT
             && fields.at(Meaning.DURATION) == ABSENT)) {
       throw fields.missing(
-          "no type", "--field type=NAME or, if each record is a completion, --field type=");
+          "no type",
+          fields.has(Meaning.TYPE)
+              ? "--type =TYPE to say what that means"
+              : "--field type=NAME or, if each record is a completion, --field type=");
     }
     Meaning end =
         fields.has(Meaning.END) && !fields.has(Meaning.DURATION) ? Meaning.END : Meaning.DURATION;
@@ -270,7 +287,7 @@ public final class Outcomes {
     int at = tape.isNil(output) && role == Role.READ ? fields.at(Meaning.VALUE) : output;
     boolean isText = tape.kind(at) == Tape.STRING;
     Type translated =
-        tape.isNil(at) || result != OWN
+        result != OWN || (tape.isNil(at) && !namesNil(f))
             ? null
             : translated(at, f, isText && !tape.text(at).isEmpty());
     if (given == Type.INFO) {
@@ -290,6 +307,13 @@ public final class Outcomes {
           "could be a status. If results are only data, use " + option);
     }
     return role == Role.LOCK && Boolean.FALSE.equals(tape.object(output)) ? Type.FAIL : Type.OK;
+  }
+
+  /**
+   * An option with an empty word is meant for an empty type or text, and not for the result nil.
+   */
+  private boolean namesNil(String f) {
+    return !Objects.requireNonNullElse(word(ABSENT, f, false), ".").endsWith(".");
   }
 
   private static Unmapped untranslated(String what, @Nullable Object word, String doubt) {

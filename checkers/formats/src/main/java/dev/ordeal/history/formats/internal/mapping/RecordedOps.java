@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,15 @@ public final class RecordedOps {
 
   int process(int at) {
     return (int) linesAndProcesses.get(row(at));
+  }
+
+  boolean hasClientInSeveralFiles() {
+    var last = new ByProcess(0);
+    return IntStream.range(0, size())
+        .anyMatch(
+            at ->
+                Clients.isClient(process(at))
+                    && lines.isInEarlierFile((int) last.put(process(at), line(at)), line(at)));
   }
 
   void setProcess(int at, int process) {

@@ -35,4 +35,8 @@ public final class SourceLines {
         + (number - file.getKey())
         + (file.getValue().isEmpty() ? "" : " of " + file.getValue());
   }
+
+  boolean isInEarlierFile(int number, int later) {
+    return number > 0 && !files.subMap(number, later).isEmpty();
+  }
 }

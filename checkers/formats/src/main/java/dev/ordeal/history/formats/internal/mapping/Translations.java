@@ -72,11 +72,9 @@ public final class Translations {
         : error;
   }
 
-  /** Returns an option that matches a value, whatever the numbers in its text are. */
+  /** Returns an option that matches a value. Of a long text, it has only the beginning. */
   public static String option(String prefix, @Nullable Object value, String type) {
-    String text = Objects.toString(name(value), "");
-    text = text.replaceAll(text.contains(" ") ? "[^ ]*[0-9=\\n][^ ]*" : "[=\\n]", "*");
-    return "--type "
-        + FieldMapping.quoted(prefix + text.replaceFirst("(?s)(?<=.{60}).+", "*") + "=" + type);
+    String text = Objects.toString(name(value), "").replaceFirst("(?s)((?<=.{150}).|\\R).*", "*");
+    return "--type " + FieldMapping.quoted(prefix + text + "=" + type);
   }
 }

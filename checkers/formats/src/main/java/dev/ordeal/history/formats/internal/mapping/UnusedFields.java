@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Rejects a file in which a meaning is missing while an unused field could have it, because
@@ -161,6 +162,17 @@ public final class UnusedFields {
     }
   }
 
+  /** Returns a note if a field could be the missing reason of the failures. */
+  public Stream<String> unusedReasons() {
+    return profiles.values().stream()
+        .filter(one -> one.isOfFailures && one.isScalar && !mapping.has(Meaning.ERROR))
+        .map(
+            one ->
+                "The reasons of failures were not checked: see "
+                    + FieldMapping.option(Meaning.ERROR, one.name))
+        .limit(1);
+  }
+
   /** Returns the fields that were not asked about, although they could be the missing key. */
   public List<FieldProfile> possibleKeys() {
     return mapping.has(Meaning.KEY) || mapping.isSettled(Meaning.KEY) || !hasOtherThanTransactions
@@ -172,7 +184,8 @@ public final class UnusedFields {
   private List<Meaning> meanings(FieldProfile field) {
     var possible = new ArrayList<Meaning>();
     if (field.isOfFailures) {
-      return possible;
+      boolean isAbsent = mapping.isDeclared(Meaning.ERROR) && !mapping.isSettled(Meaning.ERROR);
+      return isAbsent && !field.isDescriptive ? List.of(Meaning.ERROR) : possible;
     }
     boolean isPlain = field.varies && field.isScalar;
     if (isPlain
@@ -199,7 +212,7 @@ public final class UnusedFields {
     if (isPartial && !mapping.has(Meaning.TYPE) && !field.reportsFailure) {
       addIfMissing(possible, Meaning.ERROR);
     }
-    if (!field.isDate && (isPartial || (isPlain && !field.isId()))) {
+    if (!field.isDate && (isPartial || (isPlain && !field.isId() && !field.followsFunction()))) {
       addIfMissing(possible, Meaning.TYPE);
     }
     if (!field.isDate) {

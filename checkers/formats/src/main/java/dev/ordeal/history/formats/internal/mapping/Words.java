@@ -17,7 +17,7 @@ public final class Words {
   /** What a status word says, in the order in which the words are tried. */
   public enum Outcome {
     MISSING(
-        "not found|notfound|no such|nonode|enoent|(not|doesn t) exists?|miss|missing|absent"
+        "not found|notfound|no such|no ?node|enoent|(not|doesn t) exists?|miss|missing|absent"
             + "|(nil|null|none|empty) ?$|^(http )?404|no rows|no key|key error"),
     MISMATCH(
         "mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|not match"
@@ -64,7 +64,8 @@ public final class Words {
       "timeout|timed out|e?timedout|deadline|e?conn\\w* ?reset|indeterminate";
 
   public static final String ERROR =
-      "err|errors?|errno|errmsg|exception|exc|failure|failed|timed out|timedout";
+      "err|errors?|errno|errmsg|exception|exc|stack ?trace|traceback|failure|failed|timed ?out";
+  public static final String REASON = "reason|why|message|msg|details?";
   public static final String STATUS =
       "status|outcome|ok|success|succeeded|code|rc|state|sqlstate|result";
   public static final String DURATION = "latency|lat|duration|dur|elapsed|took|rtt";
@@ -73,7 +74,7 @@ public final class Words {
   public static final String PLACE = "node|host|hostname|server|replica|peer|endpoint|region|zone";
 
   static final String DESCRIPTIVE =
-      PLACE + "|level|logger|attempts?|retries|trace|span|debug|" + DURATION;
+      PLACE + "|leader|term|level|logger|attempts?|retries|trace|span|debug|" + DURATION;
 
   private static final Pattern CAPITAL = Pattern.compile("([a-z0-9])([A-Z])");
   private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]+");
@@ -129,6 +130,9 @@ public final class Words {
 
   /** Returns whether a field only describes an operation, as a rule. */
   public static boolean isDescriptive(String path) {
-    return has(path, DESCRIPTIVE) && !has(last(path), "key|value|start|end|status");
+    boolean isPart =
+        has(last(path), "id|name|port|addr\\w*|ip|[num]?s|count|[0-9]+") || has(path, "debug");
+    return has(isPart ? path : last(path), DESCRIPTIVE)
+        && !has(last(path), "key|value|start|begin|end|finish|status");
   }
 }

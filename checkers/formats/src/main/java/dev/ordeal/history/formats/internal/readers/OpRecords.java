@@ -398,7 +398,7 @@ public final class OpRecords {
         throw new Unmapped("with --field duration, each record must be a whole operation");
       }
       durations.finish(ops, fields.has(Meaning.START));
-      importer.note("each duration is extended by the resolution of the times");
+      importer.note(durations.note());
     } else {
       importer.assumeUnit(
           Durations.nanosPerUnit(
@@ -415,6 +415,6 @@ public final class OpRecords {
     values.finish();
     outcomes.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
-    return importer.result(preview, fields.has(Meaning.F), unused.possibleKeys());
+    return importer.result(preview, fields.has(Meaning.F), unused);
   }
 }
