@@ -64,8 +64,7 @@ public final class ArenaWriter {
       put(Arena.DOUBLE);
       fixed(Double.doubleToLongBits(number));
     } else if (value instanceof String string) {
-      put(Arena.STRING);
-      unsigned(number(string));
+      tagged(Arena.STRING, number(string));
     } else if (value instanceof List<?> items) {
       writeList(items);
     } else {
@@ -82,8 +81,7 @@ public final class ArenaWriter {
 
   /** Writes a whole number. */
   public void writeLong(long number) {
-    put(Arena.LONG);
-    unsigned(Varint.fold(number));
+    tagged(Arena.LONG, Varint.fold(number));
   }
 
   /** Writes a range of an array as a list. Every list of only longs must be written this way. */
@@ -109,8 +107,7 @@ public final class ArenaWriter {
 
   /** Begins a list, whose items must follow. */
   public void beginList(int items) {
-    put(Arena.LIST);
-    unsigned(items);
+    tagged(Arena.LIST, items);
   }
 
   /** Begins a map. For each entry, a {@linkplain #writeKey key} and a value must follow. */
@@ -171,14 +168,20 @@ public final class ArenaWriter {
     }
   }
 
+  private void tagged(byte tag, long number) {
+    bytes[size++] = tag;
+    unsigned(number);
+  }
+
   private void unsigned(long number) {
     reserve();
+    int at = size;
     long rest = number;
-    while ((rest & ~0x7fL) != 0) {
-      bytes[size++] = (byte) (rest | 0x80);
-      rest >>>= 7;
+    for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+      bytes[at++] = (byte) (rest | 0x80);
     }
-    bytes[size++] = (byte) rest;
+    bytes[at] = (byte) rest;
+    size = at + 1;
   }
 
   private void fixed(long number) {

@@ -7,7 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.PackedHistory;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class Reader {
   private final History history;
   private final Vocabulary vocabulary;
   private final OperationReader reader;
-  private final List<Function> functions = new ArrayList<>();
+  private final Map<String, Function> functions = new HashMap<>();
 
   /** The functions that are accepted without a schema, each with its first operation. */
   private final Map<String, Op> taken = new LinkedHashMap<>();
@@ -45,13 +45,11 @@ final class Reader {
     private static final long UNSEEN = -1;
     private static final long SCATTER = 0x9E3779B97F4A7C15L;
 
-    final String f;
     final FunctionLookup lookup;
     private final long[] inputs = new long[PLACES];
     private final long[] results = new long[PLACES];
 
-    Function(String f, FunctionLookup lookup) {
-      this.f = f;
+    Function(FunctionLookup lookup) {
       this.lookup = lookup;
     }
 
@@ -74,16 +72,12 @@ final class Reader {
   }
 
   Reading read(LongConsumer work) {
-    Function last = null;
     for (int at = 0; at < history.size(); at++) {
       if (at % AT_ONCE == 0) {
         work.accept(AT_ONCE);
       }
       if (history.type(at) == Type.INVOKE && history.process(at) != Op.NEMESIS) {
-        String f = history.f(at);
-        // A history interns its function names, so they can be compared by identity.
-        last = last != null && last.f == f ? last : function(f, at);
-        read(last, at);
+        read(function(history.f(at), at), at);
       }
     }
     reader.endWith(taken);
@@ -108,17 +102,16 @@ final class Reader {
   }
 
   private Function function(String f, int at) {
-    for (Function known : functions) {
-      if (known.f.equals(f)) {
-        return known;
-      }
+    Function known = functions.get(f);
+    if (known != null) {
+      return known;
     }
     Op first = history.get(at);
-    var fresh = new Function(f, reader.lookup(first));
+    var fresh = new Function(reader.lookup(first));
     if (fresh.lookup.kind() == Kind.WITHOUT_SCHEMA) {
       taken.put(f, first);
     }
-    functions.add(fresh);
+    functions.put(f, fresh);
     return fresh;
   }
 

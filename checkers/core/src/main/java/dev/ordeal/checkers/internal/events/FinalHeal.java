@@ -65,7 +65,7 @@ public record FinalHeal(
    * heal or began a tentative final phase.
    */
   public static OptionalInt position(History history) {
-    for (int at = history.size() - 1; at >= 0; at--) {
+    for (int at = history.size() - 1, first = history.nextOfNemesis(0); at >= first; at--) {
       // A trigger that fires just before the heal is recorded after it.
       if (history.process(at) == Op.NEMESIS
           && !EventCodec.mayHold(history.f(at), NodeReport.class)

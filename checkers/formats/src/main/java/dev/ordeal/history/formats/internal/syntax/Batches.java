@@ -58,10 +58,13 @@ public final class Batches {
     count = 0;
     converted.truncate(0);
     converted.swap(parsed);
+    // Reading the fields would contend with the parser, which writes to their cache line.
+    Tape records = converted;
+    Converter target = converter;
     return () -> {
       try {
-        for (int i = 0, at = 0; i < batch.length; i++, at = converted.next(at)) {
-          converter.add(batch[i], at);
+        for (int i = 0, at = 0; i < batch.length; i++, at = records.next(at)) {
+          target.add(batch[i], at);
         }
       } catch (IOException | RuntimeException e) {
         failure = e;

@@ -146,7 +146,10 @@ public final class EdnReader {
   }
 
   private void form(int depth) throws IOException {
-    int c = skipTags(depth);
+    int c = in.buffered();
+    if (c != '"' && (c < '0' || c == ';' || c == '`')) {
+      c = skipTags(depth);
+    }
     if (c == '"') {
       tape.addText(in.string());
     } else if (c == ':' && !isJson) {
@@ -384,7 +387,7 @@ public final class EdnReader {
   }
 
   private boolean closed(char bracket, int opened, int depth) throws IOException {
-    int c = skip(depth);
+    int c = in.buffered() == bracket ? bracket : skip(depth);
     if (c == bracket) {
       in.advance();
       return true;

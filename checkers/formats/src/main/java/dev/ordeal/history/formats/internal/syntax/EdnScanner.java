@@ -1,6 +1,5 @@
 package dev.ordeal.history.formats.internal.syntax;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.history.MalformedHistoryException;
@@ -29,7 +28,7 @@ final class EdnScanner {
   private final InputStream in;
   private final int valueBytes;
   private final boolean[] endsToken;
-  private final @Nullable String[] seen;
+  private final SharedStrings seen;
   private byte[] bytes;
   private int at;
   private int end;
@@ -47,7 +46,7 @@ final class EdnScanner {
     this.valueBytes = valueBytes;
     endsToken = isJson ? ENDS_JSON_TOKEN : ENDS_EDN_TOKEN;
     bytes = new byte[bufferBytes];
-    seen = new String[bufferBytes >> 4];
+    seen = new SharedStrings(bufferBytes >> 4);
   }
 
   private static boolean[] endsToken(boolean isJson) {
@@ -89,6 +88,11 @@ final class EdnScanner {
   /** Returns the next byte without consuming it, or {@link #END}. */
   int peek() throws IOException {
     return at < end || has(1) ? bytes[at] & 0xff : END;
+  }
+
+  /** Returns the next byte if it is ASCII and in the buffer, and otherwise a negative number. */
+  int buffered() {
+    return at < end ? bytes[at] : END;
   }
 
   /** Returns the byte after the next without consuming it, or {@link #END}. */
@@ -282,14 +286,14 @@ final class EdnScanner {
   /** Reads characters up to the next blank, bracket, quote or comment. */
   String token() throws IOException {
     byte[] all = bytes;
-    int hash = 0;
+    long hash = 0;
     for (int i = at, c; i < end && (c = all[i]) >= 0; i++) {
       if (endsToken[c]) {
-        String token = shared(at, i, hash);
+        String token = seen.get(all, at, i, hash);
         at = i;
         return token;
       }
-      hash = 31 * hash + c;
+      hash = SharedStrings.BASE * hash + c;
     }
     return restOfToken(new StringBuilder());
   }
@@ -315,14 +319,14 @@ final class EdnScanner {
   String string() throws IOException {
     byte[] all = bytes;
     int quote = all[at++];
-    int hash = 0;
+    long hash = 0;
     for (int i = at, c; i < end && (c = all[i]) >= ' ' && c != '\\'; i++) {
       if (c == quote) {
-        String string = shared(at, i, hash);
+        String string = seen.get(all, at, i, hash);
         at = i + 1;
         return string;
       }
-      hash = 31 * hash + c;
+      hash = SharedStrings.BASE * hash + c;
     }
     return restOfString(quote);
   }
@@ -366,26 +370,6 @@ final class EdnScanner {
       case END -> throw wrong("the text ends after a backslash: is the file truncated?");
       default -> throw wrong("\\" + Character.toString(c) + " is not a valid escape sequence");
     };
-  }
-
-  /** Returns ASCII bytes as a string, given the hash code of that string. */
-  private String shared(int from, int to, int hash) {
-    int place = (hash ^ hash >>> 12) & (seen.length - 1);
-    String known = seen[place];
-    if (known == null || known.length() != to - from || !isAt(from, known)) {
-      known = new String(bytes, from, to - from, ISO_8859_1);
-      seen[place] = known;
-    }
-    return known;
-  }
-
-  private boolean isAt(int from, String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) != bytes[from + i]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Returns the unread part of the text that {@link #restart} was given. */

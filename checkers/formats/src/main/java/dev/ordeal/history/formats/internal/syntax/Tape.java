@@ -185,7 +185,7 @@ public final class Tape {
 
   /** Returns the position of the value of a map's entry, or {@link #ABSENT}. */
   public int find(int map, String key) {
-    for (int at = map + 1; at < next(map); at = next(at + 1)) {
+    for (int at = map + 1, end = next(map); at < end; at = next(at + 1)) {
       if (key.equals(texts[at])) {
         return at + 1;
       }
