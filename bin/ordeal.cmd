@@ -42,7 +42,15 @@ set "java=java.exe"
 where /q java.exe || goto nojava
 
 :run
-"%java%" %JAVA_OPTS% -jar "%jar%" %*
+rem The script for Unix explains these options of the JIT compilers.
+set "options=-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6"
+set "options=%options% -XX:Tier3BackEdgeThreshold=4000"
+set "options=%options% -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions"
+set "options=%options% -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts"
+set "options=%options% -XX:Tier4InvocationThreshold=300000 -XX:Tier4MinInvocationThreshold=30000"
+set "options=%options% -XX:Tier4CompileThreshold=1000000 -XX:Tier4BackEdgeThreshold=1000000"
+set "options=%options% -XX:Tier3InvokeNotifyFreqLog=14 -XX:Tier3BackedgeNotifyFreqLog=16"
+"%java%" %options% %JAVA_OPTS% -jar "%jar%" %*
 exit /b %ERRORLEVEL%
 
 :several

@@ -60,17 +60,27 @@ public final class Main implements Runnable {
 
   /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] args) {
+    var preloading = new Preloading();
+    if (args.length > 0
+        && args[0].equals("check")
+        && Runtime.getRuntime().availableProcessors() > 1) {
+      preloading.start();
+    }
     // Picocli would otherwise load these types at every start, although no option has them.
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    int code = run(out, err, args);
+    int code = run(out, err, preloading, args);
     out.flush();
     System.exit(code);
   }
 
   /** Runs one command and returns its exit code. */
   static int run(PrintWriter out, PrintWriter err, String... args) {
+    return run(out, err, new Preloading(), args);
+  }
+
+  private static int run(PrintWriter out, PrintWriter err, Preloading preloading, String[] args) {
     var line = new CommandLine(new Main());
     // Building the model of a command takes time, so a command that is named first is the only one.
     boolean isNamed = args.length > 0 && COMMANDS.contains(args[0]);
@@ -80,28 +90,10 @@ public final class Main implements Runnable {
     line.setOut(out)
         .setErr(err)
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
-    line.setExecutionExceptionHandler((e, command, parsed) -> failed(e, err));
-    line.setParameterExceptionHandler(
-        (e, argv) -> {
-          String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-          // Picocli takes a missing argument file for an ordinary argument.
-          String text =
-              Stream.of(argv)
-                  .filter(
-                      one ->
-                          one.startsWith("@")
-                              && e instanceof CommandLine.UnmatchedArgumentException
-                              && !new File(one.substring(1)).exists())
-                  .map(
-                      one ->
-                          "ordeal: no such file of options: "
-                              + ValueText.escape(one.substring(1), MESSAGE_WIDTH))
-                  .findFirst()
-                  .orElse(message(e));
-          err.println(text + "; see: " + help);
-          return ExitCode.USAGE;
-        });
+    var handlers = new Handlers(err);
+    line.setExecutionExceptionHandler(handlers).setParameterExceptionHandler(handlers);
     try {
+      preloading.await();
       int code = line.execute(args);
       if (out.checkError()) {
         err.println(
@@ -173,6 +165,37 @@ public final class Main implements Runnable {
         java.util.Objects.requireNonNull(spec).commandLine(),
         "missing command: list, show, report, index, serve, merge, recheck, history, check or"
             + " convert");
+  }
+
+  /** Reports failures. Lambdas of picocli's interfaces could not be archived by the launcher. */
+  private record Handlers(PrintWriter err)
+      implements CommandLine.IExecutionExceptionHandler, CommandLine.IParameterExceptionHandler {
+    @Override
+    public int handleExecutionException(
+        Exception e, CommandLine command, CommandLine.ParseResult parsed) {
+      return failed(e, err);
+    }
+
+    @Override
+    public int handleParseException(CommandLine.ParameterException e, String[] argv) {
+      String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
+      // Picocli takes a missing argument file for an ordinary argument.
+      String text =
+          Stream.of(argv)
+              .filter(
+                  one ->
+                      one.startsWith("@")
+                          && e instanceof CommandLine.UnmatchedArgumentException
+                          && !new File(one.substring(1)).exists())
+              .map(
+                  one ->
+                      "ordeal: no such file of options: "
+                          + ValueText.escape(one.substring(1), MESSAGE_WIDTH))
+              .findFirst()
+              .orElse(message(e));
+      err.println(text + "; see: " + help);
+      return ExitCode.USAGE;
+    }
   }
 
   /** Provides the version of Ordeal in this jar. */
