@@ -3,14 +3,17 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.readers.FromText;
 import dev.ordeal.history.formats.internal.readers.LogLine;
 import dev.ordeal.history.formats.internal.readers.OpRecords;
 import dev.ordeal.history.formats.internal.syntax.Lines;
+import dev.ordeal.history.formats.internal.syntax.Utf8Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Reads the ops that Jepsen prints during and after a test, in {@code jepsen.log}, on the console
@@ -29,9 +32,6 @@ import java.io.Reader;
  * set.
  */
 public final class JepsenLog {
-  /** The nanoseconds by which a thread may write its line later than it took the timestamp. */
-  private static final long JITTER = 20_000_000L;
-
   private JepsenLog() {}
 
   /**
@@ -55,7 +55,11 @@ public final class JepsenLog {
 
   static void read(InputStream in, OpRecords records) throws IOException {
     var ops = new LogLine(records);
-    var lines = new Lines(in, records.options().limits());
+    // Jepsen logs in the encoding of its platform, which matters only in the value of an op.
+    var decoder = StandardCharsets.UTF_8.newDecoder();
+    decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(LogLine.INVALID);
+    var text = new Utf8Bytes(new InputStreamReader(in, decoder));
+    var lines = new Lines(text, records.options().limits());
     boolean isBlank = true;
     for (String line = lines.next(); line != null; line = lines.next()) {
       if (!line.isBlank()) {
@@ -64,9 +68,7 @@ public final class JepsenLog {
       }
     }
     records.importer().endsWith(lines);
-    if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
-      records.importer().allowJitter(JITTER);
-    }
+    ops.finish();
     if (!isBlank && !records.hasRecords()) {
       throw new MalformedHistoryException(
           "no line contains an op: expected a map, pairs such as op=get key=a, or lines such as"

@@ -76,10 +76,12 @@ public final class ServiceCheckers {
 
   /**
    * Returns {@code set-durable}, which checks that every acknowledged element is present exactly
-   * once at the end, and that no read returns an element that was never added.
+   * once at the end, and that no read returns an element that was never added. As in Maelstrom,
+   * {@code add} may be named {@code broadcast}.
    */
   public static Checker durableSet() {
-    return kept("set-durable", SET, Shapes.ANYTHING);
+    var words = words("set-durable", SET, Shapes.ANYTHING);
+    return Checker.reading(words.or(words.renaming("broadcast", "add")), SET::judge);
   }
 
   /**
@@ -95,7 +97,7 @@ public final class ServiceCheckers {
    * at the end, in append order, and that no read shows a different order.
    */
   public static Checker durableLog() {
-    return kept("log-durable", LOG, Shapes.DONE);
+    return Checker.reading(words("log-durable", LOG, Shapes.DONE), LOG::judge);
   }
 
   /**
@@ -104,10 +106,6 @@ public final class ServiceCheckers {
    */
   public static Checker linearizableLog() {
     return kept("log-linearizable", LOG, Linearizable.of(new AppendLog()));
-  }
-
-  private static Checker kept(String name, KeptElements keeping, Shape done) {
-    return Checker.reading(words(name, keeping, done), keeping::judge);
   }
 
   /**

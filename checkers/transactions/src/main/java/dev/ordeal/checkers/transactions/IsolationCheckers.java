@@ -136,7 +136,9 @@ public final class IsolationCheckers {
    * the checker only adds a note to the verdict.
    */
   public static Checker any(Isolation level) {
-    var words = at(level, words("r", "w", APPEND));
+    var txn = words("r", "w", APPEND);
+    // Some Jepsen tests give read-only and write-only transactions their own functions.
+    var words = at(level, txn.or(txn.renaming("read", TXN).renaming("write", TXN)));
     return Durability.noting(
         TransactionCheckers.judging(words, history -> IsolationChecker.judge(history, level)),
         level);

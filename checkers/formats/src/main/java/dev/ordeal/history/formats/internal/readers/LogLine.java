@@ -21,12 +21,21 @@ import org.jspecify.annotations.Nullable;
  * form that Jepsen prints, a map in EDN or JSON, or in the notation. This class is mutable.
  */
 public final class LogLine {
+  /** The noncharacter that replaces bytes that are not UTF-8. */
+  public static final String INVALID = "\uffff";
+
+  /** The nanoseconds by which a thread may write its line later than it took the timestamp. */
+  private static final long JITTER = 20_000_000L;
+
   /** An op begins within this many characters, which bounds the work for a long line. */
   private static final int PREFIX = 1_000;
 
-  /** Matches the name of a Jepsen logger. */
+  /** Matches the name of a Jepsen logger, and the time that some forks print after it. */
   private static final Pattern LOGGER =
-      Pattern.compile("\\bjepsen\\.([a-z]++)[\\w.-]*+\\s*[-:]?\\s+");
+      Pattern.compile("\\bjepsen\\.([a-z]++)[\\w.-]*+\\s*[-:]?\\s+(?:\\[[ 0-9]++]\\s++)?");
+
+  /** The Jepsen loggers that show that Jepsen itself wrote a log. */
+  private static final Set<String> FRAMEWORK = Set.of("cli", "core", "db", "os");
 
   /** The Jepsen loggers that log ops. The messages of others may only mention ops. */
   private static final Set<String> LOG_OPS = Set.of("util", "print");
@@ -63,14 +72,21 @@ public final class LogLine {
   private static final Pattern THREAD = Pattern.compile("\\[([A-Za-z][^\\]]{0,99}[0-9])]");
   private static final int FEWEST_PAIRS = 3;
 
-  private final Cells cells;
+  /** Matches a string, or the end of a collection that Clojure has abbreviated. */
+  private static final Pattern ELLIPSIS =
+      Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|( \\.{3}[\\])}])");
 
+  /** Matches an error with a name and a text, whose quotes {@code history.txt} omits. */
+  private static final Pattern NAMED_ERROR = Pattern.compile("\\[:(\\S++) (.*?)]?");
+
+  private final JepsenRun run = new JepsenRun();
+  private final Cells cells;
   private final OpRecords records;
   private final Tape tape;
   private final EdnReader edn;
   private final EdnReader json;
   private @Nullable NotationLines notation;
-  private boolean hasJepsenOps;
+  private boolean hasLoggedOps;
 
   public LogLine(OpRecords records) {
     this.records = records;
@@ -123,13 +139,22 @@ public final class LogLine {
     int start = tape.size();
     try {
       int op = opAt(text);
-      if (op >= 0) {
-        hasJepsenOps = true;
+      Matcher logger = inPrefix(LOGGER, text, 0);
+      String name =
+          logger.find() && text.lastIndexOf('"', logger.start()) < 0 ? logger.group(1) : "";
+      boolean logsOps = LOG_OPS.contains(name);
+      if (op < 0 && FRAMEWORK.contains(name)) {
+        run.message(number, text.substring(logger.end()));
+      }
+      boolean isQuoted = run.hasSetup && (hasLoggedOps || (op > 0 && text.indexOf('\t', op) < 0));
+      if (op >= 0 && (logsOps || !isQuoted)) {
+        run.op();
+        hasLoggedOps = logsOps && run.hasSetup;
         addPrinted(number, text.substring(op), date(text, op));
-      } else if (hasJepsenOps) {
-        // After its ops, Jepsen prints the results, which quote some of them as maps.
+      } else if (run.hasOps || (run.hasSetup && !(logsOps && text.startsWith("{", logger.end())))) {
+        // The settings of a test, its exceptions and its results all quote ops.
         records.skip(number, Tape.ABSENT);
-      } else if (!addNotation(number, text)) {
+      } else if (!addNotation(number, decoded(text))) {
         addFields(number, text);
       }
     } catch (IllegalArgumentException e) {
@@ -137,6 +162,22 @@ public final class LogLine {
     } finally {
       tape.truncate(start);
     }
+  }
+
+  /** Ends the log, and reports what it lacks. */
+  public void finish() {
+    run.finish(records.importer());
+    if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
+      // The lines of one run are in the order of its events, even if a fault sets the clock.
+      records.importer().allowJitter(run.hasStart ? Long.MAX_VALUE / 2 : JITTER);
+    }
+  }
+
+  private static String decoded(String text) {
+    if (text.contains(INVALID)) {
+      throw new MalformedHistoryException("the text is not UTF-8. Save the file as UTF-8");
+    }
+    return text;
   }
 
   /** Returns the last date before an op, because a CI server's comes before the logger's. */
@@ -250,23 +291,46 @@ public final class LogLine {
     field("function");
     boolean isKeyword = edn.hasNext() && edn.nextIs(':');
     int value = tape.size();
-    if (edn.hasNext()) {
-      edn.next();
-    } else {
-      tape.addNil();
-    }
-    Object error = error(edn.rest().strip());
+    Object error = error(value(text).strip().replace(INVALID, "?"));
     boolean isFailure =
         List.of("fail", "info").contains(("" + tape.object(type)).toLowerCase(Locale.ROOT));
     for (Object input : isKeyword && isFailure ? records.pendingInput(process) : List.of()) {
-      // The keyword stands in place of the value, and is the error.
-      error = error == null ? tape.object(value) : tape.object(value) + " " + error;
-      tape.truncate(value);
-      tape.add(input);
+      if (!tape.text(value).equals(input)) {
+        // The keyword stands in place of the value, and is the error.
+        error = error == null ? tape.object(value) : tape.object(value) + " " + error;
+        tape.truncate(value);
+        tape.add(input);
+      }
     }
     tape.add(error);
     tape.close(tuple, 5);
     records.addTuple(line, tuple, time);
+  }
+
+  /** Adds the value of an op, and returns the text after it. The nemesis may print any object. */
+  private String value(String op) throws IOException {
+    int value = tape.size();
+    try {
+      if (edn.hasNext()) {
+        edn.next();
+      } else {
+        tape.addNil();
+      }
+      String rest = edn.rest();
+      String read = decoded(op.substring(0, op.length() - rest.length()));
+      if (read.contains("...")
+          && ELLIPSIS.matcher(read).results().anyMatch(one -> one.start(1) >= 0)) {
+        throw new MalformedHistoryException("the log lacks the items of this value after \"...\"");
+      }
+      return rest;
+    } catch (MalformedHistoryException e) {
+      if (!op.startsWith(":nemesis")) {
+        throw e;
+      }
+      tape.truncate(value);
+      tape.add(op.substring(op.lastIndexOf('\t') + 1));
+      return "";
+    }
   }
 
   private int field(String name) throws IOException {
@@ -286,7 +350,8 @@ public final class LogLine {
       Object error = rest.isEmpty() ? null : tape.object(edn.of(rest, 1).next());
       return edn.hasNext() ? rest : error;
     } catch (MalformedHistoryException e) {
-      return rest;
+      Matcher named = NAMED_ERROR.matcher(rest);
+      return named.matches() ? List.of(named.group(1), named.group(2)) : rest;
     } finally {
       tape.truncate(at);
     }

@@ -36,6 +36,7 @@ public final class OpForms implements EdnReader.Items {
   private @Nullable LogLine messages;
   private @Nullable Batches batches;
   private boolean isOwn;
+  private boolean isJepsenLog;
   private long count;
 
   /** The field of the current form from which ops were taken. */
@@ -75,6 +76,9 @@ public final class OpForms implements EdnReader.Items {
       if (batches != null) {
         batches.finish();
       }
+    }
+    if (isJepsenLog && messages != null) {
+      messages.finish();
     }
   }
 
@@ -165,14 +169,18 @@ public final class OpForms implements EdnReader.Items {
   private void addMap(int line, int map) throws IOException {
     if (!records.fields().has(Meaning.F) && !records.fields().has(Meaning.TYPE)) {
       int message = tape.find(map, "message");
+      String logger = String.valueOf(tape.object(tape.find(map, "logger_name")));
+      isJepsenLog |= logger.matches("jepsen\\.(cli|core)");
       if (tape.kind(message) == Tape.STRING
           && !records.current().looksLikeOp(map)
-          && (LogLine.isOp(tape.text(message))
+          && (isJepsenLog
+              || LogLine.isOp(tape.text(message))
               || LogLine.hasFields(tape.text(message))
               || tape.text(message).contains("{:"))) {
         // Jepsen can log JSON objects, most of which contain no op.
         messages = messages == null ? new LogLine(records) : messages;
-        messages.add(line, tape.text(message));
+        String prefix = tape.object(tape.find(map, "@timestamp")) + " " + logger + ": ";
+        messages.add(line, (isJepsenLog ? prefix : "") + tape.text(message));
         return;
       }
       isOwn = isJson && beginsWithOwnFields(map);

@@ -1,0 +1,43 @@
+package dev.ordeal.history.formats.internal.readers;
+
+import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.history.formats.internal.mapping.Importer;
+import java.util.regex.Pattern;
+
+/** Follows Jepsen's own messages, which show how much of a run a log has. This class is mutable. */
+final class JepsenRun {
+  /** Matches what the versions of Jepsen log before the first op. */
+  private static final Pattern START =
+      Pattern.compile("Relative time begins now|Running worker \\d+|Worker \\d+ starting");
+
+  boolean hasOps;
+  boolean hasSetup;
+  boolean hasStart;
+  private boolean hasEnd;
+  private boolean isOver;
+  private String crash = "";
+
+  void message(int line, String text) {
+    hasSetup |= !hasOps;
+    hasStart |= START.matcher(text).matches();
+    hasEnd |= hasOps && text.startsWith("Run complete");
+    isOver |= hasEnd || (hasOps && text.startsWith("Running test"));
+    crash = text.startsWith("Test crashed") ? " (the test crashed in line " + line + ")" : crash;
+  }
+
+  void op() {
+    if (isOver) {
+      throw new MalformedHistoryException("the log has a second run here: keep one run per file");
+    }
+    hasOps = true;
+  }
+
+  void finish(Importer importer) {
+    if (hasSetup && importer.ops().size() == 0) {
+      throw new MalformedHistoryException(
+          "the log has no ops" + crash + ": if the run has a history.edn, check that");
+    } else if (hasEnd ? !hasSetup : hasStart) {
+      importer.note("the log lacks the " + (hasEnd ? "beginning" : "end") + " of the run" + crash);
+    }
+  }
+}
