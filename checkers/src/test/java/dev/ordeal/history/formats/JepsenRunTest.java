@@ -143,6 +143,13 @@ class JepsenRunTest {
   }
 
   @Test
+  void an_error_is_the_same_without_its_quotes() throws IOException {
+    String failed = "0\t:invoke\t:read\tnil\n0\t:fail\t:read\tnil\t";
+    assertThat(read(failed + "[:unknown no such key]").history())
+        .isEqualTo(read(failed + "[:unknown \"no such key\"]").history());
+  }
+
+  @Test
   void the_functions_of_the_tools_need_no_renaming() throws IOException {
     String set = "0 :invoke :broadcast 1\n0 :ok :broadcast 1\n0 :invoke :read nil\n0 :ok :read ";
     assertThat(check(set + "[1]", "set-durable").validity()).isEqualTo(Validity.VALID);

@@ -77,7 +77,7 @@ public final class LogLine {
       Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|( \\.{3}[\\])}])");
 
   /** Matches an error with a name and a text, whose quotes {@code history.txt} omits. */
-  private static final Pattern NAMED_ERROR = Pattern.compile("\\[:(\\S++) (.*?)]?");
+  private static final Pattern NAMED_ERROR = Pattern.compile("\\[:(\\S++) ((?!nil])\\w.*?)]?");
 
   private final JepsenRun run = new JepsenRun();
   private final Cells cells;
@@ -345,13 +345,16 @@ public final class LogLine {
 
   /** Parses the error after the value, which is EDN or the text of an exception. */
   private @Nullable Object error(String rest) throws IOException {
+    Matcher named = NAMED_ERROR.matcher(rest);
+    if (named.matches() && named.group(2).chars().anyMatch(Character::isLetter)) {
+      return List.of(named.group(1), named.group(2));
+    }
     int at = tape.size();
     try {
       Object error = rest.isEmpty() ? null : tape.object(edn.of(rest, 1).next());
       return edn.hasNext() ? rest : error;
     } catch (MalformedHistoryException e) {
-      Matcher named = NAMED_ERROR.matcher(rest);
-      return named.matches() ? List.of(named.group(1), named.group(2)) : rest;
+      return rest;
     } finally {
       tape.truncate(at);
     }
