@@ -119,11 +119,30 @@ public final class DecidingReads {
     return deciding.equals(read);
   }
 
+  private boolean isInClosingRound(int at, List<Operation> finals) {
+    return at >= 0
+        && (beginsRound(finals.subList(at, finals.size())) || isInClosingRound(at - 1, finals));
+  }
+
+  private boolean beginsRound(List<Operation> reads) {
+    Operation first = reads.get(0);
+    long previous = history.time(Math.max(0, first.invoke().index() - 1));
+    boolean begins =
+        reads.size() == 1 || 2 * begin(first) > previous + begin(reads.get(reads.size() - 1));
+    for (int at = 1; at < reads.size() && !begins; at++) {
+      begins =
+          reads.get(at).invoke().index() < first.completion().orElseThrow().index()
+              && beginsRound(reads.subList(at, reads.size()));
+    }
+    return begins && reads.stream().map(Operation::process).distinct().count() == reads.size();
+  }
+
   private boolean isCurrent(Operation any, List<Operation> finals) {
     Operation last = finals.get(finals.size() - 1);
     Operation read =
         finals.stream().filter(other -> isSameReader(any, other)).reduce((a, b) -> b).orElseThrow();
     return read.equals(last)
+        || heal < 0 && isInClosingRound(finals.indexOf(read), finals)
         || history
                 .operations()
                 .noneMatch(

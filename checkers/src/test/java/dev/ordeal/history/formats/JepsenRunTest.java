@@ -138,6 +138,42 @@ class JepsenRunTest {
   }
 
   @Test
+  void a_part_of_a_log_never_has_the_opposite_verdict() throws IOException {
+    var late =
+        run(
+            "0 :invoke :add 1 / 0 :ok :add 1 / 1 :invoke :read nil / 1 :ok :read [] / 1 :invoke"
+                + " :read nil / 1 :ok :read [1]");
+    assertThat(validity(late, "set-durable")).isEqualTo(Validity.VALID);
+    assertThat(validity(late.subList(0, 6), "set-durable")).isEqualTo(Validity.UNKNOWN);
+    assertThat(validity(late.subList(4, 9), "set-durable")).isEqualTo(Validity.UNKNOWN);
+    String model = "linearizable-grow-only-set";
+    assertThat(validity(late.subList(0, 4), model)).isEqualTo(Validity.UNKNOWN);
+    assertThat(validity(late.subList(0, 6), model)).isEqualTo(Validity.INVALID);
+  }
+
+  private static Validity validity(List<String> messages, String checker) throws IOException {
+    return check(Layout.FILE.of(messages), checker).validity();
+  }
+
+  @Test
+  void each_read_of_a_closing_round_decides() throws IOException {
+    String add = "0s p0 invoke add 1\n1s p0 ok add 1\n";
+    var cases =
+        Map.of(
+            "2s p0 invoke read\n3s p1 invoke read\n4s p0 ok read 0\n5s p1 ok read 1",
+                Validity.INVALID,
+            "20s p0 invoke read\n21s p0 ok read 0\n22s p1 invoke read\n23s p1 ok read 1",
+                Validity.INVALID,
+            "2s p0 invoke read\n3s p0 ok read 0\n22s p1 invoke read\n23s p1 ok read 1",
+                Validity.VALID);
+    for (var one : cases.entrySet()) {
+      assertThat(check(add + one.getKey(), "counter-durable").validity())
+          .as(one.getKey())
+          .isEqualTo(one.getValue());
+    }
+  }
+
+  @Test
   void an_op_may_follow_its_relative_time() throws IOException {
     assertThat(read("INFO jepsen.util: [ 1200 ] 0\t:invoke\t:read\tnil\n").history()).hasSize(1);
   }

@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 /**
  * Something that an import assumed, and on which a verdict must not rest.
  *
- * @param otherwise the histories that the file would mean without it
+ * @param otherwise the histories that the file would mean without it; none if they are unknown
  * @param question the assumption as a clause, followed by how the user can settle it
  * @param mayHideViolation whether it could cause a false pass, rather than a false alarm
  * @hidden

@@ -34,7 +34,8 @@ import java.util.function.Predicate;
  *
  * <p>If the history does not record which node each process used, the very last read of the object
  * is deciding. So is the last read of each process that did not crash and was still reading in the
- * second half of the period of the object's final reads.
+ * second half of the period of the object's final reads. Without a final heal, so are the reads of
+ * a closing round in which each process reads once, as in Jepsen.
  */
 public final class FinalReads {
   private final History history;
@@ -149,9 +150,12 @@ public final class FinalReads {
       byReader.computeIfAbsent(reader, any -> new ArrayList<>()).add(read);
     }
     var deciding = new ArrayList<R>();
+    int round =
+        heal.isPresent() ? history.size() : closingRound(all.stream().map(invocation).toList());
     for (List<R> own : byReader.values()) {
       R last = own.get(own.size() - 1);
       if (namesNodes()
+          || invocation.apply(last).index() >= round
           || isCurrent(
               invocation.apply(last),
               invocation.apply(all.get(0)),
@@ -192,6 +196,24 @@ public final class FinalReads {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the position at which the last reads of different processes begin, if they overlap or
+   * follow a pause that is longer than they take together.
+   */
+  private int closingRound(List<Op> reads) {
+    var readers = new HashSet<Integer>();
+    int round = history.size();
+    for (int at = reads.size() - 1; at >= 0 && readers.add(reads.get(at).process()); at--) {
+      Op read = reads.get(at);
+      long pause = read.time() - history.time(Math.max(0, read.index() - 1));
+      long length = reads.get(reads.size() - 1).time() - read.time();
+      if (readers.size() == 1 || history.partner(read.index()) > round || pause > length) {
+        round = read.index();
+      }
+    }
+    return round;
   }
 
   private boolean isCurrent(Op read, Op first, Op last) {

@@ -38,7 +38,7 @@ public final class ImportRule {
     var notes = new ArrayList<>(file.limitations());
     for (Assumption one : file.assumptions()) {
       List<Validity> others = one.mayHideViolation() ? outcomes(one, checker).toList() : List.of();
-      if (others.contains(Validity.INVALID)) {
+      if (others.contains(Validity.INVALID) || (one.mayHideViolation() && others.isEmpty())) {
         return undecided("the history is valid only if " + one.question());
       } else if (others.contains(Validity.UNKNOWN)) {
         notes.add("It was not checked whether " + one.question() + ".");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
@@ -51,6 +52,7 @@ public final class Importer {
 
   private HistoryFormat format = HistoryFormat.EDN;
   private final List<String> notes = new ArrayList<>();
+  private final List<Function<History, Assumption>> assumed = new ArrayList<>();
   private long jitter;
   private long unit;
 
@@ -104,6 +106,11 @@ public final class Importer {
   public void readAsOwn() {
     isOwn = true;
     areTiesKept = true;
+  }
+
+  /** Adds an assumption about the history that results. */
+  public void assume(Function<History, Assumption> assumption) {
+    assumed.add(assumption);
   }
 
   /** Adds a sentence about how the file was read, before the others. */
@@ -219,6 +226,7 @@ public final class Importer {
       preview.add(
           "  -> " + EdnPrinter.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
     }
+    assumed.forEach(one -> assumptions.add(one.apply(all)));
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
     }

@@ -1,8 +1,12 @@
 package dev.ordeal.history.formats.internal.readers;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.internal.mapping.Importer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Follows Jepsen's own messages, which show how much of a run a log has. This class is mutable. */
 final class JepsenRun {
@@ -13,7 +17,7 @@ final class JepsenRun {
   boolean hasOps;
   boolean hasSetup;
   boolean hasStart;
-  private boolean hasEnd;
+  boolean hasEnd;
   private boolean isOver;
   private String crash = "";
 
@@ -38,6 +42,20 @@ final class JepsenRun {
           "the log has no ops" + crash + ": if the run has a history.edn, check that");
     } else if (hasEnd ? !hasSetup : hasStart) {
       importer.note("the log lacks the " + (hasEnd ? "beginning" : "end") + " of the run" + crash);
+      String question =
+          "the ops that the log lacks change nothing. Check the run's history.edn, or, for this"
+              + " part alone, the output of ordeal convert";
+      importer.assume(part -> new Assumption(Stream::empty, question, true));
+      importer.assume(
+          part -> new Assumption(() -> hasEnd ? Stream.empty() : Stream.of(open(part)), question));
     }
+  }
+
+  /** Ends a history with a fault, so that none of its reads is taken for the final state. */
+  private static History open(History part) {
+    var all = History.builder();
+    part.forEach(all::add);
+    all.add(Op.invoke("kill", null).withProcess(Op.NEMESIS).withTime(all.lastTime()));
+    return all.build();
   }
 }

@@ -169,7 +169,7 @@ public final class LogLine {
     run.finish(records.importer());
     if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
       // The lines of one run are in the order of its events, even if a fault sets the clock.
-      records.importer().allowJitter(run.hasStart ? Long.MAX_VALUE / 2 : JITTER);
+      records.importer().allowJitter(run.hasStart || run.hasEnd ? Long.MAX_VALUE / 2 : JITTER);
     }
   }
 
