@@ -52,7 +52,7 @@ class HistoryFormatTest {
         "`; a comment\n[{:process 0}]` | EDN",
         "{:process 0, :type :invoke, :f :read, :value nil} | EDN",
         "{:process 0, :type :invoke, :f :put, :key | EDN",
-        "{:key 1, :f :put, :type :invoke, :process 1} | PORCUPINE_KV",
+        "{:key 1, :f :put, :type :invoke, :process 1} | EDN",
         "[0 :invoke :read nil] | EDN",
         "({:process 0}) | EDN",
         "#jepsen.history.Op{:process 0} | EDN",

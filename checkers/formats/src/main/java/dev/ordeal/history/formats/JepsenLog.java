@@ -60,19 +60,12 @@ public final class JepsenLog {
     decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(LogLine.INVALID);
     var text = new Utf8Bytes(new InputStreamReader(in, decoder));
     var lines = new Lines(text, records.options().limits());
-    boolean isBlank = true;
     for (String line = lines.next(); line != null; line = lines.next()) {
       if (!line.isBlank()) {
         ops.add(lines.number(), line);
-        isBlank = false;
       }
     }
     records.importer().endsWith(lines);
     ops.finish();
-    if (!isBlank && !records.hasRecords()) {
-      throw new MalformedHistoryException(
-          "no line contains an op: expected a map, pairs such as op=get key=a, or lines such as"
-              + " INFO jepsen.util - 0 :invoke :read nil. Convert other text to JSON Lines first");
-    }
   }
 }

@@ -67,7 +67,9 @@ public final class PorcupineKv {
   }
 
   private static void requireOp(Tape tape, int at) {
-    if (!KeyedValues.isPorcupineOp(tape, at)) {
+    if (tape.kind(at) != Tape.MAP
+        || !KeyedValues.FUNCTIONS.contains("" + tape.object(tape.find(at, "f")))
+        || tape.isNil(tape.find(at, "key"))) {
       throw new MalformedHistoryException(
           "expected an op such as {:process 0, :type :invoke, :f :put, :key \"x\", :value \"1\"},"
               + " where :f is :get, :put or :append");

@@ -10,7 +10,6 @@ import dev.ordeal.history.formats.internal.mapping.Outcomes;
 import dev.ordeal.history.formats.internal.mapping.Translations;
 import dev.ordeal.history.formats.internal.mapping.Words;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
-import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiPredicate;
@@ -90,55 +88,38 @@ public final class Advice {
 
   /** Returns the advice as further lines of an error, or an empty text. */
   public String text() {
-    Predicate<Object> isFunction =
-        f ->
-            f instanceof String text && (signatures.of(text).isPresent() || Words.isFunction(text));
-    choose(
-        Meaning.F,
-        name -> 2 * count(name, isFunction) >= count(name, any -> true),
-        FUNCTION,
-        "method|fn|func|verb|kind|type|name");
+    Predicate<Object> isKnown =
+        f -> f instanceof String s && (signatures.of(s).isPresent() || Words.isFunction(s));
+    Predicate<String> hasFunctions = name -> 2 * count(name, isKnown) >= count(name, any -> true);
+    choose(Meaning.F, hasFunctions, FUNCTION, "method|fn|func|verb|kind|type|name");
     choose(Meaning.F, name -> Words.has(name, FUNCTION + "|f|function") && !Words.has(name, ID));
-    if (!field(Meaning.F).isEmpty()) {
+    String function = field(Meaning.F);
+    if (!function.isEmpty()) {
       choose(Meaning.TYPE, this::hasInvocations, "event|ev|phase|type|kind|dir");
       // A message such as "acquire begin" is both the function and the type.
-      set(
-          "type",
-          hasInvocations(field(Meaning.F))
-                  && count(field(Meaning.F), f -> !("" + f).contains(" ")) == 0
-              ? field(Meaning.F)
-              : "");
+      boolean isMessage = count(function, f -> !("" + f).contains(" ")) == 0;
+      set("type", isMessage && hasInvocations(function) ? function : "");
       hasEvents = hasInvocations(field(Meaning.TYPE));
       times();
+      choose(Meaning.PROCESS, name -> Words.has(name, PROCESS) && isSequential(name), "client");
       choose(
-          Meaning.PROCESS,
-          name -> Words.has(name, PROCESS) && isSequential(name),
-          "client",
-          "thread");
-      choose(
-          Meaning.PROCESS,
-          name -> hasEvents && Words.has(name, ID + "|req|request") && isSequential(name));
-      choose(
-          Meaning.KEY,
-          name ->
-              Words.has(
-                      Words.last(name), 2 * values(rows, name).size() < rows.size() ? KEY : "key|k")
-                  && !Words.has(name, "idempotency|api|partition|routing"),
-          "key");
-
+          Meaning.PROCESS, name -> hasEvents && Words.has(name, ID + "|req") && isSequential(name));
+      choose(Meaning.KEY, this::couldBeKey, "key");
       var pending = new HashMap<@Nullable Object, Object>();
       for (var row : rows) {
         // A response may leave the function to its request.
-        Object f =
-            pending.compute(
-                row.get(field(Meaning.PROCESS)),
-                (client, last) -> row.getOrDefault(field(Meaning.F), hasEvents ? last : null));
-        Optional.ofNullable(f)
-            .ifPresent(any -> calls.computeIfAbsent("" + f, none -> new ArrayList<>()).add(row));
+        Object client = row.get(field(Meaning.PROCESS));
+        Object f = row.getOrDefault(function, hasEvents ? pending.get(client) : null);
+        if (f != null) {
+          pending.put(client, f);
+          calls.computeIfAbsent("" + f, none -> new ArrayList<>()).add(row);
+        }
       }
-      outcomes();
+      choose(hasEvents ? Meaning.ERROR : Meaning.TYPE, this::isStatus, "status", "code|rc", "ok");
+      choose(Meaning.ERROR, name -> Words.has(name, Words.ERROR));
+      choose(Meaning.ERROR, this::isReason);
       data();
-      calls.forEach(this::askAbout);
+      calls.keySet().forEach(this::askAbout);
     }
     return section(
             "The records support these options. Check that they match what the fields mean",
@@ -179,16 +160,17 @@ public final class Advice {
 
   /** Chooses the only supported field, or the one that its name prefers. Otherwise lists them. */
   private void choose(Meaning meaning, Predicate<String> isSupported, String... words) {
-    List<String> all = free.stream().filter(isSupported).toList();
+    var all =
+        free.stream()
+            .filter(name -> !chosen.containsKey(meaning.word()) && isSupported.test(name))
+            .toList();
     all.stream()
         .filter(name -> Meaning.ofField(name) == meaning)
         .forEach(name -> set(meaning.word(), name));
     set(meaning.word(), all.size() == 1 ? all.get(0) : only(all, words));
     if (!chosen.containsKey(meaning.word()) && !all.isEmpty()) {
-      questions.add(
-          all.stream()
-              .map(name -> FieldMapping.option(meaning, name))
-              .collect(Collectors.joining(" or ")));
+      var choices = all.stream().map(name -> FieldMapping.option(meaning, name));
+      questions.add(choices.collect(Collectors.joining(" or ")));
     }
   }
 
@@ -203,6 +185,11 @@ public final class Advice {
         options.add("--field " + FieldMapping.quoted(meaning + "=" + name));
       }
     }
+  }
+
+  private boolean couldBeKey(String name) {
+    return Words.has(Words.last(name), 2 * values(rows, name).size() < rows.size() ? KEY : "key|k")
+        && !Words.has(name, "idempotency|api|partition|routing");
   }
 
   private static boolean isInvocation(@Nullable Object word) {
@@ -220,17 +207,15 @@ public final class Advice {
     return time == null ? Double.NaN : time.doubleValue();
   }
 
+  private boolean isTime(String name) {
+    return !Words.has(name, ID + "|code|status|value|key|timeout|" + Words.DURATION)
+        && count(name, value -> Timestamps.of(value) == null) == 0
+        && (count(name, value -> ("" + value).contains(":")) > 0
+            || Words.has(Words.last(name), TIME + "|" + START + "|" + END));
+  }
+
   private void times() {
-    var times =
-        free.stream()
-            .filter(
-                name -> !Words.has(name, ID + "|code|status|value|key|timeout|" + Words.DURATION))
-            .filter(name -> count(name, value -> Timestamps.of(value) == null) == 0)
-            .filter(
-                name ->
-                    count(name, value -> ("" + value).contains(":")) > 0
-                        || Words.has(Words.last(name), TIME + "|" + START + "|" + END))
-            .toList();
+    var times = free.stream().filter(this::isTime).toList();
     String start = chosen.getOrDefault("start", only(times, START));
     String end =
         chosen.getOrDefault(
@@ -256,11 +241,9 @@ public final class Advice {
       }
       if (!plain.isEmpty() && first.equals(last)) {
         questions.add(
-            "%s if %s is when an operation began, or else %s"
-                .formatted(
-                    FieldMapping.option(Meaning.START, plain),
-                    plain,
-                    FieldMapping.option(Meaning.END, plain)));
+            FieldMapping.option(Meaning.START, plain)
+                + (" if " + plain + " is when an operation began, or else ")
+                + FieldMapping.option(Meaning.END, plain));
       }
     } else if (times.size() > 1) {
       questions.add(
@@ -284,10 +267,7 @@ public final class Advice {
     for (var row : rows.subList(0, Math.min(rows.size(), Sample.CONSECUTIVE))) {
       var last = previous.put(row.get(client), row);
       if (last != null && beginsEarly.test(row, last) && beginsEarly.test(last, row)) {
-        questions.add(
-            client
-                + " is no process, as its operations overlap: use other fields, or --field process="
-                + " for none");
+        questions.add("the operations of one " + client + " overlap; --field process= means none");
         return false;
       }
     }
@@ -309,46 +289,30 @@ public final class Advice {
   }
 
   /** A field in which the reads have their data is no status, whatever the writes have there. */
-  private void outcomes() {
-    var all = responses(any -> true);
-    var reads = responses(Role.READ::equals);
-    Predicate<Object> isSuccess =
-        word -> word instanceof String && Outcome.of(word) == Outcome.SUCCESS;
-    Predicate<String> isStatus =
-        name -> {
-          boolean isNamed = Words.has(name, "status|outcome|sqlstate|code|rc|ok|success");
-          return count(name, isSuccess) == 0
-              ? isNamed
-              : (isNamed || values(all, name).size() > 1)
-                  && (values(reads, name).stream().anyMatch(isSuccess)
-                      || values(reads, name).stream().allMatch(Outcome::isNegative));
-        };
-    choose(
-        hasEvents ? Meaning.ERROR : Meaning.TYPE,
-        name ->
-            !Words.isDescriptive(name)
-                && !Words.has(name, Words.ERROR)
-                && count(name, any -> true) >= 0.9 * all.size()
-                && isStatus.test(name),
-        "status|outcome",
-        "result|code|rc|state",
-        "ok|success");
-    choose(Meaning.ERROR, name -> Words.has(name, Words.ERROR));
-    choose(
-        Meaning.ERROR,
-        name ->
-            Words.has(name, Words.REASON)
-                && count(name, Outcomes::isError) < all.size()
-                && count(name, Outcome::isNegative) > 0);
+  private boolean isStatus(String name) {
+    Predicate<Object> isOk = word -> word instanceof String && Outcome.of(word) == Outcome.SUCCESS;
+    boolean isNamed = Words.has(name, "status|outcome|sqlstate|code|rc|ok|success");
+    var ofReads = values(responses(Role.READ::equals), name);
+    boolean hasWords =
+        (isNamed || values(rows, name).size() > 1)
+            && (ofReads.stream().anyMatch(isOk) || ofReads.stream().allMatch(Outcome::isNegative));
+    return !Words.isDescriptive(name)
+        && !Words.has(name, Words.ERROR)
+        && count(name, any -> true) >= 0.9 * responses(any -> true).size()
+        && (count(name, isOk) == 0 ? isNamed : hasWords);
+  }
+
+  private boolean isReason(String name) {
+    return Words.has(name, Words.REASON)
+        && count(name, Outcomes::isError) < responses(any -> true).size()
+        && count(name, Outcome::isNegative) > 0;
   }
 
   /** Returns the fields that could hold data, and that have more than the zero of a struct. */
   private List<String> filled(List<Map<String, Object>> some) {
     return free.stream()
-        .filter(
-            name ->
-                !Words.isDescriptive(name)
-                    && !Words.has(name, "id|bytes|size|len|time|version|rev"))
+        .filter(name -> !Words.isDescriptive(name))
+        .filter(name -> !Words.has(name, "id|bytes|size|len|time|version|rev"))
         .filter(name -> !List.of("", 0L, false).containsAll(values(some, name)))
         .toList();
   }
@@ -365,61 +329,44 @@ public final class Advice {
           String to = only(fields, "new|to", VALUE, INPUT + "|" + VALUE);
           inputs.put(
               f, role == Role.WRITE || from.isEmpty() || to.isEmpty() ? to : from + "," + to);
-          String flag =
-              only(
-                  free.stream().filter(name -> !values(some, name).isEmpty()).toList(),
-                  "ok|success|succeeded|swapped|applied|affected|acquired|granted|released");
+          var present = free.stream().filter(name -> !values(some, name).isEmpty()).toList();
+          String flag = only(present, "ok|succe\\w+|swapped|applied|affected|acquired|granted");
           set(f + ".output", role.isConditional() ? flag : "");
         });
     String output = only(filled(responses(Role.READ::equals)), OUTPUT + "|" + VALUE, VALUE);
     String input = inputs.values().stream().filter(free::contains).findFirst().orElse("");
-    set(input.equals(output) || Meaning.ofField(input) == Meaning.VALUE ? "value" : "input", input);
-    set(
-        input.equals(output) || Meaning.ofField(output) == Meaning.VALUE ? "value" : "output",
-        output);
+    boolean isOne = input.equals(output);
+    set(isOne || Meaning.ofField(input) == Meaning.VALUE ? "value" : "input", input);
+    set(isOne || Meaning.ofField(output) == Meaning.VALUE ? "value" : "output", output);
     inputs.forEach((f, own) -> set(f + ".input", own.equals(input) ? "" : own));
   }
 
   /** Lists the types and errors of a function, and those of its results that may be no data. */
-  private void askAbout(String f, List<Map<String, Object>> some) {
-    signatures
-        .of(f)
-        .filter(Signatures.Signature::isSynonym)
-        .ifPresent(one -> options.add("--rename " + FieldMapping.quoted(f + "=" + one.name())));
-    if (signatures.of(f).isEmpty()
-        && calls.keySet().stream().anyMatch(one -> signatures.of(one).isPresent())) {
-      questions.add(
-          "--rename " + FieldMapping.quoted(EdnPrinter.shown(f) + "=FUNCTION") + ", or --ignore");
+  private void askAbout(String f) {
+    var known = signatures.of(f);
+    if (known.isPresent() && known.get().isSynonym()) {
+      options.add("--rename " + FieldMapping.quoted(f + "=" + known.get().name()));
+    } else if (known.isEmpty()
+        && calls.keySet().stream().anyMatch(g -> signatures.of(g).isPresent())) {
+      questions.add("--rename " + FieldMapping.quoted(f + "=FUNCTION") + ", or --ignore");
     }
     String error = field(Meaning.ERROR);
-    ask(f, some, field(Meaning.TYPE), "", word -> Outcomes.standard("" + word) == null);
-    ask(f, some, error, "", word -> Outcomes.isError(word) || !Words.has(error, Words.ERROR));
-    ask(
-        f,
-        some,
-        chosen.getOrDefault(f + ".output", chosen.getOrDefault("output", field(Meaning.VALUE))),
-        f + ".",
-        word ->
-            word instanceof String text
-                ? Outcome.isNegative(text)
-                    || (text.matches("-?") && signatures.role(f) == Role.READ)
-                : word instanceof Long && chosen.containsKey(f + ".output"));
+    String output = chosen.getOrDefault("output", field(Meaning.VALUE));
+    ask(f, field(Meaning.TYPE), "", word -> Outcomes.standard("" + word) == null);
+    ask(f, error, "", word -> Outcomes.isError(word) || !Words.has(error, Words.ERROR));
+    ask(f, chosen.getOrDefault(f + ".output", ""), f + ".", word -> !(word instanceof Boolean));
+    ask(f, output, f + ".", word -> word instanceof String && Outcome.isNegative(word));
+    ask(f, output, f + ".", word -> signatures.role(f) == Role.READ && ("" + word).matches("-?"));
   }
 
-  private void ask(
-      String f,
-      List<Map<String, Object>> some,
-      String field,
-      String prefix,
-      Predicate<Object> isUnclear) {
-    var alike = new HashMap<String, Integer>();
-    for (Object value : values(some, field)) {
+  private void ask(String f, String field, String prefix, Predicate<Object> isUnclear) {
+    var alike = new HashMap<Object, Integer>();
+    for (Object value : values(calls.getOrDefault(f, List.of()), field)) {
       // Messages that differ only in their numbers must leave room for the others.
+      Object shape = value instanceof String text ? text.replaceAll("[0-9]+", "") : value;
       if (isUnclear.test(value)
           && translations.word(value, f, true) == null
-          && (value instanceof Long
-              || alike.merge(("" + value).replaceAll("[0-9]+", ""), 1, Integer::sum)
-                  <= MOST_LINES / 6)) {
+          && alike.merge(shape, 1, Integer::sum) <= MOST_LINES / 6) {
         String line = Translations.option(prefix, value, "TYPE") + ", the " + field + " of ";
         open.computeIfAbsent(line, any -> new LinkedHashSet<>()).add(f);
       }

@@ -4,9 +4,7 @@ import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.WholeNumbers;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +32,6 @@ public final class Clients {
           "nemesis.*|chaos(monkey|mesh)?|monkey|gremlin|fault(s|injector|injection)?|injector"
               + "|disruptor|adversary|toxiproxy|pumba");
 
-  private static final int NAMES_SHOWN = 5;
   private static final Pattern NUMBER = Pattern.compile("[pP]([0-9]{1,9})");
 
   private final Map<String, Integer> names = new LinkedHashMap<>();
@@ -95,28 +92,18 @@ public final class Clients {
 
   /** Returns the final process number for a provisional one. */
   int number(int process) {
-    return process > FIRST_NAME ? process : first() + FIRST_NAME - process;
-  }
-
-  private int first() {
-    return highest + 1;
+    return process > FIRST_NAME ? process : highest + 1 + FIRST_NAME - process;
   }
 
   /** Returns a process number above all that the file uses. */
   int fresh() {
-    return first() + names.size();
+    return highest + 1 + names.size();
   }
 
   /** Returns a note with the process number of each named client, if there are any. */
   Optional<String> note() {
-    List<String> descriptions = new ArrayList<>();
-    for (String name : names.keySet()) {
-      if (descriptions.size() == NAMES_SHOWN) {
-        descriptions.add("and so on");
-        break;
-      }
-      descriptions.add("p" + (first() + descriptions.size()) + " is " + EdnPrinter.shown(name));
-    }
-    return descriptions.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", descriptions));
+    var all =
+        names.entrySet().stream().map(one -> "p" + number(one.getValue()) + " is " + one.getKey());
+    return names.isEmpty() ? Optional.empty() : Optional.of(FieldMapping.names(all));
   }
 }

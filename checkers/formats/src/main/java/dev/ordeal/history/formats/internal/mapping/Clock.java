@@ -80,30 +80,24 @@ final class Clock {
     boolean hasFractions = false;
     double largest = 0;
     for (int at = 0; at < ops.size(); at++) {
-      boolean isDecimal = ops.isDecimalTime(at);
-      double time = isDecimal ? Double.longBitsToDouble(ops.time(at)) : (double) ops.time(at);
-      hasFractions |= isDecimal && time != Math.rint(time);
+      double time = decimal(ops, at);
+      hasFractions |= time != Math.rint(time);
       largest = Math.max(largest, Math.abs(time));
     }
-    double fractionUnit = hasFractions ? unit : 0;
+    double fractionUnit = hasFractions ? unit : 1;
     while (fractionUnit > 1 && largest * fractionUnit > MOST_SECONDS * SECOND) {
       fractionUnit /= 1000;
     }
     for (int at = 0; at < ops.size(); at++) {
-      ops.setTime(at, whole(ops.time(at), ops.isDecimalTime(at), fractionUnit));
+      if (ops.time(at) != NONE && (hasFractions || ops.isDecimalTime(at))) {
+        ops.setTime(at, (long) (decimal(ops, at) * fractionUnit));
+      }
     }
     return hasFractions;
   }
 
-  private static long whole(long time, boolean isDecimal, double unit) {
-    if (time == NONE) {
-      return NONE;
-    }
-    double number = isDecimal ? Double.longBitsToDouble(time) : (double) time;
-    if (unit > 0) {
-      return (long) (number * unit);
-    }
-    return isDecimal ? (long) number : time;
+  private static double decimal(RecordedOps ops, int at) {
+    return ops.isDecimalTime(at) ? Double.longBitsToDouble(ops.time(at)) : (double) ops.time(at);
   }
 
   /**

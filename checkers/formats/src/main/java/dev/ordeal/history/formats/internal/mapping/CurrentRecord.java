@@ -213,10 +213,7 @@ public final class CurrentRecord {
   }
 
   public long index(int at) {
-    if (tape.kind(at) == Tape.LONG) {
-      return Math.max(RecordedOp.NONE, tape.number(at));
-    }
-    Long index = tape.isNil(at) ? null : WholeNumbers.whole(tape.object(at));
+    Long index = WholeNumbers.whole(tape.object(at));
     return index == null ? RecordedOp.NONE : Math.max(RecordedOp.NONE, index);
   }
 

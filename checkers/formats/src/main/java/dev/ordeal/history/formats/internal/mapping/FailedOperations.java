@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class FailedOperations {
   private static final String OF_SERVERS =
       Words.TIMEOUT
           + "|unavailable|refused|^(crash|abort|txn conflict|not supported|malformed request)"
-          + "|^node not|leader|host|peer|quorum|connection";
+          + "|(^node|leader|host|peer) not|(no|not|such|the) (leader|host|quorum)$";
 
   private static final int SHOWN = 4;
 
@@ -54,12 +55,13 @@ final class FailedOperations {
   private final Set<String> unchecked = new LinkedHashSet<>();
   private final BitSet timeouts = new BitSet();
 
-  /** Considers the failed and indeterminate completions at some positions. */
-  FailedOperations(History history, BitSet positions, Mapping mapping) {
+  FailedOperations(History history, Mapping mapping) {
     this.history = history;
     this.mapping = mapping;
     translations = new Translations(mapping.options().types().keySet());
-    positions.stream().mapToObj(history::get).forEach(this::add);
+    IntStream.range(0, history.size())
+        .filter(at -> history.type(at).compareTo(Type.OK) > 0 && history.process(at) != Op.NEMESIS)
+        .forEach(at -> add(history.get(at)));
   }
 
   /** Returns what an error says about the data: missing, a mismatch, or null. */
@@ -110,11 +112,8 @@ final class FailedOperations {
     } else if (Outcomes.isError(error)) {
       String name = EdnPrinter.shown(Translations.name(error));
       // Only in a field named type is fail known to mean that there was no effect.
-      timeouts.set(
-          op.index(),
-          isFailure
-              && mapping.options().fields().containsKey("type")
-              && Words.has(name, Words.TIMEOUT));
+      boolean isForeign = mapping.options().fields().containsKey("type");
+      timeouts.set(op.index(), isFailure && isForeign && Words.has(name, Words.TIMEOUT));
       if (unchecked.size() < SHOWN && !Words.has(name, OF_SERVERS)) {
         unchecked.add(op.f() + " ! " + name);
       }
@@ -126,40 +125,28 @@ final class FailedOperations {
     History known = certain.isEmpty() ? history : with(history, certain);
     int mismatches = Collections.frequency(certain.values(), Outcome.MISMATCH);
     if (mismatches > 0) {
-      notes.add(
-          mismatches
-              + (mismatches == 1
-                  ? " failed compare-and-set is treated as a result"
-                  : " failed compare-and-sets are treated as results")
-              + ": the register did not hold the expected value");
+      String noun = mismatches == 1 ? "set is treated as a result" : "sets are treated as results";
+      notes.add(mismatches + " failed compare-and-" + noun + ": the register held another value");
     }
     if (certain.size() > mismatches) {
       notes.add(
           "failures that found no key are reads of nil (" + (certain.size() - mismatches) + ")");
     }
     if (!unchecked.isEmpty()) {
-      limitations.add(
-          "The reasons of failures were not checked, such as: "
-              + String.join("; ", unchecked)
-              + ".");
+      String examples = String.join("; ", unchecked);
+      limitations.add("The reasons of failures were not checked, such as: " + examples + ".");
     }
     if (!possible.isEmpty()) {
-      assumptions.add(
-          new Assumption(
-              () -> Stream.of(with(known, possible)),
-              "the errors of failed operations say nothing about the data. If they do, use "
-                  + String.join(" ", options.stream().limit(SHOWN).toList())
-                  + " (* is any text); otherwise translate them to fail or info",
-              true));
+      String question =
+          "the errors of failed operations say nothing about the data. If they do, use "
+              + String.join(" ", options.stream().limit(SHOWN).toList())
+              + " (* is any text); otherwise translate them to fail or info";
+      assumptions.add(new Assumption(() -> Stream.of(with(known, possible)), question, true));
     }
     if (!timeouts.isEmpty()) {
-      assumptions.add(
-          Assumption.ofOutcomes(
-              known,
-              timeouts,
-              "operations that timed out had no effect. Translate their errors to fail or info, as"
-                  + " in "
-                  + Translations.option("", known.get(timeouts.nextSetBit(0)).error(), "info")));
+      String option = Translations.option("", known.get(timeouts.nextSetBit(0)).error(), "TYPE");
+      String question = "operations that timed out had no effect. Choose fail or info with ";
+      assumptions.add(Assumption.ofOutcomes(known, timeouts, question + option));
     }
     return known;
   }
@@ -189,15 +176,10 @@ final class FailedOperations {
           && (wasRead || pair.get(1) instanceof List || pair.get(1) instanceof Map)) {
         result = Arrays.asList(pair.get(0), result);
       }
-      changed.add(
-          new Op(
-              op.index(),
-              op.time(),
-              op.process(),
-              isEnd ? Type.OK : Type.INVOKE,
-              becomesRead ? read : op.f(),
-              isEnd || becomesRead ? result : input,
-              op.error()));
+      Type type = isEnd ? Type.OK : Type.INVOKE;
+      String f = becomesRead ? read : op.f();
+      Object value = isEnd || becomesRead ? result : input;
+      changed.add(new Op(op.index(), op.time(), op.process(), type, f, value, op.error()));
     }
     return changed.build();
   }

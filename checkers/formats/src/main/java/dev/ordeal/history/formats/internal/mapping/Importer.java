@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
@@ -61,7 +62,7 @@ public final class Importer {
   private boolean areTiesKept;
   private boolean hasInvocations;
   private boolean hasSpans;
-  private boolean hasInfos;
+  private boolean hasFailures;
   private boolean hasFaultsOfClients;
   private int timed;
 
@@ -139,7 +140,7 @@ public final class Importer {
       hasFaultsOfClients |= op.type == Type.INFO && Words.isFault(op.f);
     }
     hasSpans |= op.beginsSpan;
-    hasInfos |= op.type == Type.INFO;
+    hasFailures |= op.type == Type.INFO || op.type == Type.FAIL;
 
     timed += op.time == RecordedOp.NONE ? 0 : 1;
     ops.add(op);
@@ -153,60 +154,32 @@ public final class Importer {
    */
   public Mapping.Result result(
       Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
-    List<FieldProfile> possibleKeys = unused.possibleKeys();
-    int shownRows =
-        Math.min(ops.size(), records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1));
-    int[] positions = new int[possibleKeys.isEmpty() ? shownRows : ops.size()];
-    var byLines = new BitSet();
-    var lastOps = new BitSet();
-    var failures = new BitSet();
-    var lines = new LongColumn();
+    int rows = ops.size();
     if (hasFaultsOfClients) {
       nameNemesis();
     }
     clients.note().ifPresent(notes::add);
-    if (!ops.lines.file().isEmpty() && ops.hasClientInSeveralFiles()) {
-      if (mayBeMerged
-          && !options.fields().containsKey("process")
-          && (!hasInvocations || mapping.traits().contains(Mapping.Trait.PROCESSES))) {
-        throw new Unmapped(
-            "several files have the same process: if it is one client, use --field process=NAME");
-      }
-      notes.add(
-          "a process in several files is one client; otherwise use --field process=FILE,NAME");
-    }
+    checkSharedClients(mayBeMerged);
     order();
-    if (hasInfos) {
+    if (hasFailures) {
       renumber();
     }
     boolean notesTies =
         mayBeMerged && !areTiesKept && !ops.isIndexed() && options.order() == Order.TOLD_BY_FILE;
     var history = new PackedHistory(ops.values(), ops.size());
+    int[] positions = new int[ops.size()];
+    int[] lines = new int[ops.size()];
+    var byLines = new BitSet();
     for (int at = 0; at < ops.size(); at++) {
       try {
         place(at, history);
-        int last = history.builder().size() - 1;
-        if (notesTies
-            && at > 0
-            && ops.time(at) != RecordedOp.NONE
-            && ops.time(at) == ops.time(at - 1)
-            && !ops.isTied(at)) {
-          byLines.set(last);
-        }
-        while (lines.size() <= last) {
-          lines.add(ops.line(at));
-        }
-        if (lastRows.get(ops.row(at))) {
-          lastOps.set(last);
-        }
-        if (ops.type(at).compareTo(Type.OK) > 0 && ops.process(at) != Op.NEMESIS) {
-          failures.set(last);
-        }
-        if (ops.row(at) < positions.length) {
-          positions[ops.row(at)] = last;
-        }
       } catch (IllegalArgumentException e) {
         throw ops.error(ops.line(at), String.valueOf(e.getMessage()));
+      }
+      positions[ops.row(at)] = history.builder().size() - 1;
+      lines[ops.row(at)] = ops.line(at);
+      if (notesTies && at > 0 && ops.time(at) == ops.time(at - 1) && !ops.isTied(at)) {
+        byLines.set(positions[ops.row(at)], ops.time(at) != RecordedOp.NONE);
       }
     }
     if (marks > 0) {
@@ -214,14 +187,14 @@ public final class Importer {
     }
     var assumptions = new ArrayList<Assumption>();
     var limitations = new ArrayList<>(unused.unusedReasons().toList());
-    History recorded = history.finish();
     History all =
-        failures.isEmpty()
-            ? recorded
-            : new FailedOperations(recorded, failures, mapping)
-                .finish(notes, limitations, assumptions);
+        hasFailures
+            ? new FailedOperations(history.finish(), mapping)
+                .finish(notes, limitations, assumptions)
+            : history.finish();
     var preview = new ArrayList<String>();
-    for (int row = 0; row < shownRows; row++) {
+    int shown = records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1);
+    for (int row = 0; row < Math.min(rows, shown); row++) {
       Optional.ofNullable(records.get(row)).ifPresent(preview::add);
       preview.add(
           "  -> " + EdnPrinter.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
@@ -230,33 +203,39 @@ public final class Importer {
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
     }
-    if (!lastOps.isEmpty()) {
-      assumptions.add(
-          Assumption.ofOutcomes(
-              all,
-              lastOps,
-              "its last line, which has no line ending, is complete. If that is truncated, remove"
-                  + " it, and otherwise end it"));
+    if (!lastRows.isEmpty() && rows > 0) {
+      var lastOps = new BitSet();
+      lastRows.stream().forEach(row -> lastOps.set(positions[row]));
+      String question = "its last line, which has no line ending, is complete. End it or remove it";
+      assumptions.add(Assumption.ofOutcomes(all, lastOps, question));
     }
-    for (FieldProfile field : possibleKeys) {
+    for (FieldProfile field : unused.possibleKeys()) {
       assumptions.add(
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
-    SourceLines files = ops.lines;
-    boolean hasCells =
-        format == HistoryFormat.CSV || (format == HistoryFormat.JEPSEN_LOG && mayBeMerged);
-    boolean isJson = format == HistoryFormat.JSON_LINES && !isOwn;
+    var places = ops.lines.places(positions, lines);
     return new Mapping.Result(
-        all,
-        notes,
-        limitations,
-        preview,
-        assumptions,
-        at -> files.place((int) lines.get(at)),
-        text ->
-            (hasCells && !text.startsWith("\"")) || (isJson && Cells.ofOption(text) instanceof Long)
-                ? EdnPrinter.text(Cells.ofOption(text))
-                : text);
+        all, notes, limitations, preview, assumptions, places, typing(mayBeMerged));
+  }
+
+  private UnaryOperator<String> typing(boolean hasFields) {
+    boolean hasCells =
+        format == HistoryFormat.CSV || (format == HistoryFormat.JEPSEN_LOG && hasFields);
+    boolean isJson = format == HistoryFormat.JSON_LINES && !isOwn;
+    return text ->
+        (hasCells && !text.startsWith("\"")) || (isJson && Cells.ofOption(text) instanceof Long)
+            ? EdnPrinter.text(Cells.ofOption(text))
+            : text;
+  }
+
+  private void checkSharedClients(boolean hasFields) {
+    boolean matters = !hasInvocations || mapping.traits().contains(Mapping.Trait.PROCESSES);
+    if (ops.lines.file().isEmpty() || !ops.hasClientInSeveralFiles()) {
+      return;
+    } else if (matters && hasFields && !options.fields().containsKey("process")) {
+      throw new Unmapped("several files have the same process: confirm with --field process=NAME");
+    }
+    notes.add("a process in several files is one client; otherwise use --field process=FILE,NAME");
   }
 
   /**
@@ -316,7 +295,7 @@ public final class Importer {
     var order = new LineOrder(ops, Clock.convert(ops, isOwn, unit), jitter);
     Optional<LineOrder.By> by =
         hasSpans ? Optional.of(order.settleSpans(requested)) : order.settle(requested);
-    by.ifPresent(criterion -> notes.add(criterion.note()));
+    by.ifPresent(criterion -> notes.add(criterion.note));
     areTiesKept |= by.isPresent() && by.get() != LineOrder.By.INDEX;
     step = timed > 0 && !isOwn ? 1 : MILLISECOND;
     boolean isUnordered = requested == Order.NONE;

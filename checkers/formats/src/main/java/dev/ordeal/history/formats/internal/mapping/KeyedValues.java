@@ -99,12 +99,4 @@ public final class KeyedValues {
       }
     }
   }
-
-  /** Returns whether a value is a map with a key and one of {@link #FUNCTIONS}. */
-  public static boolean isPorcupineOp(Tape tape, int at) {
-    return tape.kind(at) == Tape.MAP
-        && tape.object(tape.find(at, "f")) instanceof String f
-        && FUNCTIONS.contains(f)
-        && !tape.isNil(tape.find(at, "key"));
-  }
 }

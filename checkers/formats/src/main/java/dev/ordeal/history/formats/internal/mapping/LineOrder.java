@@ -41,14 +41,10 @@ final class LineOrder {
     TIME("sorted by its times instead of its line order, assuming a single clock"),
     SPANS("ordered by the start and end of each operation, assuming a single clock");
 
-    private final String note;
+    final String note;
 
     By(String note) {
       this.note = note;
-    }
-
-    String note() {
-      return note;
     }
   }
 
@@ -241,12 +237,7 @@ final class LineOrder {
 
   private boolean areIndexesUnique() {
     long[] indexes = IntStream.range(0, ops.size()).mapToLong(ops::index).sorted().toArray();
-    for (int at = 1; at < indexes.length; at++) {
-      if (indexes[at] == indexes[at - 1]) {
-        return false;
-      }
-    }
-    return true;
+    return IntStream.range(1, indexes.length).noneMatch(at -> indexes[at] == indexes[at - 1]);
   }
 
   /**

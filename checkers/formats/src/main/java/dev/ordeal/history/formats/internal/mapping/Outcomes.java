@@ -172,25 +172,19 @@ public final class Outcomes {
   private Type byOtherReason(Type given, String f, Role role) {
     boolean mayObserve = role == Role.READ || role == Role.COMPARE;
     for (FieldMapping.Field field : fields.current()) {
-      boolean isUnused = fields.unused().contains(field);
+      boolean isUnused = field.meanings.length == 0 && !field.isDismissed;
       boolean isResult =
           field.at == fields.at(Meaning.OUTPUT)
               || (mayObserve && field.at == fields.at(Meaning.VALUE));
-      Object reason =
-          switch (tape.kind(field.at)) {
-            case Tape.STRING -> isUnused || isResult ? tape.text(field.at) : null;
-            case Tape.LONG ->
-                isUnused && Words.has(field.name, Words.STATUS + "|" + Words.REASON)
-                    ? tape.object(field.at)
-                    : null;
-            default -> null;
-          };
-      if (reason != null
-          && ((mayObserve && FailedOperations.observation(reason) != null)
-              || (tape.isNil(error)
-                  && (Words.has("" + reason, Words.TIMEOUT)
-                      || (Words.has(field.name, Words.REASON)
-                          && find(field.at, f) == Type.INFO))))) {
+      boolean isText = tape.kind(field.at) == Tape.STRING && (isUnused || isResult);
+      boolean isNamed = isUnused && Words.has(field.name, Words.STATUS + "|" + Words.REASON);
+      Object reason = isText || isNamed ? tape.object(field.at) : null;
+      boolean isTimeout =
+          isText
+              && (Words.has("" + reason, Words.TIMEOUT)
+                  || (isNamed && find(field.at, f) == Type.INFO));
+      if ((mayObserve && FailedOperations.observation(reason) != null)
+          || (isTimeout && tape.isNil(error))) {
         error = field.at;
         field.isReason = true;
         field.at = ABSENT;
@@ -263,10 +257,7 @@ public final class Outcomes {
       hasEmptyError |= !isStandard && tape.kind(error) >= Tape.LIST;
       return given;
     }
-    boolean isMissing =
-        role == Role.READ
-            && (given == Type.OK || !isStandard)
-            && Outcome.of(text) == Outcome.MISSING;
+    boolean isMissing = role == Role.READ && Outcome.of(text) == Outcome.MISSING;
     if (isMissing && !isStandard) {
       throw untranslated("the error", text, "could mean that the read found nothing");
     } else if (isMissing || given != Type.OK) {

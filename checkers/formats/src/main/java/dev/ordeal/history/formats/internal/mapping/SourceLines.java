@@ -3,6 +3,8 @@ package dev.ordeal.history.formats.internal.mapping;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Numbers the lines of several files consecutively, and names them. This class is mutable. */
 public final class SourceLines {
@@ -38,5 +40,15 @@ public final class SourceLines {
 
   boolean isInEarlierFile(int number, int later) {
     return number > 0 && !files.subMap(number, later).isEmpty();
+  }
+
+  /** Returns the place of each position of a history, given the position and line of each row. */
+  IntFunction<String> places(int[] positions, int[] lines) {
+    return at ->
+        IntStream.range(0, lines.length)
+            .filter(row -> positions[row] == at)
+            .mapToObj(row -> place(lines[row]))
+            .findFirst()
+            .orElse("");
   }
 }

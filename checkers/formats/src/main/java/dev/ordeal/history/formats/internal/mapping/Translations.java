@@ -67,7 +67,10 @@ public final class Translations {
 
   /** Returns the name of an error such as {@code [:name "details"]}, or else the whole error. */
   static @Nullable Object name(@Nullable Object error) {
-    return error instanceof List<?> items && !items.isEmpty() && items.get(0) instanceof String name
+    return error instanceof List<?> items
+            && !items.isEmpty()
+            && items.get(0) instanceof String name
+            && !name.equals("unknown")
         ? name
         : error;
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Words#isDescriptive descriptive} is only considered for the process. This class is mutable.
  */
 public final class UnusedFields {
-  /** After this many records, only those with a rare field are looked at for advice. */
+  /** This many records after a new field are looked at for advice. */
   private static final int ADVISED = 10_000;
 
   private static final int MOST_DOUBTS = 20;
@@ -42,7 +42,7 @@ public final class UnusedFields {
 
   private final Signatures signatures;
   private final boolean needsProcesses;
-  private boolean hasDoubtfulField;
+  private int advisedUntil;
 
   public UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops, Mapping check) {
     signatures = check.signatures();
@@ -67,7 +67,8 @@ public final class UnusedFields {
         var profile = profiles.computeIfAbsent(field, one -> new FieldProfile(one.name));
         int type = mapping.at(Meaning.TYPE);
         profile.add(tape, field.at, op, ops.size(), isWhole, type != Tape.ABSENT);
-        hasDoubtfulField |= !profile.isDescriptive;
+        advisedUntil =
+            profile.count == 1 && !profile.isDescriptive ? records + ADVISED : advisedUntil;
       }
     }
     hasOtherThanTransactions = hasOtherThanTransactions || !op.f.equals("txn");
@@ -95,11 +96,7 @@ public final class UnusedFields {
 
   /** Returns whether a field has occurred that may need advice. */
   public boolean mayNeedAdvice() {
-    return hasDoubtfulField
-        && (records < ADVISED
-            || mapping.unused().stream()
-                .anyMatch(
-                    one -> profiles.containsKey(one) && profiles.get(one).count < ADVISED / 100));
+    return records < advisedUntil;
   }
 
   /** Returns whether a value holds more of a read than its key. */

@@ -1,6 +1,5 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -46,7 +45,7 @@ public final class Words {
       if (value == null || value instanceof Collection || value instanceof Map) {
         return null;
       }
-      String text = spaced(EdnPrinter.shown(value));
+      String text = spaced("%.300s".formatted(value));
       return Stream.of(values())
           .filter(one -> pattern(one.words).matcher(text).find())
           .findFirst()

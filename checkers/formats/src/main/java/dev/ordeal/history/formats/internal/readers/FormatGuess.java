@@ -3,11 +3,6 @@ package dev.ordeal.history.formats.internal.readers;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
-import dev.ordeal.history.formats.internal.mapping.KeyedValues;
-import dev.ordeal.history.formats.internal.syntax.EdnReader;
-import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
-import dev.ordeal.history.formats.internal.syntax.Tape;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -126,18 +121,6 @@ public record FormatGuess(String head, ImportOptions options) {
   }
 
   private static HistoryFormat ofData(String text) {
-    if (JSON.matcher(text).lookingAt()) {
-      return HistoryFormat.JSON_LINES;
-    }
-    return isKeyValue(text) ? HistoryFormat.PORCUPINE_KV : HistoryFormat.EDN;
-  }
-
-  private static boolean isKeyValue(String text) {
-    try {
-      var tape = new Tape();
-      return KeyedValues.isPorcupineOp(tape, new EdnReader(Dialect.EDN, tape).of(text, 1).next());
-    } catch (IOException | MalformedHistoryException e) {
-      return false;
-    }
+    return JSON.matcher(text).lookingAt() ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
   }
 }

@@ -85,12 +85,12 @@ public final class LogLine {
   private final Tape tape;
   private final EdnReader edn;
   private final EdnReader json;
-  private @Nullable NotationLines notation;
+
   private boolean hasLoggedOps;
 
   public LogLine(OpRecords records) {
     this.records = records;
-    tape = records.tape();
+    tape = records.tape;
     cells = new Cells(tape);
     edn = new EdnReader(Dialect.EDN, tape);
     json = new EdnReader(Dialect.JSON, tape);
@@ -167,7 +167,7 @@ public final class LogLine {
   /** Ends the log, and reports what it lacks. */
   public void finish() {
     run.finish(records.importer());
-    if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
+    if (!records.fields.has(Meaning.TIME) && !records.fields.has(Meaning.START)) {
       // The lines of one run are in the order of its events, even if a fault sets the clock.
       records.importer().allowJitter(run.hasStart || run.hasEnd ? Long.MAX_VALUE / 2 : JITTER);
     }
@@ -195,8 +195,7 @@ public final class LogLine {
     if (!NotationLines.isOp(rest)) {
       return false;
     }
-    notation = notation == null ? new NotationLines(records.importer()) : notation;
-    notation.add(number, rest);
+    NotationLines.add(number, rest, records.importer());
     return true;
   }
 
@@ -207,7 +206,7 @@ public final class LogLine {
     while (true) {
       boolean isMap = brace >= 0 && brace < PREFIX;
       int map = isMap ? map(number, text, brace) : pairs(number, text);
-      if (records.current().looksLikeOp(map)) {
+      if (records.current.looksLikeOp(map)) {
         records.addMap(number, map, date(text, isMap ? brace : text.indexOf('=')));
         return;
       } else if (map != Tape.ABSENT
@@ -240,7 +239,7 @@ public final class LogLine {
       return map;
     } catch (MalformedHistoryException e) {
       boolean isLast = text.indexOf('{', brace + 1) < 0;
-      String function = '"' + records.fields().nameOf(Meaning.F) + '"';
+      String function = '"' + records.fields.nameOf(Meaning.F) + '"';
       if ((isJson || isLast) && (TYPED.matcher(text).find() || text.indexOf(function, brace) > 0)) {
         throw e;
       }

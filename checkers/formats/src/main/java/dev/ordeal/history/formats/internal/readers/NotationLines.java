@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a history in Ordeal's text {@link Notation} line by line. This class is mutable. */
+/** Reads a history in Ordeal's text {@link Notation} line by line. */
 public final class NotationLines {
   private static final Pattern OP =
       Pattern.compile(
@@ -27,20 +27,14 @@ public final class NotationLines {
               + "(?=\\s++(invoke|ok|fail|info)\\s)",
           Pattern.CASE_INSENSITIVE);
 
-  private final Importer importer;
-  private final RecordedOp recorded = new RecordedOp();
-
-  NotationLines(Importer importer) {
-    this.importer = importer;
-    importer.readAsOwn();
-  }
+  private NotationLines() {}
 
   public static void read(InputStream in, OpRecords records) throws IOException {
-    var notation = new NotationLines(records.importer());
+
     var lines = new Lines(in, records.options().limits());
     for (String line = lines.next(); line != null; line = lines.next()) {
       try {
-        notation.add(lines.number(), line);
+        add(lines.number(), line, records.importer());
       } catch (IllegalArgumentException e) {
         throw OpRecords.inLine(lines.number(), e);
       }
@@ -60,7 +54,8 @@ public final class NotationLines {
         && !named.group(2).contains(":");
   }
 
-  void add(int number, String line) {
+  static void add(int number, String line, Importer importer) {
+    importer.readAsOwn();
     Matcher named = NAMED.matcher(line);
     boolean isNamed = named.lookingAt();
     String numbered = isNamed ? named.group(1) + "p0" + line.substring(named.end()) : line;
@@ -72,6 +67,7 @@ public final class NotationLines {
     Clients clients = importer.clients();
     int process = isNamed ? clients.of(named.group(2)) : clients.numbered(op.process());
     ArenaWriter values = importer.ops().values();
+    var recorded = new RecordedOp();
     recorded.begin(importer.ops().lines.number(number), process, op.type(), op.f());
     recorded.time = op.time();
     recorded.value = values.size();

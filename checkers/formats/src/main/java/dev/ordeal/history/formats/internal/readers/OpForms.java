@@ -48,7 +48,7 @@ public final class OpForms implements EdnReader.Items {
       OpRecords records,
       @Nullable ObjIntConsumer<Tape> validator) {
     this.records = records;
-    tape = records.tape();
+    tape = records.tape;
     forms = new EdnReader(in, records.options().limits().lineBytes(), dialect, tape);
     isJson = dialect == Dialect.JSON;
     this.validator = validator;
@@ -127,8 +127,8 @@ public final class OpForms implements EdnReader.Items {
   public boolean takes(String field, int first) {
     boolean hasFunction =
         tape.kind(first) == Tape.MAP && tape.count(first) > 3 && records.hasFunction(first);
-    if (!records.fields().meaningsOf(field).isEmpty()
-        || !(hasFunction || records.current().looksLikeOp(first))) {
+    if (!records.fields.meaningsOf(field).isEmpty()
+        || !(hasFunction || records.current.looksLikeOp(first))) {
       return false;
     } else if (history != null) {
       throw new MalformedHistoryException(
@@ -167,12 +167,12 @@ public final class OpForms implements EdnReader.Items {
   }
 
   private void addMap(int line, int map) throws IOException {
-    if (!records.fields().has(Meaning.F) && !records.fields().has(Meaning.TYPE)) {
+    if (!records.fields.has(Meaning.F) && !records.fields.has(Meaning.TYPE)) {
       int message = tape.find(map, "message");
       String logger = String.valueOf(tape.object(tape.find(map, "logger_name")));
       isJepsenLog |= logger.matches("jepsen\\.(cli|core)");
       if (tape.kind(message) == Tape.STRING
-          && !records.current().looksLikeOp(map)
+          && !records.current.looksLikeOp(map)
           && (isJepsenLog
               || LogLine.isOp(tape.text(message))
               || LogLine.hasFields(tape.text(message))

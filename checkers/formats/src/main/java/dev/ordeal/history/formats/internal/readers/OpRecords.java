@@ -44,13 +44,13 @@ public final class OpRecords {
   private static final int PREVIEWED = 4;
   private static final int PREVIEW_WIDTH = 300;
 
-  private final Tape tape = new Tape();
+  final Tape tape = new Tape();
   private final RecordedOp op = new RecordedOp();
   private final Importer importer;
   private final RecordedOps ops;
   private final Outcomes outcomes;
-  private final FieldMapping fields;
-  private final CurrentRecord current;
+  final FieldMapping fields;
+  final CurrentRecord current;
   private final UnusedFields unused;
   private final KeyedValues values;
 
@@ -91,25 +91,12 @@ public final class OpRecords {
     fields.beginFile(name);
   }
 
-  /** Returns the tape from which records are read. */
-  Tape tape() {
-    return tape;
-  }
-
   public ImportOptions options() {
     return mapping.options();
   }
 
   public Importer importer() {
     return importer;
-  }
-
-  CurrentRecord current() {
-    return current;
-  }
-
-  public FieldMapping fields() {
-    return fields;
   }
 
   /** Adds the line number to the message of an exception, unless it has one. */
@@ -150,11 +137,6 @@ public final class OpRecords {
 
       sample.offer(tape, map, problem != null || skipped > ops.size());
     }
-  }
-
-  /** Returns whether records were read that hold ops, or that advice may turn into ops. */
-  public boolean hasRecords() {
-    return ops.size() > 0 || !sample.names().isEmpty();
   }
 
   /** Returns whether a value has the name of a function anywhere in it. */
@@ -385,9 +367,13 @@ public final class OpRecords {
     if (problem != null) {
       throw problem;
     } else if (ops.size() == 0 && skipped > 0) {
+      String names = FieldMapping.names(sample.names().stream());
       throw new Unmapped(
-          "no record has a function; the fields are %s. Use --field f=NAME"
-              .formatted(FieldMapping.names(sample.names().stream())));
+          names.isEmpty()
+              ? "no line contains an op: expected a map, pairs such as op=get key=a, or lines such"
+                  + " as INFO jepsen.util - 0 :invoke :read nil. Convert other text to JSON Lines"
+                  + " first"
+              : "no record has a function; the fields are " + names + ". Use --field f=NAME");
     } else if (ops.size() > 0) {
       fields.requireNamedFields();
       unused.check();

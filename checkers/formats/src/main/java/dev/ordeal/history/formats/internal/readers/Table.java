@@ -38,7 +38,7 @@ public final class Table {
   private Table(OpRecords records, char separator) {
     this.separator = separator;
     this.records = records;
-    tape = records.tape();
+    tape = records.tape;
     values = new Cells(tape);
   }
 
