@@ -218,7 +218,7 @@ public final class EdnReader {
 
   private int skipComments(int first, int depth) throws IOException {
     for (int c = first; ; c = in.skipBlanks()) {
-      if (beginsComment(c)) {
+      if (in.beginsComment(c)) {
         in.skipComment();
       } else if (c == '#' && in.peekSecond() == '_') {
         checkDepth(depth);
@@ -231,18 +231,6 @@ public final class EdnReader {
         return c;
       }
     }
-  }
-
-  /**
-   * Besides {@code ;}, accepts {@code #} before a blank, two slashes, and a Markdown code fence.
-   */
-  private boolean beginsComment(int c) throws IOException {
-    return switch (c) {
-      case ';' -> true;
-      case '/', '`' -> in.peekSecond() == c;
-      case '#' -> in.peekSecond() == '!' || EdnAtoms.isBlank(in.peekSecond());
-      default -> false;
-    };
   }
 
   /** Skips to the next form and past its tags, and returns the next byte. */

@@ -162,6 +162,18 @@ final class EdnScanner {
     }
   }
 
+  /**
+   * Besides {@code ;}, accepts {@code #} before a blank, two slashes, and a Markdown code fence.
+   */
+  boolean beginsComment(int c) throws IOException {
+    return switch (c) {
+      case ';' -> true;
+      case '/', '`' -> peekSecond() == c;
+      case '#' -> peekSecond() == '!' || EdnAtoms.isBlank(peekSecond());
+      default -> false;
+    };
+  }
+
   /** Skips to the end of the line. */
   void skipComment() throws IOException {
     while (peek() != '\n' && peek() != '\r' && peek() != END) {
