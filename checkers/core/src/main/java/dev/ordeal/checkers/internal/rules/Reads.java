@@ -107,8 +107,10 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
             op ->
                 new Assumption(
                     withNil,
-                    "no read returned nil, and the history is valid with %s: if that is what the value means, use it, and otherwise --initial=nil"
-                        .formatted(option(op, "nil"))));
+                    "no read returned nil, and the history is valid with "
+                        + option(op, "nil")
+                        + ": if that is what the value means, use it, and otherwise"
+                        + " --initial=nil"));
   }
 
   private static String option(Op op, String type) {

@@ -44,7 +44,7 @@ final class UpdateResults {
           && !isAcknowledgement(result)) {
         isOpen.put(history.f(at), false);
         notes.add(
-            "The results of %s, such as %s, were not checked. If they are data, such as the previous value, use a model that checks them."
+            "The results of %s, such as %s, were not checked: the model ignores them."
                 .formatted(EdnPrinter.shown(history.f(at)), EdnPrinter.shown(result)));
       }
     }

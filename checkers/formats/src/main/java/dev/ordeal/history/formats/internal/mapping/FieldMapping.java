@@ -32,7 +32,7 @@ public final class FieldMapping {
   private static final int MOST_ITEMS = 5;
 
   /** In {@code --field process}, this stands for the name of a record's file. */
-  public static final String FILE = "FILE";
+  private static final String FILE = "FILE";
 
   /** A run may have no record with one of these. */
   private static final Set<String> OPTIONAL = Set.of("type", "error", "value", "input", "output");
@@ -105,21 +105,20 @@ public final class FieldMapping {
     isEndDuration =
         isDeclared(Meaning.END)
             && Words.has(options.fields().getOrDefault("end", ""), Words.DURATION);
-    options
-        .fields()
-        .forEach(
-            (meaning, text) -> {
-              var composite = Composite.of(text);
-              named.addAll(composite.names());
-              if (!meaning.contains(".") && (!OPTIONAL.contains(meaning) || text.contains(","))) {
-                required.addAll(composite.names());
-              }
-              if (meaning.contains(".")
-                  || text.equals(FILE)
-                  || (!text.isEmpty() && !composite.names().equals(List.of(text)))) {
-                composites.put(meaning, composite);
-              }
-            });
+    for (var option : options.fields().entrySet()) {
+      String meaning = option.getKey();
+      String text = option.getValue();
+      var composite = Composite.of(text);
+      named.addAll(composite.names());
+      if (!meaning.contains(".") && !OPTIONAL.contains(meaning)) {
+        required.addAll(composite.names());
+      }
+      if (meaning.contains(".")
+          || text.equals(FILE)
+          || (!text.isEmpty() && !composite.names().equals(List.of(text)))) {
+        composites.put(meaning, composite);
+      }
+    }
     named.addAll(options.ignoredFields());
   }
 
@@ -286,7 +285,7 @@ public final class FieldMapping {
     if (field.meanings.length == 0 && !field.isDismissed) {
       unused.add(field);
     }
-    return isOpened && (tape.kind(at) == Tape.MAP || tape.count(at) <= MOST_ITEMS);
+    return isOpened && (tape.kind(at) == Tape.MAP || tape.count(at) <= MOST_ITEMS || isNamed(path));
   }
 
   private boolean isInsideUnused(String path) {
