@@ -53,7 +53,8 @@ class GibbonsKorachTest {
     forbids(
         "stale-read",
         "p2 reads the initial value null, although p1 had read 1 by 3.000s,"
-            + " before that read began at 4.000s",
+            + " before that read began at 4.000s"
+            + "; p1's result may be the wrong one instead",
         3,
         """
         1s p0 invoke write 1
@@ -70,7 +71,8 @@ class GibbonsKorachTest {
     forbids(
         "stale-read",
         "p0 had written 1 by 2.000s, before p2 began to read 2 at 7.000s, so 2 is newer;"
-            + " but p1 had written 2 by 4.000s, before p3 began to read 1 at 6.000s, so 1 is newer",
+            + " but p1 had written 2 by 4.000s, before p3 began to read 1 at 6.000s, so 1 is newer"
+            + "; p3's result may be the wrong one instead",
         4,
         """
         1s p0 invoke write 1
@@ -140,7 +142,9 @@ class GibbonsKorachTest {
     forbids(
         "stale-read",
         "p2 had read 1 by 4.000s, before p2 began to read 2 at 5.000s, so 2 is newer;"
-            + " but p2 had read 2 by 6.000s, before p2 began to read 1 at 7.000s, so 1 is newer",
+            + " but p2 had read 2 by 6.000s, before p2 began to read 1 at 7.000s, so 1 is newer"
+            + "; p2's result (number 1 of its 3 shown) may be the wrong one instead"
+            + "; p2's result (number 2 of its 3 shown) may be the wrong one instead",
         5,
         unseen
             + """

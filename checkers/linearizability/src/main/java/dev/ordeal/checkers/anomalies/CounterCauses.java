@@ -27,6 +27,9 @@ final class CounterCauses {
   /** The maximum number of increments that are blamed together. */
   private static final int MOST_CAUSES = 6;
 
+  /** The maximum number of reads to examine. Each takes a pass over the history. */
+  private static final int MOST_READS = 64;
+
   private final History history;
   private final Model<?> model;
   private final long initial;
@@ -52,6 +55,7 @@ final class CounterCauses {
         .filter(op -> op.type() == Type.OK && !op.isNemesis())
         .filter(op -> op.value() instanceof Long && isRead(op))
         .sorted(Comparator.comparing(op -> !op.equals(found.breaks())))
+        .limit(MOST_READS)
         .flatMap(
             read ->
                 missing(read)

@@ -46,7 +46,10 @@ record ObjectDecision(
   }
 
   private ObjectDecision in(Supplier<Problem> other) {
-    return new ObjectDecision(key, other, algorithm, decision);
+    // A prefix that is linearizable in one problem need not be in the other.
+    Decision moved =
+        decision instanceof Decision.Refuted found ? found.withUnprovenPrefix() : decision;
+    return new ObjectDecision(key, other, algorithm, moved);
   }
 
   /**

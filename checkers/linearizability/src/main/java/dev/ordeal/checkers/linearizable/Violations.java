@@ -16,6 +16,7 @@ import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import dev.ordeal.checkers.linearizable.internal.witness.OtherSuspects;
 import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
@@ -54,7 +55,9 @@ final class Violations {
     Confirmation confirmation = confirm(part.problem().get(), part.decision(), QUICK_STEPS);
     return confirmation.isRejected()
         ? confirmation.defect().withStats(stats)
-        : invalid(List.of(Witnesses.unexplained(history, part)), confirmation);
+        : invalid(
+            List.of(Diagnosis.of(history, model, Witnesses.unexplained(history, model, part))),
+            confirmation);
   }
 
   /**
@@ -84,14 +87,22 @@ final class Violations {
       if (anomalies.isEmpty()) {
         stats.put("precedence", Witnesses.precedence(one.problem(), witness.operations()));
       }
-      anomalies.add(Witnesses.explained(history, model, one.part(), one.problem(), witness));
+      anomalies.add(anomaly(one, witness));
       isConfirmed |= confirmation == Confirmation.GRAPH;
     }
     return invalid(anomalies, isConfirmed ? Confirmation.GRAPH : Confirmation.SEARCH_ONLY);
   }
 
-  private Verdict invalid(List<Anomaly> found, Confirmation confirmation) {
-    var anomalies = found.stream().map(one -> Diagnosis.of(history, model, one)).toList();
+  private Anomaly anomaly(Minimised one, Refuted witness) {
+    Anomaly found = Witnesses.explained(history, model, one.part(), one.problem(), witness);
+    Anomaly cause = Diagnosis.of(history, model, found);
+    return Budget.search(
+        Budget.UNLIMITED,
+        () -> OtherSuspects.addTo(cause, one.problem(), model, witness, deadline),
+        limit -> cause);
+  }
+
+  private Verdict invalid(List<Anomaly> anomalies, Confirmation confirmation) {
     return confirmation.applyTo(
         new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of()));
   }

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.explanation.Argument;
 import dev.ordeal.checkers.linearizable.internal.explanation.PrecedenceOrder;
@@ -11,6 +12,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Builds the anomaly that is reported for a non-linearizable object. */
@@ -24,21 +26,43 @@ final class Witnesses {
   static Anomaly explained(
       History history, Model<?> model, ObjectDecision part, Problem problem, Refuted found) {
     var ops = ops(history, problem, found);
-    var breaks =
-        BreakingPoint.of(problem, model, found.operations()).stream().mapToObj(history::get);
+    OptionalInt breaks =
+        found.blamed() < 0
+            ? BreakingPoint.of(problem, model, found.operations())
+            : OptionalInt.empty();
     return new Anomaly(
         found.name(),
         because(part, found),
         ops,
         Argument.of(problem, model, found.operations()),
-        breaks.findFirst().orElse(ops.get(ops.size() - 1)));
+        breaks.isPresent() ? history.get(breaks.getAsInt()) : blamed(problem, model, found, ops));
   }
 
   /** Returns the anomaly for the operations as they were found, without an argument. */
-  static Anomaly unexplained(History history, ObjectDecision part) {
+  static Anomaly unexplained(History history, Model<?> model, ObjectDecision part) {
     var found = (Refuted) part.decision();
-    var ops = ops(history, part.problem().get(), found);
-    return new Anomaly(found.name(), because(part, found), ops, List.of(), ops.get(ops.size() - 1));
+    Problem problem = part.problem().get();
+    var ops = ops(history, problem, found);
+    Op breaks = blamed(problem, model, found, ops);
+    return new Anomaly(found.name(), because(part, found), ops, List.of(), breaks);
+  }
+
+  /** Returns the completion that a refutation blames, or else the last one that can be illegal. */
+  private static Op blamed(Problem problem, Model<?> model, Refuted found, List<Op> ops) {
+    int at =
+        found.blamed() >= 0
+            ? problem.completion(found.blamed())
+            : Arrays.stream(found.operations())
+                .filter(one -> !isAlwaysLegal(model, problem.call(one)))
+                .map(problem::completion)
+                .max()
+                .orElse(-1);
+    return at < 0 ? ops.get(ops.size() - 1) : problem.history().get(at);
+  }
+
+  private static boolean isAlwaysLegal(Model<?> model, Model.Call call) {
+    Role role = model.role(call);
+    return model.isBlind(call) || role instanceof Role.Put || role instanceof Role.Add;
   }
 
   private static String because(ObjectDecision part, Refuted found) {

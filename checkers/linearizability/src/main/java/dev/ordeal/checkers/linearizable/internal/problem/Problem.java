@@ -75,7 +75,15 @@ public final class Problem {
    * not ended by then are optional. If a prefix is not linearizable, no longer prefix is.
    */
   public Problem until(int count) {
-    int[] known = Arrays.copyOf(events(), count);
+    return ofEvents(Arrays.copyOf(events(), count));
+  }
+
+  /** Returns a copy of this problem in which an operation never completes. */
+  public Problem withIndeterminate(int operation) {
+    return ofEvents(Arrays.stream(events()).filter(event -> event != 2 * operation + 1).toArray());
+  }
+
+  private Problem ofEvents(int[] known) {
     int begun = (int) Arrays.stream(known).filter(event -> (event & 1) == 0).count();
     var intervalsThen = Intervals.of(begun, known);
     int[] touches = Arrays.copyOf(touching, isTied() ? begun : 0);

@@ -3,10 +3,14 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A model compiled lazily into a state transition table, to speed up the linearizability search.
@@ -99,6 +103,20 @@ final class Automaton<S> {
 
   S state(int number) {
     return states.at(number);
+  }
+
+  /** Returns a state as a list, which is empty for {@link #UNSEEN}. A state may be null. */
+  List<S> known(int number) {
+    return number == UNSEEN ? List.of() : Collections.singletonList(state(number));
+  }
+
+  /** Returns the rule that a call violates in the first of some states that rejects it. */
+  Illegal<S> rule(Stream<S> some, Call call) {
+    return some.map(state -> model.step(state, call))
+        .filter(Illegal.class::isInstance)
+        .map(step -> (Illegal<S>) step)
+        .findFirst()
+        .orElse(new Illegal<>("no order of the earlier operations produces this result"));
   }
 
   /** The state that a call leads to, or {@link #ILLEGAL}, {@link #HOPELESS}, {@link #STUCK}. */

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.linearizable.internal.search;
 
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Prunes the linearizability search by looking at the results of upcoming reads. If the model state
@@ -13,12 +14,12 @@ import java.util.Arrays;
  * that call's result, then a suitable overwrite must remain to be linearized and must begin before
  * the call ends.
  */
-final class Lookahead {
+final class Lookahead<S> {
   /** The maximum number of upcoming calls that are examined. */
   private static final int PASSED = 8;
 
   private final OpenOperations open;
-  private final Automaton<?> automaton;
+  private final Automaton<S> automaton;
   private final int[] end;
 
   /** The completed pure calls, in completion order. */
@@ -30,9 +31,11 @@ final class Lookahead {
   private int rank;
   private int provenAt;
   private int unsatisfiable = -1;
-  private int lostState;
 
-  Lookahead(Problem problem, OpenOperations open, Automaton<?> automaton) {
+  /** A state in which that operation was given up; empty if only unobservable ones were. */
+  private List<S> lostState = List.of();
+
+  Lookahead(Problem problem, OpenOperations open, Automaton<S> automaton) {
     this.open = open;
     this.automaton = automaton;
     this.end = problem.intervals().end();
@@ -48,7 +51,6 @@ final class Lookahead {
   /** Advances to the event with the given rank. */
   void advance(int toRank) {
     rank = toRank;
-    unsatisfiable = -1;
     while (next < completed.length && end[completed[next]] < toRank) {
       next++;
     }
@@ -69,10 +71,13 @@ final class Lookahead {
               || step == Automaton.STUCK
                   && open.isOneObject()
                   && !overwrites.mayCome(configuration, operation, rank);
-      if (isLost) {
-        provenAt = Math.max(provenAt, end[operation] + 1);
+      if (isLost && end[operation] + 1 >= provenAt) {
+        provenAt = end[operation] + 1;
+        lostState =
+            configuration.state() == Automaton.UNSEEN && unsatisfiable == operation
+                ? lostState
+                : automaton.known(configuration.state());
         unsatisfiable = operation;
-        lostState = configuration.state();
       }
       return isLost;
     }
@@ -84,15 +89,13 @@ final class Lookahead {
     return provenAt;
   }
 
-  /**
-   * Returns the operation whose result caused a configuration to be pruned at this event, or -1.
-   */
+  /** Returns the last operation to end among those that caused pruning, or -1. */
   int unsatisfiable() {
     return unsatisfiable;
   }
 
-  /** Returns the state of the configuration that was last pruned. */
-  int lostState() {
+  /** Returns a state that was pruned because of that operation, if one is known. */
+  List<S> lostState() {
     return lostState;
   }
 }

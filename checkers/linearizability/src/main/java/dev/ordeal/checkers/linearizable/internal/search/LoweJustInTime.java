@@ -9,8 +9,9 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Phrases;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.history.Notation;
+import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Decides linearizability for any model by just-in-time linearization (Lowe, "Testing for
@@ -63,7 +64,6 @@ final class LoweJustInTime<S> {
   private static final int AT_ONCE = 16;
 
   private final Problem problem;
-  private final Model<S> model;
   private final Automaton<S> automaton;
   private final Lineage lineage = new Lineage();
   private final OpenOperations open;
@@ -73,7 +73,7 @@ final class LoweJustInTime<S> {
 
   private final Dominance dominance = new Dominance();
   private final Beam beam;
-  private final Lookahead lookahead;
+  private final Lookahead<S> lookahead;
   private final UnobservedStates unobserved;
 
   /** The configuration being expanded, and the successor being built. */
@@ -96,14 +96,13 @@ final class LoweJustInTime<S> {
       long budgetSteps,
       long budgetBytes) {
     this.problem = problem;
-    this.model = model;
     this.automaton = automaton;
     this.beam = beam;
     this.sharedWork = sharedWork;
     this.budgetSteps = budgetSteps;
     this.budgetBytes = budgetBytes;
     open = new OpenOperations(problem, model, automaton);
-    lookahead = new Lookahead(problem, open, automaton);
+    lookahead = new Lookahead<>(problem, open, automaton);
     unobserved = new UnobservedStates(problem, open, automaton);
     from = new Configuration(open, automaton, lineage);
     child = new Configuration(open, automaton, lineage);
@@ -373,41 +372,26 @@ final class LoweJustInTime<S> {
         steps);
   }
 
+  /** Blames the last operation to end among those at which a configuration was discarded. */
   private Refuted refuted(int operation, int rank) {
-    int blamed = operation;
-    Illegal<S> rule = broken(operation);
-    if (rule == null && lookahead.unsatisfiable() >= 0) {
-      blamed = lookahead.unsatisfiable();
-      rule = broken(blamed, lookahead.lostState());
-    }
-    if (rule == null) {
-      rule = new Illegal<>("no order of the earlier operations produces this result");
-    }
-    int[] begin = problem.intervals().begin();
-    int proven = Math.max(rank, lookahead.provenAt());
-    return new Refuted(
-        rule.name(),
-        new Phrases(problem).unexplained(rule, problem.completion(blamed)),
-        IntStream.range(0, problem.size()).filter(i -> begin[i] < proven).toArray(),
-        steps);
-  }
-
-  /** Returns the rule that an operation violates in one of the last configurations, or null. */
-  private @Nullable Illegal<S> broken(int operation) {
-    for (int i = 0; i < budget.size(); i++) {
-      Illegal<S> rule = broken(operation, (int) budget.words()[budget.at(i)]);
-      if (rule != null) {
-        return rule;
-      }
-    }
-    return null;
-  }
-
-  private @Nullable Illegal<S> broken(int operation, int state) {
-    if (state == Automaton.UNSEEN) {
-      return null;
-    }
-    var step = model.step(automaton.state(state), problem.call(operation));
-    return step instanceof Illegal<S> illegal ? illegal : null;
+    int last = Math.max(rank, lookahead.provenAt() - 1);
+    int blamed = last > rank ? lookahead.unsatisfiable() : operation;
+    Stream<S> tried =
+        IntStream.range(0, blamed == operation ? budget.size() : 0)
+            .boxed()
+            .flatMap(i -> automaton.known((int) budget.words()[budget.at(i)]).stream());
+    List<S> pruned = blamed == lookahead.unsatisfiable() ? lookahead.lostState() : List.of();
+    Illegal<S> rule = automaton.rule(Stream.concat(tried, pruned.stream()), problem.call(blamed));
+    // A read in flight proves nothing, and the write that it observes may not have begun.
+    int[] begun =
+        IntStream.range(0, problem.size())
+            .filter(i -> problem.intervals().begin()[i] < last)
+            .filter(i -> problem.intervals().end()[i] <= last || !open.isPure(i) || open.isTied(i))
+            .toArray();
+    // If all updates are always legal, a pruned configuration would have lasted until its read.
+    int events = open.isForgetful() && !open.isTied() ? last : rank;
+    var prefix = new Decision.Prefix(events, lineage.order(now.lineage(0), open::isOverwrite));
+    String because = new Phrases(problem).unexplained(rule, problem.completion(blamed));
+    return new Refuted(rule.name(), because, begun, false, blamed, prefix, steps);
   }
 }

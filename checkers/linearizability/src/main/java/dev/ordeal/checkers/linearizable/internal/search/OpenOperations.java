@@ -156,6 +156,11 @@ final class OpenOperations {
     return tied.length > 0;
   }
 
+  /** Returns whether an operation touches another one of its process. */
+  boolean isTied(int operation) {
+    return isTied() && tied[operation];
+  }
+
   /** The slot of the open operation of the same process that this one touches, or -1. */
   int touchedSlot(int operation) {
     int before = problem.touching(operation);
@@ -187,7 +192,7 @@ final class OpenOperations {
     twinBefore[slot] = NONE;
     boolean isOptional = problem.isOptional(operation);
     set(pure, slot, isPure(operation));
-    boolean isAlone = isTied() && tied[operation];
+    boolean isAlone = isTied(operation);
     set(overwrites, slot, isOverwrite(operation));
     set(blind, slot, isBlind(operation) && !isOptional && !isAlone);
     set(overwriting, slot, isOverwrite(operation) && !isOptional && !isAlone);

@@ -22,6 +22,7 @@ import java.util.Arrays;
 final class UnobservedStates {
   private static final int UNKNOWN = -1;
 
+  private final Problem problem;
   private final OpenOperations open;
   private final Automaton<?> automaton;
   private final int[] begin;
@@ -41,6 +42,7 @@ final class UnobservedStates {
   private int rank;
 
   UnobservedStates(Problem problem, OpenOperations open, Automaton<?> automaton) {
+    this.problem = problem;
     this.open = open;
     this.automaton = automaton;
     this.begin = problem.intervals().begin();
@@ -121,6 +123,9 @@ final class UnobservedStates {
   }
 
   private boolean maySee(int operation, int state) {
+    if (problem.isOptional(operation)) {
+      return false;
+    }
     int step = automaton.step(state, automaton.kind(operation));
     return step != Automaton.STUCK && step != Automaton.HOPELESS;
   }

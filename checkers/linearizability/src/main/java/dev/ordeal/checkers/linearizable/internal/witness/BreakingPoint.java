@@ -1,10 +1,14 @@
 package dev.ordeal.checkers.linearizable.internal.witness;
 
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.Model.Illegal;
+import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -39,7 +43,30 @@ public final class BreakingPoint {
     return last;
   }
 
-  private static <S> boolean isRefuted(Problem begun, Model<S> model) {
-    return new GeneralSearch(BUDGET_STEPS).decide(begun, model) instanceof Refuted;
+  /** Returns the rule that the operation at the breaking point violates, if a search finds it. */
+  static <S> Optional<Illegal<S>> rule(Problem few, Model<S> model, int completion) {
+    int breaking = few.operationAt(few.history().partner(completion));
+    Problem before = few.until(few.intervals().end()[breaking]);
+    if (!(search(before, model) instanceof Decision.Ordered ordered)) {
+      return Optional.empty();
+    }
+    S state = model.initial();
+    for (int one : ordered.order()) {
+      if (one != breaking && model.step(state, before.call(one)) instanceof To<S> to) {
+        state = to.state();
+      }
+    }
+    return model.step(state, few.call(breaking)) instanceof Illegal<S> rule
+        ? Optional.of(rule)
+        : Optional.empty();
+  }
+
+  static <S> boolean isRefuted(Problem few, Model<S> model) {
+    return search(few, model) instanceof Refuted;
+  }
+
+  /** Searches a few operations, with a budget so small that it needs no deadline. */
+  static <S> Decision search(Problem few, Model<S> model) {
+    return new GeneralSearch(BUDGET_STEPS).decide(few, model);
   }
 }

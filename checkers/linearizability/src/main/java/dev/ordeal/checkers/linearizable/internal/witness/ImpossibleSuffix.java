@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>The last steps of that linearization, except those that are illegal without the earlier
  *       steps. Each attempt takes twice as many steps as the previous one.
- *   <li>All operations that were in flight at the last invocation. One of them causes the
- *       violation.
+ *   <li>All operations that were in flight at the last invocation, or that it lacks. One of them
+ *       causes the violation.
  *   <li>For each operation in flight, the operation that last made its result legal, however long
- *       ago.
+ *       ago, with the steps since the overwrite before it.
  * </ul>
  *
  * <p>If an operation in flight was legal somewhere in the linearization, it must also be legal
@@ -44,7 +44,8 @@ final class ImpossibleSuffix<S> {
   /** Operations of the order that made an open one legal. */
   private final BitSet reasons = new BitSet();
 
-  ImpossibleSuffix(Problem problem, Model<S> model, Oracle<S> oracle) {
+  /** Starts from the order that the failed search reached, or searches again if that is empty. */
+  ImpossibleSuffix(Problem problem, Model<S> model, Oracle<S> oracle, int[] reached) {
     this.problem = problem;
     this.model = model;
     this.oracle = oracle;
@@ -55,13 +56,19 @@ final class ImpossibleSuffix<S> {
       count--;
     }
     boolean isLong = problem.size() > 2 * SMALLEST;
-    order =
-        isLong && oracle.decide(problem.until(count)) instanceof Ordered ordered
-            ? replayed(ordered.order(), new BitSet(), 0)
-            : NONE;
+    int[] known = isLong ? reached : NONE;
+    if (isLong
+        && known.length == 0
+        && oracle.decide(problem.until(count)) instanceof Ordered ordered) {
+      known = ordered.order();
+    }
+    order = replayed(known, new BitSet(), 0);
+    var placed = new BitSet();
+    IntStream.of(order).forEach(placed::set);
     int[] end = problem.intervals().end();
     int from = count;
-    open = IntStream.range(0, problem.size()).filter(i -> end[i] >= from).toArray();
+    open =
+        IntStream.range(0, problem.size()).filter(i -> end[i] >= from || !placed.get(i)).toArray();
     legal = legalSomewhere(order, reasons);
   }
 
@@ -111,15 +118,19 @@ final class ImpossibleSuffix<S> {
   private BitSet legalSomewhere(int[] sequence, BitSet makers) {
     var found = new BitSet();
     for (int one : open) {
+      if (problem.isOptional(one) || model.isBlind(calls[one]) || oracle.isSpent()) {
+        continue;
+      }
       oracle.replayed(2L * sequence.length);
       int maker = -1;
       boolean was = model.step(model.initial(), calls[one]) instanceof To;
       boolean ever = was;
       S state = model.initial();
-      for (int operation : sequence) {
+      for (int at = 0; at < sequence.length; at++) {
+        int operation = sequence[at];
         if (model.step(state, calls[operation]) instanceof To<S> to) {
           boolean is = model.step(to.state(), calls[one]) instanceof To;
-          maker = is && !was ? operation : maker;
+          maker = is && !was ? at : maker;
           ever |= is;
           was = is;
           state = to.state();
@@ -127,7 +138,11 @@ final class ImpossibleSuffix<S> {
       }
       found.set(one, ever);
       if (maker >= 0) {
-        makers.set(maker);
+        int first = maker;
+        while (first >= 0 && !model.isOverwrite(calls[sequence[first]])) {
+          first--;
+        }
+        Arrays.stream(sequence, first < 0 ? maker : first, maker + 1).forEach(makers::set);
       }
     }
     return found;

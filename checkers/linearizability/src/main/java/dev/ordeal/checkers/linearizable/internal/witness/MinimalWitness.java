@@ -2,6 +2,7 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.problem.Phrases;
@@ -13,6 +14,7 @@ import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Outcome;
 import dev.ordeal.checkers.linearizable.internal.witness.DeltaDebugging.Preserved;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,8 +110,35 @@ final class MinimalWitness<S> {
       return explained(found.operations());
     }
     if (start.length > MOST_HELD) {
-      return new Refuted(found.name(), found.because(), start, found.steps());
+      return explained(start);
     }
+    Decision small = shrunk(start);
+    return isMisleading(small, start) ? explained(aroundCulprit(start)) : small;
+  }
+
+  /** Returns whether shrinking lost the violation, or the operations that justify a result. */
+  private boolean isMisleading(Decision small, int[] start) {
+    if (small == found || !(small instanceof Refuted witness)) {
+      return false;
+    }
+    // Unlike the whole history, these few operations can be searched exhaustively.
+    int[] both = sorted(start, witness.operations());
+    int[] places =
+        IntStream.of(witness.operations()).map(one -> Arrays.binarySearch(both, one)).toArray();
+    return ProvenWitness.missesViolation(problem, found, small)
+        || !isChosen
+            && both.length < all.length
+            && !fits(witness.operations(), OF_TIME)
+            && OmittedOperations.explain(problem.only(both), model, places, Deadline.NONE);
+  }
+
+  private int[] aroundCulprit(int[] start) {
+    Problem few = problem.only(start);
+    var fresh = WitnessBudgets.ofSearches(few, model, found, oracle.deadline());
+    return at(start, Narrowing.fewest(few, model, fresh));
+  }
+
+  private Decision shrunk(int[] start) {
     int[] any = minimal(start, SMALLEST);
     if (any.length > 0 && fits(any, BEST)) {
       return explained(any);
@@ -269,12 +298,7 @@ final class MinimalWitness<S> {
     if (all.length <= Narrowing.ENOUGH) {
       return sorted(all, needed);
     }
-    int[] inside =
-        IntStream.of(needed)
-            .map(one -> Arrays.binarySearch(all, one))
-            .filter(i -> i >= 0)
-            .toArray();
-    int[] from = sorted(at(all, suffix().with(inside)), needed);
+    int[] from = sorted(at(all, suffix().with(places(needed))), needed);
     if (from.length > Narrowing.ENOUGH) {
       int[] places = IntStream.of(needed).map(one -> Arrays.binarySearch(from, one)).toArray();
       int[] few = at(from, Narrowing.of(problem.only(from), model, oracle, places));
@@ -307,9 +331,18 @@ final class MinimalWitness<S> {
 
   private ImpossibleSuffix<S> suffix() {
     if (suffix == null) {
-      suffix = new ImpossibleSuffix<>(problem.only(all), model, oracle);
+      suffix =
+          new ImpossibleSuffix<>(problem.only(all), model, oracle, places(found.prefix().order()));
     }
     return suffix;
+  }
+
+  /** Returns the positions in {@code all} of those operations that it contains. */
+  private int[] places(int[] operations) {
+    return IntStream.of(operations)
+        .map(one -> Arrays.binarySearch(all, one))
+        .filter(i -> i >= 0)
+        .toArray();
   }
 
   private static int[] at(int[] operations, int[] places) {
@@ -327,7 +360,7 @@ final class MinimalWitness<S> {
       return found;
     }
     if (witness.length > SmallProblem.MOST) {
-      return new Refuted(found.name(), found.because(), witness, found.steps());
+      return withOriginalText(witness);
     }
     var few = new SmallProblem<>(problem, model, witness);
     var orders = new AllOrders<>(few, transitions, WitnessBudgets.ofProof(), found.name());
@@ -338,10 +371,27 @@ final class MinimalWitness<S> {
     }
     Blocked<S> blocked = orders.blocked();
     if (outcome == Outcome.UNKNOWN || blocked == null) {
-      return new Refuted(found.name(), found.because(), witness, found.steps());
+      return withOriginalText(witness);
     }
-    int last = problem.completion(orders.few().operation(blocked.number()));
-    String because = new Phrases(problem).unexplained(blocked.rule(), last);
-    return new Refuted(blocked.rule().name(), because, witness, found.steps());
+    int stuck = problem.completion(orders.few().operation(blocked.number()));
+    int last = BreakingPoint.of(problem, model, witness).orElse(stuck);
+    var other =
+        last == stuck
+            ? Optional.<Illegal<S>>empty()
+            : BreakingPoint.rule(problem.only(witness), model, last);
+    int blamed = other.isPresent() ? last : stuck;
+    String because = new Phrases(problem).unexplained(other.orElse(blocked.rule()), blamed);
+    int operation = problem.operationAt(problem.history().partner(blamed));
+    return new Refuted(
+        blocked.rule().name(), because, witness, false, operation, found.prefix(), found.steps());
+  }
+
+  /**
+   * Returns the refutation with another witness, unless that lacks the operation that it blames.
+   */
+  private Refuted withOriginalText(int[] witness) {
+    return found.blamed() < 0 || Arrays.binarySearch(witness, found.blamed()) >= 0
+        ? found.with(witness)
+        : found;
   }
 }

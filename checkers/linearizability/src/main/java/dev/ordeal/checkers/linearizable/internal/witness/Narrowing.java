@@ -62,6 +62,12 @@ final class Narrowing<S> {
     return new Narrowing<>(problem, model, oracle, needed, ENOUGH, isWitness).narrow();
   }
 
+  /** Returns as few operations as it can find in which only the culprit is illegal. */
+  static <S> int[] fewest(Problem problem, Model<S> model, Oracle<S> oracle) {
+    Predicate<int[]> isWitness = few -> oracle.isImpossible(problem, few);
+    return new Narrowing<>(problem, model, oracle, new int[0], 0, isWitness).narrow();
+  }
+
   /** Returns as few operations as it can find that the omitted ones do not make linearizable. */
   static <S> int[] proving(Problem problem, Model<S> model, Oracle<S> oracle) {
     Predicate<int[]> isWitness =

@@ -2,12 +2,15 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.linearizable.internal.Algorithms;
+import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import dev.ordeal.checkers.linearizable.internal.search.SharedWork;
+import java.util.function.Supplier;
 
 /**
  * Tests whether subsets of a history's operations are linearizable, for use in minimising a
@@ -51,6 +54,22 @@ final class Oracle<S> {
     // Extracting a subproblem costs time in proportion to the size of the whole problem.
     budget.spend(problem.size() / 8);
     return operations.length > 0 && decide(problem.only(operations)) instanceof Refuted;
+  }
+
+  /** Decides a long problem, with a specialised algorithm if one applies. */
+  Decision decideByAnyAlgorithm(Supplier<Problem> source) {
+    if (isSpent()) {
+      return new Undecided("the budget is exhausted", 0);
+    }
+    Problem part = source.get();
+    for (var algorithm : Algorithms.of(model.structure(), deadline(), stepsEach)) {
+      Decision decision = ByIntervals.decide(algorithm, part, model);
+      budget.spend((long) SETUP * part.size() + decision.steps());
+      if (!(decision instanceof Undecided)) {
+        return decision;
+      }
+    }
+    return decide(part);
   }
 
   Decision decide(Problem part) {

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
+import java.util.stream.IntStream;
 
 /**
  * Computes a witness that proves a violation of the history, and not only of its own operations.
@@ -28,7 +29,15 @@ public final class ProvenWitness {
    */
   public static <S> Decision of(
       Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
+    Decision small = shrink(problem, model, found, isChosen, deadline);
+    // After the deadline, nothing shows that another witness has the algorithm's violation.
+    return isChosen && small instanceof Refuted && deadline.isOver() ? found : small;
+  }
+
+  private static <S> Decision shrink(
+      Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
     Decision small = new MinimalWitness<>(problem, model, found, isChosen, deadline).find();
+
     // Without its context, an operation may seem to show another anomaly than the algorithm found.
     if (isChosen
         && small instanceof Refuted less
@@ -37,7 +46,9 @@ public final class ProvenWitness {
         && OmittedOperations.areUndecided(problem, model, less.operations(), deadline)) {
       return found;
     }
-    if (found.isLaw() || !isExplained(problem, model, small, deadline)) {
+    if (found.isLaw()
+        || !missesViolation(problem, found, small)
+            && !isExplained(problem, model, small, deadline)) {
       return small;
     }
     var minimal = new MinimalWitness<>(problem, model, found, false, deadline);
@@ -49,9 +60,10 @@ public final class ProvenWitness {
     int[] proving = Narrowing.proving(problem, model, oracle);
     // If the budget ran out, the original operations may be the fewest that prove the violation.
     boolean isOriginalBetter =
-        oracle.isSpent()
-            && found.operations().length < proving.length
-            && !isExplained(problem, model, found, deadline);
+        missesViolation(problem, found, found.with(proving))
+            || oracle.isSpent()
+                && found.operations().length < proving.length
+                && !isExplained(problem, model, found, deadline);
     Decision best = isOriginalBetter ? found : minimal.explained(proving);
     // The graph may be unable to reject a witness that is a whole linearizable history.
     boolean isWrong =
@@ -67,6 +79,17 @@ public final class ProvenWitness {
                 + " other operations",
             found.steps())
         : best;
+  }
+
+  /**
+   * Returns whether all results of a witness lie in the prefix that is known to be linearizable.
+   */
+  static boolean missesViolation(Problem problem, Refuted found, Decision decision) {
+    return found.prefix().events() > 0
+        && decision instanceof Refuted witness
+        && IntStream.of(witness.operations())
+            .filter(one -> !problem.isOptional(one))
+            .allMatch(one -> problem.intervals().end()[one] < found.prefix().events());
   }
 
   private static <S> boolean isExplained(
