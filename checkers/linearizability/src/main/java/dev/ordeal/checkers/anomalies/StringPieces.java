@@ -2,6 +2,7 @@ package dev.ordeal.checkers.anomalies;
 
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.anomalies.ValueFlow.Item;
+import dev.ordeal.checkers.anomalies.internal.StringEntries;
 import dev.ordeal.checkers.models.KeyValueStore;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a string that was read from a {@link KeyValueStore} into the values that clients put or
@@ -40,20 +40,20 @@ final class StringPieces {
 
   /** Returns the piece that a put or an append writes, or an empty list for any other call. */
   static List<Item> written(Call call) {
-    Object piece = member(call.input(), "value");
+    Object piece = StringEntries.value(call.input());
     boolean isWrite = call.f().equals("put") || call.f().equals("append");
     return isWrite && piece instanceof String text && !text.isEmpty()
-        ? List.of(new Item(member(call.input(), "key"), piece))
+        ? List.of(new Item(StringEntries.key(call.input()), piece))
         : List.of();
   }
 
   /** Returns the pieces of a result, up to the first that was never written; empty if ambiguous. */
   List<Item> in(Call call) {
-    Object key = member(call.input(), "key");
+    Object key = StringEntries.key(call.input());
     // The result of a write is not an observation.
     if (!call.f().equals("get")
         || key == null
-        || !(member(call.output(), "value") instanceof String result)) {
+        || !(StringEntries.value(call.output()) instanceof String result)) {
       return List.of();
     }
     var pieces = new ArrayList<Item>();
@@ -82,9 +82,5 @@ final class StringPieces {
               }
             });
     return next;
-  }
-
-  private static @Nullable Object member(@Nullable Object value, String name) {
-    return value instanceof Map<?, ?> map ? map.get(name) : null;
   }
 }

@@ -54,6 +54,9 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
 
   /** Returns the value that a call writes if it takes effect, or an empty list. */
   List<Item> brought(Call call) {
+    if (model instanceof KeyValueStore) {
+      return StringPieces.written(call);
+    }
     Role role = model.role(call);
     if (role instanceof Role.Write write) {
       return one(call, write.value());
@@ -64,9 +67,7 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
     if (role instanceof Role.TokenWrite write) {
       return one(call, Arrays.asList(write.token(), write.value()));
     }
-    if (model instanceof KeyValueStore) {
-      return StringPieces.written(call);
-    }
+
     if (isOfSet(call)) {
       return call.f().equals("add") ? one(call, call.input()) : List.of();
     }

@@ -1,18 +1,22 @@
 package dev.ordeal.checkers.models;
 
+import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Structure;
+import dev.ordeal.checkers.anomalies.internal.StringEntries;
 import dev.ordeal.checkers.vocabulary.Shapes;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * A model of a key-value store of strings. {@code put} sets a key's value, {@code append} appends
  * to it, and {@code get} returns it. A key that was never written holds the empty string.
  *
- * <p>The input of all three operations and the result of a get have the form {@code {key value}}.
- * The value in a get's input is ignored. The state maps each key to its value, omitting empty ones.
+ * <p>The input of all three operations and the result of a get have the form {@code {key value}} or
+ * {@code [key value]}. The value in a get's input is ignored. The state maps each key to its value,
+ * omitting empty ones.
  */
 public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
   private static final Vocabulary WORDS =
@@ -24,7 +28,7 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
 
   /** Creates a model of a store that is initially empty. */
   public KeyValueStore() {
-    super(WORDS, new Structure.None());
+    super(WORDS, new Structure.Register(""));
   }
 
   @Override
@@ -34,7 +38,20 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
 
   @Override
   public Optional<Object> key(Call call) {
-    return Optional.ofNullable(member(call.input(), "key"));
+    return Optional.ofNullable(StringEntries.key(call.input()));
+  }
+
+  /** Returns the role of a get or a put. A key without appends is a register. */
+  @Override
+  public Role role(Call call) {
+    if (call.f().equals("put")
+        && key(call).isPresent()
+        && StringEntries.value(call.input()) instanceof String value) {
+      return new Role.Write(value);
+    }
+    return isPure(call) && key(call).isPresent()
+        ? new Role.Read(Objects.requireNonNullElse(StringEntries.value(call.output()), ""))
+        : Role.OTHER;
   }
 
   @Override
@@ -45,8 +62,8 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
   @Override
   public boolean isBlind(Call call) {
     return (call.f().equals("put") || call.f().equals("append"))
-        && member(call.input(), "key") != null
-        && member(call.input(), "value") instanceof String;
+        && StringEntries.key(call.input()) != null
+        && StringEntries.value(call.input()) instanceof String;
   }
 
   @Override
@@ -61,16 +78,16 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
    */
   @Override
   public boolean isHopelessWithoutOverwrite(Map<Object, Text> state, Call call) {
-    Object key = member(call.input(), "key");
+    Object key = StringEntries.key(call.input());
     return call.f().equals("get")
         && key != null
-        && member(call.output(), "value") instanceof String result
+        && StringEntries.value(call.output()) instanceof String result
         && !state.getOrDefault(key, Text.EMPTY).begins(result);
   }
 
   @Override
   public Step<Map<Object, Text>> step(Map<Object, Text> state, Call call) {
-    Object key = member(call.input(), "key");
+    Object key = StringEntries.key(call.input());
     if (key == null) {
       return Step.illegal("the input of a " + call.f() + " has no key: " + call.input());
     }
@@ -85,7 +102,7 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
 
   private static Step<Map<Object, Text>> get(
       Map<Object, Text> state, Object key, Text held, Call call) {
-    Object result = member(call.output(), "value");
+    Object result = StringEntries.value(call.output());
     if (!call.seen() || result == null && held.isEmpty()) {
       return Step.to(state);
     }
@@ -99,7 +116,7 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
 
   private static Step<Map<Object, Text>> set(
       Map<Object, Text> state, Object key, Text before, Call call) {
-    if (!(member(call.input(), "value") instanceof String value)) {
+    if (!(StringEntries.value(call.input()) instanceof String value)) {
       return Step.illegal(
           "the value of a " + call.f() + " must be a string, but the input was " + call.input());
     }

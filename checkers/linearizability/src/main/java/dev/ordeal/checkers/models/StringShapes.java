@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.models;
 
+import dev.ordeal.checkers.anomalies.internal.StringEntries;
 import dev.ordeal.checkers.vocabulary.Form;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,29 +30,27 @@ final class StringShapes {
   private StringShapes() {}
 
   private static Form key(@Nullable Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map.get(KEY_FIELD) == null ? Form.UNREADABLE : Form.PLAIN;
+    if (StringEntries.key(value) != null) {
+      return Form.PLAIN;
     }
     if (value instanceof List<?> pair) {
       return pair.isEmpty() || pair.get(0) == null ? Form.UNREADABLE : meaning(pair.get(0), null);
     }
-    return value == null ? Form.UNREADABLE : meaning(value, null);
+    return value == null || value instanceof Map ? Form.UNREADABLE : meaning(value, null);
   }
 
   private static Form entry(@Nullable Object value, boolean mayBeNil) {
-    boolean isPair = value instanceof List;
-    Object entry =
-        value instanceof List<?> pair && pair.size() == 2 ? asMap(pair.get(0), pair.get(1)) : value;
-    if (!(entry instanceof Map<?, ?> map) || map.get(KEY_FIELD) == null) {
+    Object key = StringEntries.key(value);
+    if (key == null) {
       return Form.UNREADABLE;
     }
-    Object string = map.get(VALUE_FIELD);
-    if (string instanceof Long || (string == null && !mayBeNil)) {
-      // A table does not tell numbers from their digits, and a deletion puts nothing.
-      return meaning(map.get(KEY_FIELD), Objects.toString(string, ""));
+    Object string = StringEntries.value(value);
+    if (string == null && !mayBeNil) {
+      // A deletion puts nothing.
+      return meaning(key, "");
     }
     if (string instanceof String || string == null) {
-      return isPair ? Form.meaning(entry) : Form.PLAIN;
+      return Form.PLAIN;
     }
     return Form.unreadable("use the model register-store for values that are not strings");
   }
@@ -60,7 +58,7 @@ final class StringShapes {
   /** Reads the result of a get, which may omit the key because the input already has it. */
   private static Form found(@Nullable Object value, Utterance operation) {
     if (value == null || value instanceof String || value instanceof Long) {
-      Object key = operation.input() instanceof Map<?, ?> map ? map.get(KEY_FIELD) : null;
+      Object key = StringEntries.key(operation.input());
       return meaning(key, value == null ? null : value.toString());
     }
     return entry(value, true);
