@@ -155,20 +155,19 @@ public final class LinearizationVerifier<S> {
   }
 
   private Optional<String> missing(BitSet placed) {
-    return IntStream.range(0, history.size())
-        .parallel()
-        .filter(at -> isMissing(at, placed))
-        .mapToObj(
-            at ->
-                history.get(history.partner(at))
-                    + " completed with ok, but is missing from the order")
-        .findFirst();
+    for (int at = 0; at < history.size(); at++) {
+      if (isMissing(at, placed)) {
+        return Optional.of(
+            history.get(history.partner(at)) + " completed with ok, but is missing from the order");
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean isMissing(int at, BitSet placed) {
     return history.type(at) == Type.OK
         && history.process(at) != Op.NEMESIS
-        && model.knows(history.f(at))
-        && !placed.get(history.partner(at));
+        && !placed.get(history.partner(at))
+        && model.knows(history.f(at));
   }
 }

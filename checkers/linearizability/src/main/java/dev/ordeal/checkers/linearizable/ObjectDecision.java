@@ -33,7 +33,10 @@ record ObjectDecision(
     if (!(decision instanceof Ordered found)) {
       return new ObjectDecision(key, source, algorithm, decision);
     }
-    int[] positions = Arrays.stream(found.order()).map(problem::invocation).toArray();
+    int[] positions = found.order().clone();
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = problem.invocation(positions[i]);
+    }
     return new ObjectDecision(key, source, algorithm, new Ordered(positions, found.steps()));
   }
 

@@ -32,7 +32,9 @@ public final class Keys {
     for (int one : group) {
       start[one + 1]++;
     }
-    Arrays.parallelPrefix(start, Integer::sum);
+    for (int key = 1; key < start.length; key++) {
+      start[key] += start[key - 1];
+    }
     operations = new int[group.length];
     int[] next = start.clone();
     for (int i = 0; i < group.length; i++) {
