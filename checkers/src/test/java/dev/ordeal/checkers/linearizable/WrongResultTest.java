@@ -60,6 +60,15 @@ class WrongResultTest {
   }
 
   @Test
+  @Tag("long")
+  void is_marked_rather_than_the_read_that_shows_it_to_be_stale() {
+    var corrupted = CorruptedHistory.of(Type.CAS, Corruption.FUTURE, new Load(10_000, 16, 1, 0), 1);
+    var verdict = Linearizable.of(corrupted.model()).check(corrupted.history());
+    assertThat(assertMarked(corrupted, verdict)).isOne();
+    assertThat(verdict.anomalies().get(0).witness()).extracting(Op::f).contains("write");
+  }
+
+  @Test
   void is_marked_whenever_the_deadline_ends_the_shrinking() {
     var corrupted = CorruptedHistory.of(Type.PUT, Corruption.STALE, new Load(150, 8, 1, 0), 0);
     var checker = Linearizable.of(corrupted.model()).bySearchAlone();

@@ -82,7 +82,7 @@ public sealed interface Decision {
    * @param order a linearization of these events, or of all but the last few
    */
   record Prefix(int events, int[] order) {
-    static final Prefix EMPTY = new Prefix(0, new int[0]);
+    public static final Prefix EMPTY = new Prefix(0, new int[0]);
   }
 
   /**

@@ -233,7 +233,23 @@ public final class ValueSources implements Algorithm {
       boolean isSameReason = rule.because().equals(because);
       String description =
           isSameReason ? because : phrases.unexplained(rule, problem.completion(finder));
-      return refuted(rule.name(), description, few);
+      return refuted(
+          rule.name(),
+          description,
+          finder,
+          IntStream.concat(IntStream.of(before), lastWrite(another, from)).toArray());
+    }
+
+    /** Returns a write, if any, that justifies a read and may follow a given operation. */
+    private IntStream lastWrite(int finder, int after) {
+      if (finds[finder] != leaves[finder]) {
+        return IntStream.empty();
+      }
+      return IntStream.range(0, finds.length)
+          .filter(one -> finds[one] < 0 && leaves[one] == finds[finder])
+          .filter(one -> !order.precedes(finder, one) && (after < 0 || !order.precedes(one, after)))
+          .max()
+          .stream();
     }
 
     /**
@@ -255,9 +271,13 @@ public final class ValueSources implements Algorithm {
               phrases.end(finder));
     }
 
-    private Refuted refuted(String name, String because, int... operations) {
-      return new Refuted(
-          name, because, IntStream.of(operations).sorted().distinct().toArray(), finds.length);
+    private Refuted refuted(String name, String because, int finder, int... others) {
+      int[] all =
+          IntStream.concat(IntStream.of(finder), IntStream.of(others))
+              .sorted()
+              .distinct()
+              .toArray();
+      return new Refuted(name, because, all, false, finder, Decision.Prefix.EMPTY, finds.length);
     }
   }
 }

@@ -121,15 +121,12 @@ final class MinimalWitness<S> {
     if (small == found || !(small instanceof Refuted witness)) {
       return false;
     }
-    // Unlike the whole history, these few operations can be searched exhaustively.
-    int[] both = sorted(start, witness.operations());
-    int[] places =
-        IntStream.of(witness.operations()).map(one -> Arrays.binarySearch(both, one)).toArray();
+
     return ProvenWitness.missesViolation(problem, found, small)
         || !isChosen
-            && both.length < all.length
+            && start.length < all.length
             && !fits(witness.operations(), OF_TIME)
-            && OmittedOperations.explain(problem.only(both), model, places, Deadline.NONE);
+            && ProvenWitness.isExplainedBy(start, problem, model, witness.operations());
   }
 
   private int[] aroundCulprit(int[] start) {

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -42,7 +43,8 @@ public final class ProvenWitness {
     if (isChosen
         && small instanceof Refuted less
         && less.operations().length < found.operations().length
-        && !less.name().equals(found.name())
+        && (!less.name().equals(found.name())
+            || isExplainedBy(found.operations(), problem, model, less.operations()))
         && OmittedOperations.areUndecided(problem, model, less.operations(), deadline)) {
       return found;
     }
@@ -90,6 +92,16 @@ public final class ProvenWitness {
         && IntStream.of(witness.operations())
             .filter(one -> !problem.isOptional(one))
             .allMatch(one -> problem.intervals().end()[one] < found.prefix().events());
+  }
+
+  /**
+   * Returns whether a few operations explain a witness. The whole history may be too long to tell.
+   */
+  static <S> boolean isExplainedBy(int[] few, Problem problem, Model<S> model, int[] witness) {
+    int[] both =
+        IntStream.concat(IntStream.of(few), IntStream.of(witness)).sorted().distinct().toArray();
+    int[] places = IntStream.of(witness).map(one -> Arrays.binarySearch(both, one)).toArray();
+    return OmittedOperations.explain(problem.only(both), model, places, Deadline.NONE);
   }
 
   private static <S> boolean isExplained(
