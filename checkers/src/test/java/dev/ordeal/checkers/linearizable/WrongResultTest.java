@@ -9,6 +9,9 @@ import dev.ordeal.checkers.internal.Suspects;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Corruption;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Load;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Type;
+import dev.ordeal.checkers.linearizable.internal.problem.Problem;
+import dev.ordeal.checkers.linearizable.internal.witness.BreakingPoint;
+import dev.ordeal.checkers.models.GrowOnlySet;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -66,6 +69,24 @@ class WrongResultTest {
     var verdict = Linearizable.of(corrupted.model()).check(corrupted.history());
     assertThat(assertMarked(corrupted, verdict)).isOne();
     assertThat(verdict.anomalies().get(0).witness()).extracting(Op::f).contains("write");
+  }
+
+  @Test
+  void is_marked_although_the_witness_omits_the_adds_of_a_correct_read() {
+    var history =
+        History.parse(
+            """
+            p0 invoke add 1
+            p1 invoke read
+            p3 invoke read
+            p1 ok read [1]
+            p2 invoke read
+            p2 ok read []
+            p3 ok read [1]
+            """);
+    var model = new GrowOnlySet();
+    int[] twoReads = {1, 3};
+    assertThat(BreakingPoint.inHistory(Problem.of(history, model), model, twoReads)).hasValue(5);
   }
 
   @Test

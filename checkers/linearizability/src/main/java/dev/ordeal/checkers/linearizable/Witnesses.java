@@ -28,7 +28,7 @@ final class Witnesses {
     var ops = ops(history, problem, found);
     OptionalInt breaks =
         found.blamed() < 0
-            ? BreakingPoint.of(problem, model, found.operations())
+            ? BreakingPoint.inHistory(problem, model, found.operations())
             : OptionalInt.empty();
     return new Anomaly(
         found.name(),

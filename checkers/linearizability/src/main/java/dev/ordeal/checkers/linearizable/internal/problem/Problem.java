@@ -83,6 +83,14 @@ public final class Problem {
     return ofEvents(Arrays.stream(events()).filter(event -> event != 2 * operation + 1).toArray());
   }
 
+  /**
+   * Returns this problem without indeterminate reads, which specialised algorithms do not expect.
+   */
+  public Problem withoutIndeterminateReads(Model<?> model) {
+    return only(
+        IntStream.range(0, size()).filter(i -> !isOptional(i) || !model.isPure(call(i))).toArray());
+  }
+
   private Problem ofEvents(int[] known) {
     int begun = (int) Arrays.stream(known).filter(event -> (event & 1) == 0).count();
     var intervalsThen = Intervals.of(begun, known);

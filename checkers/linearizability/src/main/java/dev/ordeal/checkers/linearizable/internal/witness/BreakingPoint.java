@@ -3,6 +3,8 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.linearizable.internal.Algorithms;
+import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
@@ -10,6 +12,7 @@ import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * Finds the moment at which a witness violates linearizability: the first completion after which
@@ -25,7 +28,7 @@ public final class BreakingPoint {
    * Returns the history position of that completion, or an empty optional if the witness is too
    * large.
    */
-  public static <S> OptionalInt of(Problem problem, Model<S> model, int[] witness) {
+  static <S> OptionalInt of(Problem problem, Model<S> model, int[] witness) {
     if (witness.length > SmallProblem.MOST) {
       return OptionalInt.empty();
     }
@@ -41,6 +44,32 @@ public final class BreakingPoint {
       last = isEnd ? OptionalInt.of(few.completion(events[at] >> 1)) : last;
     }
     return last;
+  }
+
+  /**
+   * Returns the breaking point of an algorithm's selection, which may lack the updates that justify
+   * its first results. Skips the completions up to which the history is linearizable.
+   */
+  public static <S> OptionalInt inHistory(Problem problem, Model<S> model, int[] witness) {
+    OptionalInt alone = of(problem, model, witness);
+    int[] ends =
+        IntStream.of(witness)
+            .map(problem::completion)
+            .filter(at -> alone.isPresent() && at >= alone.getAsInt())
+            .sorted()
+            .toArray();
+    return IntStream.of(ends)
+        .filter(at -> at == ends[ends.length - 1] || !isLinearizableThrough(at, problem, model))
+        .findFirst();
+  }
+
+  /** Returns whether an algorithm linearizes the history up to a completion without a search. */
+  static boolean isLinearizableThrough(int completion, Problem problem, Model<?> model) {
+    int operation = problem.operationAt(problem.history().partner(completion));
+    Problem prefix =
+        problem.until(problem.intervals().end()[operation] + 1).withoutIndeterminateReads(model);
+    return Algorithms.of(model.structure()).stream()
+        .anyMatch(one -> ByIntervals.decide(one, prefix, model) instanceof Decision.Ordered);
   }
 
   /** Returns the rule that the operation at the breaking point violates, if a search finds it. */

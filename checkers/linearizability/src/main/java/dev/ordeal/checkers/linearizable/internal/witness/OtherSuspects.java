@@ -180,7 +180,8 @@ public final class OtherSuspects<S> {
   }
 
   private Decision without(Problem prefix, int one) {
-    return oracle.decideByAnyAlgorithm(() -> prefix.withIndeterminate(one));
+    return oracle.decideByAnyAlgorithm(
+        () -> prefix.withIndeterminate(one).withoutIndeterminateReads(model));
   }
 
   private boolean explainsWitness(int one) {

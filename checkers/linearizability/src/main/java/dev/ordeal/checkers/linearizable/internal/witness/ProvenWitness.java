@@ -31,8 +31,19 @@ public final class ProvenWitness {
   public static <S> Decision of(
       Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
     Decision small = shrink(problem, model, found, isChosen, deadline);
+    if (!isChosen || small == found || !(small instanceof Refuted other)) {
+      return small;
+    }
     // After the deadline, nothing shows that another witness has the algorithm's violation.
-    return isChosen && small instanceof Refuted && deadline.isOver() ? found : small;
+    boolean isDoubtful =
+        deadline.isOver()
+            || other.blamed() >= 0
+                && model.isPure(problem.call(other.blamed()))
+                && BreakingPoint.isLinearizableThrough(
+                    IntStream.of(other.operations()).map(problem::completion).max().orElseThrow(),
+                    problem,
+                    model);
+    return isDoubtful ? found : small;
   }
 
   private static <S> Decision shrink(
