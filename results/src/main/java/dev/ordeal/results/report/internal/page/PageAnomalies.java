@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.anomalies.AnomalyKind;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.internal.Suspects;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.Op;
@@ -113,6 +114,7 @@ final class PageAnomalies {
   static List<Map<String, @Nullable Object>> bars(Anomaly anomaly, Optional<Origin> origin) {
     var bars = new ArrayList<Map<String, @Nullable Object>>();
     var open = new HashMap<Integer, Map<String, @Nullable Object>>();
+    List<Op> suspects = Suspects.of(anomaly);
     for (Op op :
         anomaly.witness().stream().filter(op -> !op.isNemesis()).limit(MOST_OPS).toList()) {
       var bar = op.type() == Type.INVOKE ? null : open.remove(op.process());
@@ -130,7 +132,7 @@ final class PageAnomalies {
         var count = origin.filter(any -> isCounted).flatMap(one -> one.countIn(op));
         bar.put("output", count.orElseGet(() -> PageOps.result(op)));
       }
-      if (op.equals(anomaly.breaks())) {
+      if (suspects.contains(op)) {
         bar.put("breaks", true);
       }
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.Suspects;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,11 +40,11 @@ public final class OpLines {
    * The annotation that marks the violation in a witness.
    *
    * @param text the text shown next to the op
-   * @param at the op to annotate
+   * @param at the ops to annotate
    * @param names the words of the anomaly's explanation; long values keep the elements named there
    */
-  private record Note(String text, Optional<Op> at, Set<String> names) {
-    static final Note NONE = new Note("", Optional.empty(), Set.of());
+  private record Note(String text, List<Op> at, Set<String> names) {
+    static final Note NONE = new Note("", List.of(), Set.of());
 
     private static final Pattern BETWEEN_WORDS =
         Pattern.compile("[^\\p{L}\\p{N}_.-]+|\\.(?=\\s|$)");
@@ -53,7 +53,7 @@ public final class OpLines {
       var names = BETWEEN_WORDS.splitAsStream(anomaly.because()).filter(one -> !one.isEmpty());
       return new Note(
           ValueText.escape(anomaly.name(), NAME_WIDTH),
-          Optional.of(anomaly.breaks()),
+          Suspects.of(anomaly),
           names.collect(Collectors.toSet()));
     }
   }
@@ -74,6 +74,7 @@ public final class OpLines {
     Note note = Note.of(anomaly);
     for (int room = Math.min(most, ops.size()); ; room--) {
       var shown = window(ops.size(), Math.max(0, ops.indexOf(anomaly.breaks())), room);
+      note.at.stream().map(ops::indexOf).filter(at -> at >= 0).forEach(shown::add);
       faults.essential().stream().map(ops::indexOf).filter(at -> at >= 0).forEach(shown::add);
       List<String> lines = elided(ops, shown, note, places);
       if (lines.size() <= most || room <= LEAST_ROOM) {
@@ -175,7 +176,7 @@ public final class OpLines {
               + " "
               + pad(f(op), f)
               + " ";
-      String end = note.at.filter(op::equals).isPresent() ? "  <- " + note.text : "";
+      String end = note.at.contains(op) ? "  <- " + note.text : "";
       int room = Screen.COLUMNS - text.length() - end.length();
       boolean repeatsInput = op.value() != null && op.value().equals(inputs.get(op.process()));
       var row = new ArrayList<String>();

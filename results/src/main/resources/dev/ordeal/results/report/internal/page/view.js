@@ -77,7 +77,7 @@ function remember() {
  */
 function focusOf(anomaly) {
   if (anomaly.origin) return anomaly.origin.at;
-  const violating = anomaly.bars.find((bar) => bar.breaks);
+  const violating = anomaly.bars.filter((bar) => bar.breaks).pop();
   return violating ? violating.at : -1;
 }
 

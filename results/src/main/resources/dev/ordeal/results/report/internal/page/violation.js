@@ -55,7 +55,7 @@ function drawViolation(anomaly) {
   const box = byId('picture');
   box.setAttribute('aria-label', anomaly.because);
   box.replaceChildren(names, picture);
-  const violating = bars.find((bar) => bar.breaks);
+  const violating = bars.filter((bar) => bar.breaks).pop();
   // Scroll to the violating bar, and show its whole label if there is room. An origin is at the left.
   box.scrollLeft = violating && !anomaly.origin
     ? Math.min(place(violating.from) - NAMED - 24,
@@ -97,7 +97,7 @@ function metBy(bars) {
 function said(anomaly) {
   const bars = anomaly.bars;
   if (!bars.length) return [];
-  const breaks = bars.find((bar) => bar.breaks) ?? bars[0];
+  const breaks = bars.filter((bar) => bar.breaks).pop() ?? bars[0];
   const moment = anomaly.origin ? anomaly.origin.to : breaks.from;
   const until = anomaly.origin ? Math.max(moment, ...anomaly.suspects) + AFTERMATH : Infinity;
   const all = linesIn(Math.min(...bars.map((bar) => bar.from)) - NEAR, Math.min(until, (breaks.to ?? breaks.from) + NEAR));
