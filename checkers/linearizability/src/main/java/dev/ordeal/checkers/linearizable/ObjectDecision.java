@@ -33,7 +33,10 @@ record ObjectDecision(
     if (!(decision instanceof Ordered found)) {
       return new ObjectDecision(key, source, algorithm, decision);
     }
-    int[] positions = Arrays.stream(found.order()).map(problem::invocation).toArray();
+    int[] positions = found.order().clone();
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = problem.invocation(positions[i]);
+    }
     return new ObjectDecision(key, source, algorithm, new Ordered(positions, found.steps()));
   }
 
@@ -46,7 +49,10 @@ record ObjectDecision(
   }
 
   private ObjectDecision in(Supplier<Problem> other) {
-    return new ObjectDecision(key, other, algorithm, decision);
+    // A prefix that is linearizable in one problem need not be in the other.
+    Decision moved =
+        decision instanceof Decision.Refuted found ? found.withUnprovenPrefix() : decision;
+    return new ObjectDecision(key, other, algorithm, moved);
   }
 
   /**
