@@ -168,6 +168,7 @@ public final class ArenaWriter {
     }
   }
 
+  /** The previous write has left room for the tag. */
   private void tagged(byte tag, long number) {
     bytes[size++] = tag;
     unsigned(number);

@@ -79,7 +79,8 @@ public final class RecordedOps {
           "the history exceeds the limit of " + MOST_FUNCTIONS + " different functions");
     }
     numbers.put(f, functions.size());
-    functions.add(f);
+    // Models compare the name with literals, which is fastest if they are identical.
+    functions.add(f.intern());
     return functions.size() - 1;
   }
 

@@ -28,7 +28,7 @@ final class OperationNames {
         Notation.apart(few.problem().times(IntStream.range(0, few.size()).map(few::operation)));
     Map<String, Integer> counts = new HashMap<>();
     for (int i = 0; i < names.length; i++) {
-      names[i] = text(few.call(i));
+      names[i] = text(few.call(i), few.isBlind(i));
       counts.merge(names[i], 1, Integer::sum);
     }
     for (int i = 0; i < names.length; i++) {
@@ -38,8 +38,8 @@ final class OperationNames {
     }
   }
 
-  private static String text(Call call) {
-    Object value = call.seen() && call.output() != null ? call.output() : call.input();
+  private static String text(Call call, boolean isBlind) {
+    Object value = call.seen() && !isBlind && call.output() != null ? call.output() : call.input();
     String shown = Notation.value(value);
     String cut = shown.length() > VALUE_WIDTH ? shown.substring(0, VALUE_WIDTH) + "..." : shown;
     return ("p" + call.process() + "'s " + call.f() + " " + cut).strip();

@@ -109,6 +109,11 @@ public final class SmallProblem<S> {
     return next;
   }
 
+  /** Returns whether the model declares that an operation is legal in every state. */
+  public boolean isBlind(int number) {
+    return model.isBlind(calls[number]);
+  }
+
   /** Returns whether the model declares that an operation never changes the state. */
   public boolean isPure(int number) {
     return pure[number];
