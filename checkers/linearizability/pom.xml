@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ordeal-checkers-linearizability</artifactId>
   <name>Ordeal checkers: linearizability</name>
-  <description>Models, linearizability, sequential consistency and session guarantees.</description>
+  <description>Models and linearizability.</description>
 
   <properties>
     <module.name>ordeal.checkers.linearizability</module.name>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ordeal-checkers-transactions</artifactId>
   <name>Ordeal checkers: transactions</name>
-  <description>Isolation levels, the bank and durability.</description>
+  <description>Isolation levels, sequential consistency, session guarantees, the bank and durability.</description>
 
   <properties>
     <module.name>ordeal.checkers.transactions</module.name>
