@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.internal.Suspects;
+import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Corruption;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Load;
 import dev.ordeal.checkers.linearizable.CorruptedHistory.Type;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.cli;
 
-import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 /** The checks whose classes the launcher stores in its class data sharing archive. */
 final class ArchiveTraining {
   private static final int SHORT = 100;
+  private static final int LONG = 60_000;
 
   private ArchiveTraining() {}
 
@@ -20,7 +20,7 @@ final class ArchiveTraining {
       Main.run(
           out, out, "check", "-", "--model=cas-register-store", "--order=times", "--within=1m");
     }
-    System.setIn(history(PrecedenceGraph.MAX_OPERATIONS + 2, 1, true));
+    System.setIn(history(LONG, 1, true));
     Main.main(new String[] {"check", "-", "--model=register-store"});
   }
 

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.linearizable;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.ids.Callers;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.Map;
 import java.util.Optional;
 

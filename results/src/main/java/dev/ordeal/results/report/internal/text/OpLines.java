@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.Suspects;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.report.ValueText;

@@ -43,6 +43,7 @@ public final class CurrentRecord {
 
   private final Set<Long> incrementResults = new HashSet<>();
   private String repeatedIncrement = "";
+  private boolean hasEnd;
 
   /** For each function that the model takes for a write, whether its name is that of a deletion. */
   private final Map<String, Boolean> deletions = new HashMap<>();
@@ -222,9 +223,10 @@ public final class CurrentRecord {
     Number end = time(Meaning.END);
     if (end == null
         ? type == Type.OK || !fields.has(Meaning.END) && type != Type.INFO
-        : fields.isEndDuration()) {
+        : !hasEnd && Words.has(fields.nameOf(Meaning.END), Words.DURATION)) {
       throw fields.missing("a start but no end", "--field end=NAME or --field duration=NAME");
     }
+    hasEnd |= end != null;
     // An operation that never ended may have the end 0 or -1.
     return end != null
             && type != Type.OK

@@ -8,7 +8,7 @@ import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
-import dev.ordeal.history.internal.ids.Callers;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;

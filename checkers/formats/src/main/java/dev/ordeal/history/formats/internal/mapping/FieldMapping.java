@@ -75,7 +75,7 @@ public final class FieldMapping {
 
   private final ImportOptions options;
   private final Tape tape;
-  private final boolean isEndDuration;
+
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
   /** The fields of the previous record, which the next one usually has in the same order. */
@@ -102,9 +102,6 @@ public final class FieldMapping {
   public FieldMapping(ImportOptions options, Tape tape) {
     this.options = options;
     this.tape = tape;
-    isEndDuration =
-        isDeclared(Meaning.END)
-            && Words.has(options.fields().getOrDefault("end", ""), Words.DURATION);
     for (var option : options.fields().entrySet()) {
       String meaning = option.getKey();
       String text = option.getValue();
@@ -146,11 +143,6 @@ public final class FieldMapping {
   /** Returns whether an option says which field has this meaning, or that none has. */
   public boolean isDeclared(Meaning meaning) {
     return composed.contains(meaning) || options.fields().containsKey(meaning.word());
-  }
-
-  /** Returns whether an option declares a field as the end whose name is that of a duration. */
-  boolean isEndDuration() {
-    return isEndDuration;
   }
 
   /** Returns the meanings of a name, without recording that it occurs. */

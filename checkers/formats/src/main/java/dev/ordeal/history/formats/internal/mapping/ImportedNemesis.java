@@ -7,7 +7,6 @@ import dev.ordeal.history.internal.ids.NemesisIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Pairs the nemesis ops of an imported history into invocations and completions. This class is
@@ -34,7 +33,8 @@ final class ImportedNemesis {
       return;
     }
     boolean overlaps =
-        op.type() == Type.INVOKE && (isPaired || open.stream().allMatch(one -> id(one) != null));
+        op.type() == Type.INVOKE
+            && (isPaired || open.stream().allMatch(one -> NemesisIds.in(one.value()) != null));
     if (!overlaps) {
       for (Op one : open) {
         builder.add(new Op(Op.UNPLACED, op.time(), Op.NEMESIS, Type.INFO, one.f(), null, null));
@@ -52,10 +52,6 @@ final class ImportedNemesis {
   /** Returns the open op with this function and id, or else the oldest with this function. */
   private Optional<Op> reportedBy(Op report) {
     var candidates = open.stream().filter(one -> one.f().equals(report.f())).toList();
-    return NemesisIds.invocation(candidates, report.value(), ImportedNemesis::id);
-  }
-
-  private static @Nullable Object id(Op op) {
-    return NemesisIds.in(op.value());
+    return NemesisIds.invocation(candidates, report.value(), one -> NemesisIds.in(one.value()));
   }
 }

@@ -15,7 +15,7 @@ import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Lines;
-import dev.ordeal.history.internal.ids.Callers;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

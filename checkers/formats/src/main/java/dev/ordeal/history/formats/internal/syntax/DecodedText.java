@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -84,12 +85,8 @@ public record DecodedText(InputStream utf8, String head) {
   /** Returns whether every second leading byte is zero, as for ASCII text in UTF-16. */
   private static boolean hasZeros(String bytes, int from) {
     int end = Math.min(bytes.length(), HEAD) & ~1;
-    for (int at = 0; at < end; at++) {
-      if (bytes.charAt(at) == 0 != (at % 2 == from)) {
-        return false;
-      }
-    }
-    return end > 0;
+    return end > 0
+        && IntStream.range(0, end).allMatch(at -> (bytes.charAt(at) == 0) == (at % 2 == from));
   }
 
   static MalformedHistoryException invalidByte(int line, int invalid) {

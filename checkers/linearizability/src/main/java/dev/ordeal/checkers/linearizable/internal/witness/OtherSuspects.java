@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.Role;
-import dev.ordeal.checkers.internal.Suspects;
+import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;

@@ -1,4 +1,4 @@
-package dev.ordeal.history.internal.ids;
+package dev.ordeal.history.internal.callers;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.internal;
+package dev.ordeal.checkers.internal.judge;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.history.Op;
