@@ -184,7 +184,9 @@ final class CheckerChoice {
   Set<Trait> traits(Checker checker) {
     var traits = new HashSet<>(ImportTraits.of(checker.vocabulary()));
     // A provider can declare these only by its name.
-    if (String.valueOf(checkerName).matches("lock.*|(?i).*(session|causal|sequential).*")) {
+    if (String.valueOf(checkerName).matches("(?i).*(session|causal|sequential).*")) {
+      traits.addAll(Set.of(Trait.SESSIONS, Trait.PROCESSES));
+    } else if (String.valueOf(checkerName).startsWith("lock")) {
       traits.add(Trait.PROCESSES);
     }
     if (initial != null && value(initial) != null) {

@@ -83,7 +83,7 @@ class CheckFileTest {
   void the_isolation_levels_of_sessions_keep_them_in_an_import(Isolation level) {
     assertThat(
             ImportTraits.of(IsolationCheckers.appends(level).vocabulary())
-                .contains(Mapping.Trait.PROCESSES))
+                .contains(Mapping.Trait.SESSIONS))
         .isEqualTo(level.word().matches("session-.*|causal"));
   }
 

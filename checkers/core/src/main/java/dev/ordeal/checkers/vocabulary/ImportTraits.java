@@ -23,4 +23,9 @@ public final class ImportTraits {
   public static Vocabulary withProcesses(Vocabulary check) {
     return check.needing(Set.of(Trait.PROCESSES));
   }
+
+  /** Returns the vocabulary of a check whose sessions also outlast indeterminate operations. */
+  public static Vocabulary withSessions(Vocabulary check) {
+    return check.needing(Set.of(Trait.PROCESSES, Trait.SESSIONS));
+  }
 }

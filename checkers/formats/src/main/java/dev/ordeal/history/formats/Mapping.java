@@ -35,6 +35,8 @@ public record Mapping(
    * @hidden
    */
   public enum Trait {
+    /** The session of a client continues after an indeterminate operation. */
+    SESSIONS,
 
     /** The verdict depends on which client ran an operation. */
     PROCESSES,

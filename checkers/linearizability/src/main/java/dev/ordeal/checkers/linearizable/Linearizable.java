@@ -21,6 +21,7 @@ import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Parallel;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
+import dev.ordeal.checkers.linearizable.internal.search.ContinuedClients;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import dev.ordeal.checkers.models.Independent;
@@ -152,11 +153,12 @@ public final class Linearizable<S> implements Checker {
     if (lacking.isPresent()) {
       return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, lacking.get());
     }
-    Model<S> one = ContinuedClients.of(model, reading.plain());
+
     Model<?> each =
         !reading.vocabulary().isKeyed() || model.vocabulary().isKeyed()
-            ? one
-            : new Independent<>(model.name(), one);
+            ? model
+            : new Independent<>(model.name(), model);
+    each = ContinuedClients.of(each, reading.plain());
     return new Linearizable<>(each, budgetSteps, chosen, isExplained, deadline)
         .until(Deadline.current())
         .judge(reading.plain());

@@ -28,7 +28,7 @@ abstract class RegisterChecker implements Checker {
 
   @Override
   public Vocabulary vocabulary() {
-    return ImportTraits.withProcesses(
+    return ImportTraits.withSessions(
         isKeyed ? new RegisterStore().vocabulary() : new Register().vocabulary());
   }
 

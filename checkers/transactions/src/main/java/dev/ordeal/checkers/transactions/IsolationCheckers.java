@@ -160,7 +160,7 @@ public final class IsolationCheckers {
   /** The levels below causal consistency can also be checked without knowing the sessions. */
   private static Vocabulary at(Isolation level, Vocabulary words) {
     return level.order() == Order.CLIENTS && level.includes(Isolation.CAUSAL)
-        ? ImportTraits.withProcesses(words)
+        ? ImportTraits.withSessions(words)
         : words;
   }
 

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.rules.Holders;
 import dev.ordeal.checkers.internal.rules.ImportRule;
 import dev.ordeal.checkers.internal.rules.LinkRule;
 import dev.ordeal.checkers.internal.rules.PlanRule;
+import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.internal.rules.RecoveryRule;
 import dev.ordeal.checkers.internal.rules.RunEvidence;
 import dev.ordeal.checkers.internal.rules.StallRule;
@@ -74,7 +75,9 @@ public final class Judge {
    * Checks a history that was imported from a file under some assumptions, and returns its verdict.
    */
   public static Verdict verdictOfFile(Mapping.Result file, Checker checker) {
-    return ImportRule.check(file, checker).withEvidence(RunEvidence.imported(file.history()));
+    var reads = new Reads(checker.vocabulary(), file.history());
+    return WitnessMarks.addedTo(ImportRule.check(file, checker), reads)
+        .withEvidence(RunEvidence.imported(file.history()));
   }
 
   /** Returns a verdict whose validity is its outcome, for a caller that has no other. */

@@ -38,9 +38,12 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
   /** Returns whether the checker can read, and no read or transaction with one has succeeded. */
   public boolean areMissing() {
     return vocabulary.functions().stream().anyMatch(f -> f.equals("txn") || isRead(f))
-        && history.stream()
-            .filter(op -> op.type() == Op.Type.OK)
-            .noneMatch(op -> isRead(op.f()) || hasRead(op.value()));
+        && history.stream().filter(op -> op.type() == Op.Type.OK).noneMatch(this::observes);
+  }
+
+  /** Returns whether an op is a read, or a transaction with one. */
+  public boolean observes(Op op) {
+    return isRead(op.f()) || hasRead(op.value());
   }
 
   private static boolean hasRead(@Nullable Object steps) {

@@ -63,7 +63,7 @@ public final class Importer {
   private boolean hasInvocations;
   private boolean hasSpans;
   private boolean hasFailures;
-  private boolean hasFaultsOfClients;
+
   private int timed;
 
   private int marks;
@@ -135,10 +135,7 @@ public final class Importer {
       }
       op.process = Op.NEMESIS;
     }
-    if (op.process != Op.NEMESIS) {
-      hasInvocations |= op.type == Type.INVOKE;
-      hasFaultsOfClients |= op.type == Type.INFO && Words.isFault(op.f);
-    }
+    hasInvocations |= op.type == Type.INVOKE && op.process != Op.NEMESIS;
     hasSpans |= op.beginsSpan;
     hasFailures |= op.type == Type.INFO || op.type == Type.FAIL;
 
@@ -155,7 +152,7 @@ public final class Importer {
   public Mapping.Result result(
       Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
     int rows = ops.size();
-    if (hasFaultsOfClients) {
+    if (hasFailures) {
       nameNemesis();
     }
     clients.note().ifPresent(notes::add);
@@ -243,36 +240,43 @@ public final class Importer {
    * with it. For a check, the client keeps its number. Otherwise it gets a new one, as in Jepsen.
    */
   private void renumber() {
-    var invocations = new ByProcess(-1);
     var previous = new ByProcess(-1);
+    int[] before = new int[ops.size()];
     int fresh = clients.fresh();
     for (int at = 0; at < ops.size(); at++) {
       int client = ops.process(at);
-      int last = (int) previous.put(client, at);
-      int invocation = ops.type(at) == Type.INVOKE ? (int) invocations.put(client, at) : -1;
-      if (last < 0 || client == Op.NEMESIS) {
-        continue;
-      } else if (ops.type(last) != Type.INFO || invocation < 0) {
-        ops.setProcess(at, ops.process(last));
+      int last = client == Op.NEMESIS ? -1 : (int) previous.put(client, at);
+      before[at] = last;
+      if (last < 0 || ops.type(last) != Type.INFO || ops.type(at) != Type.INVOKE) {
+        ops.setProcess(at, last < 0 ? client : ops.process(last));
       } else if (fresh < 0) {
         throw ops.error(
-            ops.line(at),
-            "a client that continues after an indeterminate (info) operation needs a new process"
-                + " number, but none is left");
+            ops.line(at), "a client continues after info, but no process number is left");
       } else if (mapping.signatures() == Signatures.NONE) {
         ops.setProcess(at, fresh++);
       } else {
-        callers.put(fresh, clients.number(client));
-        ops.setProcess(invocation, fresh);
-        ops.setProcess(last, fresh++);
+        // Only their process orders operations that touch, so those before it move with it.
+        boolean movesAll = !mapping.traits().contains(Mapping.Trait.SESSIONS);
+        for (int op = last; op >= 0; op = before[op]) {
+          boolean isOwnOp = ops.process(op) == client;
+          ops.setProcess(op, isOwnOp ? fresh : ops.process(op));
+          if ((!isOwnOp || ops.type(op) == Type.INVOKE)
+              && !(movesAll && touch(before[op], op) && !touch(op, at))) {
+            break;
+          }
+        }
+        callers.put(fresh++, clients.number(client));
       }
     }
     if (!callers.isEmpty()) {
-      notes.add(
-          "from p"
-              + clients.fresh()
-              + " on, a process is one indeterminate operation of a client that continued");
+      var all =
+          callers.entrySet().stream().map(one -> "p" + one.getKey() + " is p" + one.getValue());
+      notes.add("in its indeterminate operation, " + FieldMapping.names(all));
     }
+  }
+
+  private boolean touch(int one, int next) {
+    return one >= 0 && ops.time(one) == ops.time(next) && (areTiesKept || ops.isTied(next));
   }
 
   /** Treats a process as the nemesis if all its ops are infos that name a fault. */

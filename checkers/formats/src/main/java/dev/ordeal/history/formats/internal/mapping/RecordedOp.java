@@ -54,10 +54,7 @@ public final class RecordedOp {
   /** Sets the time to one that {@link Timestamps} returned. */
   public void setTime(@Nullable Number newTime) {
     isDecimalTime = newTime instanceof Double;
-    if (newTime == null) {
-      time = NONE;
-    } else {
-      time = isDecimalTime ? Double.doubleToLongBits(newTime.doubleValue()) : newTime.longValue();
-    }
+    long whole = newTime == null ? NONE : newTime.longValue();
+    time = newTime instanceof Double decimal ? Double.doubleToLongBits(decimal) : whole;
   }
 }

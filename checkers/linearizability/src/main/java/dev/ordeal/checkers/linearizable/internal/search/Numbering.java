@@ -71,6 +71,9 @@ public final class Numbering<T> {
    * are equal.
    */
   public static Call normalizedFor(Model<?> model, Call call) {
+    if (model instanceof ContinuedClients<?> continued) {
+      return continued.own(call);
+    }
     return model.isAnonymous()
         ? new Call(0, call.f(), call.input(), call.seen(), call.output())
         : call;

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.linearizable;
+package dev.ordeal.checkers.linearizable.internal.search;
 
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -12,16 +12,19 @@ import java.util.Optional;
  * gives it another process; see {@link Callers}. It omits the model's structure and {@code
  * isNeedless}, which may assume that a client ends with such an operation.
  */
-record ContinuedClients<S>(Model<S> model, Map<Integer, Integer> clients) implements Model<S> {
+public record ContinuedClients<S>(Model<S> model, Map<Integer, Integer> clients)
+    implements Model<S> {
   /** Returns the model with which a history must be checked. */
-  static <S> Model<S> of(Model<S> model, History history) {
+  public static <S> Model<S> of(Model<S> model, History history) {
     Map<Integer, Integer> clients = model.isAnonymous() ? Map.of() : Callers.in(history);
     return clients.isEmpty() ? model : new ContinuedClients<>(model, clients);
   }
 
-  private Call own(Call call) {
-    Integer client = call.seen() ? null : clients.get(call.process());
-    return client == null ? call : new Call(client, call.f(), call.input(), false, call.output());
+  Call own(Call call) {
+    Integer client = clients.get(call.process());
+    return client == null
+        ? call
+        : new Call(client, call.f(), call.input(), call.seen(), call.output());
   }
 
   @Override
