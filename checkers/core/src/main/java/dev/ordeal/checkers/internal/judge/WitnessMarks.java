@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 final class WitnessMarks {
   /** More marks than these do not fit on a screen. */
-  private static final int MOST = 8;
+  private static final int SHOWN_MARKS = 8;
 
   private WitnessMarks() {}
 
@@ -45,7 +45,7 @@ final class WitnessMarks {
                 .filter(op -> op.type() == Op.Type.OK)
                 .filter(isSuspect)
                 .toList());
-    if (suspects.isEmpty() || suspects.size() > MOST || Suspects.of(anomaly).size() > 1) {
+    if (suspects.isEmpty() || suspects.size() > SHOWN_MARKS || Suspects.of(anomaly).size() > 1) {
       return anomaly;
     }
     Op breaks =
