@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts anomalies to data for the HTML report: their explanations and their witnesses. */
@@ -115,6 +116,9 @@ final class PageAnomalies {
     var bars = new ArrayList<Map<String, @Nullable Object>>();
     var open = new HashMap<Integer, Map<String, @Nullable Object>>();
     List<Op> suspects = Suspects.of(anomaly);
+    // The times of a file may be those of a logical clock, which whole microseconds would merge.
+    long[] times = anomaly.witness().stream().mapToLong(Op::time).distinct().toArray();
+    boolean isFine = LongStream.of(times).map(PageOps::micros).distinct().count() < times.length;
     for (Op op :
         anomaly.witness().stream().filter(op -> !op.isNemesis()).limit(MOST_OPS).toList()) {
       var bar = op.type() == Type.INVOKE ? null : open.remove(op.process());
@@ -131,6 +135,9 @@ final class PageAnomalies {
         boolean isCounted = anomaly.isDataLoss() || Observers.isObservation(op.f());
         var count = origin.filter(any -> isCounted).flatMap(one -> one.countIn(op));
         bar.put("output", count.orElseGet(() -> PageOps.result(op)));
+      }
+      if (isFine) {
+        bar.put(op.type() == Type.INVOKE ? "from" : "to", op.time() / 1000.0);
       }
       if (suspects.contains(op)) {
         bar.put("breaks", true);

@@ -162,6 +162,7 @@ function who(process) {
  * @return {string}
  */
 function seconds(micros) {
+  if (micros < 1000 && micros % 1) return Math.round(micros * 1000) + ' ns';
   return (Math.floor(micros / 1000) / 1000).toFixed(3) + ' s';
 }
 
