@@ -20,12 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The successful reads of an imported history, without which a verdict shows little. */
 public record Reads(Vocabulary vocabulary, History history, Signatures functions) {
+
+  /** Matches numbers, ids and booleans, in which a part may only look like a status. */
+  private static final Pattern DATA = Pattern.compile("[\\p{XDigit}\\W]*|false");
 
   public Reads(Vocabulary vocabulary, History history) {
     this(vocabulary, history, new VocabularySignatures(vocabulary));
@@ -74,7 +78,7 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
   /** Returns the assumption that no result is a status, if one that no client wrote sounds so. */
   Optional<Assumption> noStatus() {
     BitSet statuses =
-        unwritten(result -> !result.matches("[-0-9]+|false|f") && Words.Outcome.isNegative(result));
+        unwritten(result -> !DATA.matcher(result).matches() && Words.Outcome.isNegative(result));
     return statuses.stream()
         .mapToObj(history::get)
         .findFirst()

@@ -63,9 +63,7 @@ public final class Importer {
   private boolean hasInvocations;
   private boolean hasSpans;
   private boolean hasFailures;
-
   private int timed;
-
   private int marks;
 
   public Importer(Mapping mapping) {
@@ -138,7 +136,6 @@ public final class Importer {
     hasInvocations |= op.type == Type.INVOKE && op.process != Op.NEMESIS;
     hasSpans |= op.beginsSpan;
     hasFailures |= op.type == Type.INFO || op.type == Type.FAIL;
-
     timed += op.time == RecordedOp.NONE ? 0 : 1;
     ops.add(op);
   }

@@ -16,7 +16,7 @@ public final class Words {
   /** What a status word says, in the order in which the words are tried. */
   public enum Outcome {
     MISSING(
-        "not found|notfound|no such|no ?node|enoent|(not|doesn t) exists?|miss|missing|absent"
+        "not ?found|no such|no ?node(?!.* avail)|enoent|(not|doesn t) exists?|miss(ing)?|absent"
             + "|(nil|null|none|empty) ?$|^(http )?404|no rows|no key|key error"),
     MISMATCH(
         "mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|not match"
@@ -73,7 +73,7 @@ public final class Words {
   public static final String PLACE = "node|host|hostname|server|replica|peer|endpoint|region|zone";
 
   static final String DESCRIPTIVE =
-      PLACE + "|leader|term|level|logger|attempts?|retries|trace|span|debug|" + DURATION;
+      PLACE + "|level|logger|attempts?|retries|trace|span|debug|" + DURATION;
 
   private static final Pattern CAPITAL = Pattern.compile("([a-z0-9])([A-Z])");
   private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]+");
@@ -131,7 +131,7 @@ public final class Words {
   public static boolean isDescriptive(String path) {
     boolean isPart =
         has(last(path), "id|name|port|addr\\w*|ip|[num]?s|count|[0-9]+") || has(path, "debug");
-    return has(isPart ? path : last(path), DESCRIPTIVE)
+    return (has(isPart ? path : last(path), DESCRIPTIVE) || path.matches(".+\\.(term|leader)"))
         && !has(last(path), "key|value|start|begin|end|finish|status");
   }
 }

@@ -86,7 +86,6 @@ public final class OpRecords {
   /** Begins the records of the next file. The only one has an empty name. */
   public void beginFile(String name) {
     tape.truncate(0);
-
     ops.lines.beginFile(name);
     fields.beginFile(name);
   }
@@ -134,7 +133,6 @@ public final class OpRecords {
   void skip(int line, int map) {
     firstSkipped = skipped++ == 0 ? ops.lines.number(line) : firstSkipped;
     if (tape.kind(map) == Tape.MAP) {
-
       sample.offer(tape, map, problem != null || skipped > ops.size());
     }
   }
