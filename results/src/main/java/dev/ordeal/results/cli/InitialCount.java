@@ -36,7 +36,8 @@ final class InitialCount {
         file.preview(),
         assumptions,
         at -> at < added ? "--initial" : file.places().apply(at - added),
-        file.typing());
+        file.typing(),
+        file.callers());
   }
 
   private static History prepend(long count, History history, Vocabulary vocabulary) {

@@ -50,6 +50,7 @@ public record Mapping(
    * @param preview the first records, each followed by the ops that it became
    * @param limitations what the file has that no checker uses
    * @param places returns where the file has the op at a position, such as "line 4"
+   * @param callers the client of each process that stands in for one
    * @param typing converts the value of an option to EDN, with the type that it would have in the
    *     file
    * @hidden
@@ -61,7 +62,8 @@ public record Mapping(
       List<String> preview,
       List<Assumption> assumptions,
       IntFunction<String> places,
-      UnaryOperator<String> typing) {}
+      UnaryOperator<String> typing,
+      Map<Integer, Integer> callers) {}
 
   /**
    * Opens a file by its name.

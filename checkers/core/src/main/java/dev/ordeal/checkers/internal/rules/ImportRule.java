@@ -5,10 +5,13 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ public final class ImportRule {
   /** Checks the history of a file, and its other readings if the verdict could depend on them. */
   public static Verdict check(Mapping.Result file, Checker checker) {
     Verdict verdict = checker.check(file.history());
+    if (verdict.validity() == Validity.VALID) {
+      verdict = ofRejoinedClients(file, checker).orElse(verdict);
+    }
     return switch (verdict.validity()) {
       case VALID -> ofPass(verdict, file, checker);
       case INVALID -> ofViolation(verdict, file, checker);
@@ -32,6 +38,18 @@ public final class ImportRule {
                           + " read.=nil for an empty text."))
               : verdict;
     };
+  }
+
+  /** Returns a violation of the order between a client's operations and its indeterminate ones. */
+  private static Optional<Verdict> ofRejoinedClients(Mapping.Result file, Checker checker) {
+    var traits = ImportTraits.of(checker.vocabulary());
+    boolean hasSessions = traits.contains(Mapping.Trait.SESSIONS);
+    // A model that knows its callers would take the renumbered client for another one.
+    return file.callers().isEmpty() || (!hasSessions && traits.contains(Mapping.Trait.PROCESSES))
+        ? Optional.empty()
+        : Callers.rejoined(file.history(), file.callers(), !hasSessions)
+            .map(checker::check)
+            .filter(other -> other.validity() == Validity.INVALID);
   }
 
   private static Verdict ofPass(Verdict verdict, Mapping.Result file, Checker checker) {

@@ -53,4 +53,37 @@ public final class Callers {
         ? error.get("error")
         : op.error();
   }
+
+  /**
+   * Returns the history in which each stand-in belongs to its client's process, and the client
+   * continues with the stand-in's number. Only that orders an indeterminate operation after its
+   * client's previous one, unless their times do. The result is empty if it would add no order.
+   *
+   * @param isTimed whether the check respects real time
+   */
+  public static Optional<History> rejoined(
+      History history, Map<Integer, Integer> clients, boolean isTimed) {
+    var current = new HashMap<Integer, Integer>();
+    var lastEnds = new HashMap<Integer, Long>();
+    int[] processes = new int[history.size()];
+    boolean addsOrder = false;
+    for (int at = 0; at < processes.length; at++) {
+      int process = history.process(at);
+      int client = clients.getOrDefault(process, process);
+      processes[at] = current.getOrDefault(client, client);
+      if (process == client && history.type(at) == Op.Type.OK) {
+        lastEnds.put(client, history.time(at));
+      } else if (process != client && history.type(at) == Op.Type.INFO) {
+        current.put(client, process);
+        addsOrder |=
+            !isTimed || lastEnds.getOrDefault(client, -1L) == history.time(history.partner(at));
+      }
+    }
+    if (!addsOrder) {
+      return Optional.empty();
+    }
+    var all = History.builder();
+    history.forEach(op -> all.add(op.withProcess(processes[op.index()])));
+    return Optional.of(all.build());
+  }
 }

@@ -209,7 +209,7 @@ public final class Importer {
     }
     var places = ops.lines.places(positions, lines);
     return new Mapping.Result(
-        all, notes, limitations, preview, assumptions, places, typing(mayBeMerged));
+        all, notes, limitations, preview, assumptions, places, typing(mayBeMerged), callers);
   }
 
   private UnaryOperator<String> typing(boolean hasFields) {
