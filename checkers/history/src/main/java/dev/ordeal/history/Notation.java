@@ -148,12 +148,9 @@ public final class Notation {
     return seconds(nanoseconds, fractionDigits(nanoseconds));
   }
 
-  /**
-   * Formats a time for a message, in seconds truncated to milliseconds, such as {@code 4.012s}. A
-   * time within the first millisecond is exact.
-   */
+  /** Formats a time for a message, in seconds truncated to milliseconds, such as {@code 4.012s}. */
   public static String moment(long nanoseconds) {
-    return nanoseconds < 1_000_000 ? seconds(nanoseconds) : seconds(nanoseconds, MILLIS);
+    return seconds(nanoseconds, MILLIS);
   }
 
   /**

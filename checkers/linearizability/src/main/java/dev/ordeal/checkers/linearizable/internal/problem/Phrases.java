@@ -13,7 +13,8 @@ public final class Phrases {
   private final LongFunction<String> clock;
 
   public Phrases(Problem problem) {
-    this(problem, Notation::moment);
+    // The times of a file may be those of a logical clock, which would all print as zero.
+    this(problem, time -> time < 1_000_000 ? Notation.seconds(time) : Notation.moment(time));
   }
 
   private Phrases(Problem problem, LongFunction<String> clock) {
