@@ -64,7 +64,7 @@ public final class Checkers {
     var file =
         new Mapping(
                 options, Map.of(), new VocabularySignatures(expected), ImportTraits.of(expected))
-            .read(in, null);
+            .details(in, null);
     return Judge.withOutcome(Judge.verdictOfFile(file, checker))
         .withEvidence(Evidence.noting(Evidence.NoteKind.OBSERVATION, file.notes()));
   }

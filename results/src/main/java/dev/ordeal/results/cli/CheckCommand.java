@@ -47,7 +47,7 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     Verdict verdict;
     IntFunction<String> places = at -> "";
     try (var progress = ProgressLine.onTerminal(err())) {
-      Optional<Mapping.Result> imported =
+      Optional<Mapping.Details> imported =
           runner.reading(
               () ->
                   read(
@@ -61,7 +61,7 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
                 "the time ended before the file was read: allow more time with --within");
       } else {
         Checker typed = choice.checkerOf(imported.get());
-        Mapping.Result file = choice.withInitial(imported.get(), typed);
+        Mapping.Details file = choice.withInitial(imported.get(), typed);
         history = file.history();
         places = file.places();
         progress.checking(history.size());

@@ -175,7 +175,7 @@ final class CheckerChoice {
   /**
    * Returns the checker for a file, in which the initial value has the type of the file's values.
    */
-  Checker checkerOf(Mapping.Result file) {
+  Checker checkerOf(Mapping.Details file) {
     initial = initial == null ? null : file.typing().apply(initial);
     return checker();
   }
@@ -280,7 +280,7 @@ final class CheckerChoice {
   }
 
   /** Returns a file that begins with the initial value, if its model cannot hold that itself. */
-  Mapping.Result withInitial(Mapping.Result file, Checker checker) {
+  Mapping.Details withInitial(Mapping.Details file, Checker checker) {
     if (initial == null || !COUNTER.equals(modelName)) {
       return file;
     } else if (!(value(initial) instanceof Long count)) {

@@ -104,7 +104,7 @@ abstract class FileArgument {
   private List<String> preview = List.of();
 
   /** Reads the history from the file. */
-  Mapping.Result read(ProgressLine progress, Signatures signatures, Set<Mapping.Trait> traits) {
+  Mapping.Details read(ProgressLine progress, Signatures signatures, Set<Mapping.Trait> traits) {
     protectFrom(mappingFile);
     String source = files().path();
     var mapping = new Mapping(options(), Map.of(), signatures, traits);
@@ -116,7 +116,7 @@ abstract class FileArgument {
       }
     }
     try {
-      Mapping.Result imported =
+      Mapping.Details imported =
           files()
               .read(mapping, formatName == null ? null : format(formatName, any -> true), progress);
       notes = imported.notes();

@@ -74,7 +74,7 @@ final class HistoryFiles {
   }
 
   /** Reads the files in a format, or else each in its detected one. */
-  Mapping.Result read(Mapping mapping, @Nullable HistoryFormat format, ProgressLine progress)
+  Mapping.Details read(Mapping mapping, @Nullable HistoryFormat format, ProgressLine progress)
       throws IOException {
     long size = files.values().stream().mapToLong(file -> file.toFile().length()).sum();
     return mapping.read(

@@ -16,25 +16,19 @@ final class InitialCount {
   private InitialCount() {}
 
   /** Returns a file in which a new client first adds a count to each counter, in every reading. */
-  static Mapping.Result prepend(long count, Mapping.Result file, Vocabulary vocabulary) {
+  static Mapping.Details prepend(long count, Mapping.Details file, Vocabulary vocabulary) {
     UnaryOperator<History> prepended = history -> prepend(count, history, vocabulary);
     History all = prepended.apply(file.history());
     int added = all.size() - file.history().size();
-    var assumptions =
-        file.assumptions().stream()
-            .map(
-                one ->
-                    new Assumption(
-                        () -> one.otherwise().get().map(prepended),
-                        one.question(),
-                        one.mayHideViolation()))
-            .toList();
-    return new Mapping.Result(
+    UnaryOperator<Assumption> moved =
+        one -> new Assumption(() -> one.otherwise().get().map(prepended), one.question());
+    return new Mapping.Details(
         all,
         file.notes(),
         file.limitations(),
         file.preview(),
-        assumptions,
+        file.assumptions().stream().map(moved).toList(),
+        file.doubts().stream().map(moved).toList(),
         at -> at < added ? "--initial" : file.places().apply(at - added),
         file.typing(),
         file.callers());

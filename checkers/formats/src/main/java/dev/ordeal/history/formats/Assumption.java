@@ -14,17 +14,10 @@ import org.apiguardian.api.API;
  *
  * @param otherwise the histories that the file would mean without it; none if they are unknown
  * @param question the assumption as a clause, followed by how the user can settle it
- * @param mayHideViolation whether it could cause a false pass, rather than a false alarm
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record Assumption(
-    Supplier<Stream<History>> otherwise, String question, boolean mayHideViolation) {
-  /** Creates an assumption that could cause a false alarm. */
-  public Assumption(Supplier<Stream<History>> otherwise, String question) {
-    this(otherwise, question, false);
-  }
-
+public record Assumption(Supplier<Stream<History>> otherwise, String question) {
   /** Assumes that the ops at these positions follow the previous one, which had the same time. */
   public static Assumption ofLineOrder(History history, BitSet positions) {
     return new Assumption(

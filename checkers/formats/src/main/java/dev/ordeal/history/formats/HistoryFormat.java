@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -129,9 +130,10 @@ public enum HistoryFormat {
 
   private static Imported imported(
       InputStream in, ImportOptions options, @Nullable HistoryFormat given) throws IOException {
-    Mapping.Result result = new Mapping(options).read(in, given);
+    Mapping.Details result = new Mapping(options).details(in, given);
     var notes = new ArrayList<>(result.notes());
-    result.assumptions().forEach(one -> notes.add("the file was read as if " + one.question()));
+    Stream.concat(result.assumptions().stream(), result.doubts().stream())
+        .forEach(one -> notes.add("the file was read as if " + one.question()));
     return new Imported(result.history(), notes);
   }
 

@@ -40,6 +40,9 @@ public record Mapping(
 
     /** The verdict depends on which client ran an operation. */
     PROCESSES,
+    /** Has no effect. */
+    @Deprecated
+    DEFAULT_INITIAL,
     /** The user has specified the initial value. */
     GIVEN_INITIAL
   }
@@ -48,6 +51,7 @@ public record Mapping(
    * A history, and how it was read.
    *
    * @param preview the first records, each followed by the ops that it became
+   * @param doubts the assumptions that could cause a false pass, rather than a false alarm
    * @param limitations what the file has that no checker uses
    * @param places returns where the file has the op at a position, such as "line 4"
    * @param callers the client of each process that stands in for one
@@ -55,15 +59,24 @@ public record Mapping(
    *     file
    * @hidden
    */
-  public record Result(
+  public record Details(
       History history,
       List<String> notes,
       List<String> limitations,
       List<String> preview,
       List<Assumption> assumptions,
+      List<Assumption> doubts,
       IntFunction<String> places,
       UnaryOperator<String> typing,
       Map<Integer, Integer> callers) {}
+
+  /**
+   * The main parts of the {@link Details}.
+   *
+   * @hidden
+   */
+  public record Result(
+      History history, List<String> notes, List<String> preview, List<Assumption> assumptions) {}
 
   /**
    * Opens a file by its name.
@@ -101,13 +114,19 @@ public record Mapping(
 
   /** Reads a file in a format, or else in the detected one. Does not close the stream. */
   public Result read(InputStream in, @Nullable HistoryFormat format) throws IOException {
+    Details all = details(in, format);
+    return new Result(all.history, all.notes, all.preview, all.assumptions);
+  }
+
+  /** Reads a file for a check. Does not close the stream. */
+  public Details details(InputStream in, @Nullable HistoryFormat format) throws IOException {
     var records = new OpRecords(this);
     HistoryFormat.read(in, format, records);
     return records.result();
   }
 
   /** Reads the files of one run, such as one for each client, as one history. Closes them. */
-  public Result read(List<String> names, Opener files, @Nullable HistoryFormat format)
+  public Details read(List<String> names, Opener files, @Nullable HistoryFormat format)
       throws IOException {
     var records = new OpRecords(this);
     for (String name : names) {

@@ -74,7 +74,7 @@ public final class Judge {
   /**
    * Checks a history that was imported from a file under some assumptions, and returns its verdict.
    */
-  public static Verdict verdictOfFile(Mapping.Result file, Checker checker) {
+  public static Verdict verdictOfFile(Mapping.Details file, Checker checker) {
     var reads = new Reads(checker.vocabulary(), file.history());
     return WitnessMarks.addedTo(ImportRule.check(file, checker), reads)
         .withEvidence(RunEvidence.imported(file.history()));

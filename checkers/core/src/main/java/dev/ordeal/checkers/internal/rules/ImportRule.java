@@ -21,7 +21,7 @@ public final class ImportRule {
   private ImportRule() {}
 
   /** Checks the history of a file, and its other readings if the verdict could depend on them. */
-  public static Verdict check(Mapping.Result file, Checker checker) {
+  public static Verdict check(Mapping.Details file, Checker checker) {
     Verdict verdict = checker.check(file.history());
     if (verdict.validity() == Validity.VALID) {
       verdict = ofRejoinedClients(file, checker).orElse(verdict);
@@ -41,7 +41,7 @@ public final class ImportRule {
   }
 
   /** Returns a violation of the order between a client's operations and its indeterminate ones. */
-  private static Optional<Verdict> ofRejoinedClients(Mapping.Result file, Checker checker) {
+  private static Optional<Verdict> ofRejoinedClients(Mapping.Details file, Checker checker) {
     var traits = ImportTraits.of(checker.vocabulary());
     boolean hasSessions = traits.contains(Mapping.Trait.SESSIONS);
     // A model that knows its callers would take the renumbered client for another one.
@@ -52,11 +52,11 @@ public final class ImportRule {
             .filter(other -> other.validity() == Validity.INVALID);
   }
 
-  private static Verdict ofPass(Verdict verdict, Mapping.Result file, Checker checker) {
+  private static Verdict ofPass(Verdict verdict, Mapping.Details file, Checker checker) {
     var notes = new ArrayList<>(file.limitations());
-    for (Assumption one : file.assumptions()) {
-      List<Validity> others = one.mayHideViolation() ? outcomes(one, checker).toList() : List.of();
-      if (others.contains(Validity.INVALID) || (one.mayHideViolation() && others.isEmpty())) {
+    for (Assumption one : file.doubts()) {
+      List<Validity> others = outcomes(one, checker).toList();
+      if (others.contains(Validity.INVALID) || others.isEmpty()) {
         return undecided("the history is valid only if " + one.question());
       } else if (others.contains(Validity.UNKNOWN)) {
         notes.add("It was not checked whether " + one.question() + ".");
@@ -66,7 +66,7 @@ public final class ImportRule {
     return verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
   }
 
-  private static Verdict ofViolation(Verdict verdict, Mapping.Result file, Checker checker) {
+  private static Verdict ofViolation(Verdict verdict, Mapping.Details file, Checker checker) {
     var reads = new Reads(checker.vocabulary(), file.history());
     if (verdict.counts().containsKey("thin-air-read") && reads.areUnrelated()) {
       return Verdict.unknown(
@@ -75,7 +75,6 @@ public final class ImportRule {
               + " field: compare them with --preview");
     }
     return Stream.concat(file.assumptions().stream(), reads.noStatus().stream())
-        .filter(one -> !one.mayHideViolation())
         .filter(one -> outcomes(one, checker).noneMatch(Validity.INVALID::equals))
         .findFirst()
         .map(one -> undecided("the history is invalid only if " + one.question()))

@@ -120,33 +120,34 @@ final class FailedOperations {
     }
   }
 
-  /** Returns the history with the certain observations, and adds to the lists of a result. */
-  History finish(List<String> notes, List<String> limitations, List<Assumption> assumptions) {
+  /** Returns the history with the certain observations, and adds to the lists of an importer. */
+  History finish(Importer to) {
     History known = certain.isEmpty() ? history : with(history, certain);
     int mismatches = Collections.frequency(certain.values(), Outcome.MISMATCH);
     if (mismatches > 0) {
       String noun = mismatches == 1 ? "set is treated as a result" : "sets are treated as results";
-      notes.add(mismatches + " failed compare-and-" + noun + ": the register held another value");
+      to.notes.add(
+          mismatches + " failed compare-and-" + noun + ": the register held another value");
     }
     if (certain.size() > mismatches) {
-      notes.add(
+      to.notes.add(
           "failures that found no key are reads of nil (" + (certain.size() - mismatches) + ")");
     }
     if (!unchecked.isEmpty()) {
       String examples = String.join("; ", unchecked);
-      limitations.add("The reasons of failures were not checked, such as: " + examples + ".");
+      to.limitations.add("The reasons of failures were not checked, such as: " + examples + ".");
     }
     if (!possible.isEmpty()) {
       String question =
           "the errors of failed operations say nothing about the data. If they do, use "
               + String.join(" ", options.stream().limit(SHOWN).toList())
               + " (* is any text); otherwise translate them to fail or info";
-      assumptions.add(new Assumption(() -> Stream.of(with(known, possible)), question, true));
+      to.doubts.add(new Assumption(() -> Stream.of(with(known, possible)), question));
     }
     if (!timeouts.isEmpty()) {
       String option = Translations.option("", known.get(timeouts.nextSetBit(0)).error(), "TYPE");
       String question = "operations that timed out had no effect. Choose fail or info with ";
-      assumptions.add(Assumption.ofOutcomes(known, timeouts, question + option));
+      to.assumptions.add(Assumption.ofOutcomes(known, timeouts, question + option));
     }
     return known;
   }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
@@ -52,7 +53,10 @@ public final class Importer {
   private final BitSet lastRows = new BitSet();
 
   private HistoryFormat format = HistoryFormat.EDN;
-  private final List<String> notes = new ArrayList<>();
+  final List<String> notes = new ArrayList<>();
+  final List<String> limitations = new ArrayList<>();
+  final List<Assumption> assumptions = new ArrayList<>();
+  final List<Assumption> doubts = new ArrayList<>();
   private final List<Function<History, Assumption>> assumed = new ArrayList<>();
   private long jitter;
   private long unit;
@@ -107,9 +111,10 @@ public final class Importer {
     areTiesKept = true;
   }
 
-  /** Adds an assumption about the history that results. */
-  public void assume(Function<History, Assumption> assumption) {
-    assumed.add(assumption);
+  /** Withdraws a pass, and a violation that the history's possible completions do not have. */
+  public void lacksOps(String question, Function<History, Stream<History>> completions) {
+    doubts.add(new Assumption(Stream::empty, question));
+    assumed.add(part -> new Assumption(() -> completions.apply(part), question));
   }
 
   /** Adds a sentence about how the file was read, before the others. */
@@ -146,7 +151,7 @@ public final class Importer {
    * @param records the text of the first records, by the row of their first op
    * @param mayBeMerged whether the file may have been merged from several by sorting its lines
    */
-  public Mapping.Result result(
+  public Mapping.Details result(
       Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
     int rows = ops.size();
     if (hasFailures) {
@@ -179,13 +184,9 @@ public final class Importer {
     if (marks > 0) {
       notes.add("skipped info ops without a process (" + marks + ")");
     }
-    var assumptions = new ArrayList<Assumption>();
-    var limitations = new ArrayList<>(unused.unusedReasons().toList());
-    History all =
-        hasFailures
-            ? new FailedOperations(history.finish(), mapping)
-                .finish(notes, limitations, assumptions)
-            : history.finish();
+    unused.unusedReasons().forEach(limitations::add);
+    History recorded = history.finish();
+    History all = hasFailures ? new FailedOperations(recorded, mapping).finish(this) : recorded;
     var preview = new ArrayList<String>();
     int shown = records.keySet().stream().reduce(0, Math::max) + (hasSpans ? 2 : 1);
     for (int row = 0; row < Math.min(rows, shown); row++) {
@@ -208,8 +209,16 @@ public final class Importer {
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
     var places = ops.lines.places(positions, lines);
-    return new Mapping.Result(
-        all, notes, limitations, preview, assumptions, places, typing(mayBeMerged), callers);
+    return new Mapping.Details(
+        all,
+        notes,
+        limitations,
+        preview,
+        assumptions,
+        doubts,
+        places,
+        typing(mayBeMerged),
+        callers);
   }
 
   private UnaryOperator<String> typing(boolean hasFields) {

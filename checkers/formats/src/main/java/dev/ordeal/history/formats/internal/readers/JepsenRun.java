@@ -3,7 +3,6 @@ package dev.ordeal.history.formats.internal.readers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.internal.mapping.Importer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,9 +44,7 @@ final class JepsenRun {
       String question =
           "the ops that the log lacks change nothing. Check the run's history.edn, or, for this"
               + " part alone, the output of ordeal convert";
-      importer.assume(part -> new Assumption(Stream::empty, question, true));
-      importer.assume(
-          part -> new Assumption(() -> hasEnd ? Stream.empty() : Stream.of(open(part)), question));
+      importer.lacksOps(question, part -> hasEnd ? Stream.empty() : Stream.of(open(part)));
     }
   }
 

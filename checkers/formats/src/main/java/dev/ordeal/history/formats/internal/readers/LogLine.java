@@ -154,7 +154,9 @@ public final class LogLine {
       } else if (run.hasOps || (run.hasSetup && !(logsOps && text.startsWith("{", logger.end())))) {
         // The settings of a test, its exceptions and its results all quote ops.
         records.skip(number, Tape.ABSENT);
-      } else if (!addNotation(number, decoded(text))) {
+      } else if (NotationLines.isOp(decoded(text).substring(afterStamps(text)))) {
+        NotationLines.add(number, text.substring(afterStamps(text)), records.importer());
+      } else {
         addFields(number, text);
       }
     } catch (IllegalArgumentException e) {
@@ -188,15 +190,6 @@ public final class LogLine {
       time = Timestamps.ofDate(date);
     }
     return time;
-  }
-
-  private boolean addNotation(int number, String text) {
-    String rest = text.substring(afterStamps(text));
-    if (!NotationLines.isOp(rest)) {
-      return false;
-    }
-    NotationLines.add(number, rest, records.importer());
-    return true;
   }
 
   /** Tries each map of a line, and then its pairs. The largest that is no op is kept for advice. */

@@ -125,8 +125,9 @@ public final class OpForms implements EdnReader.Items {
 
   @Override
   public boolean takes(String field, int first) {
+    // An op has more than three fields, which may be nested.
     boolean hasFunction =
-        tape.kind(first) == Tape.MAP && tape.count(first) > 3 && records.hasFunction(first);
+        tape.kind(first) == Tape.MAP && tape.next(first) - first > 7 && records.hasFunction(first);
     if (!records.fields.meaningsOf(field).isEmpty()
         || !(hasFunction || records.current.looksLikeOp(first))) {
       return false;

@@ -325,11 +325,8 @@ public final class OpRecords {
     int error = items > 4 ? tape.next(value) : ABSENT;
     int size = tape.size();
     String name = CurrentRecord.function(tape, f);
-    op.begin(
-        ops.lines.number(line),
-        process(tuple + 1),
-        outcomes.type(type, error, name, role(name)),
-        name);
+    Type outcome = outcomes.type(type, error, name, role(name));
+    op.begin(ops.lines.number(line), process(tuple + 1), outcome, name);
     op.setTime(time);
     add(ABSENT, outcomes.result() == Outcomes.OWN ? value : outcomes.result(), error, false);
     tape.truncate(size);
@@ -345,23 +342,18 @@ public final class OpRecords {
   }
 
   /** Checks the mapping of the fields, and returns the history. A rejection comes with advice. */
-  public Mapping.Result result() {
+  public Mapping.Details result() {
     try {
       return finish();
     } catch (MalformedHistoryException | Unmapped e) {
+      String advice = new Advice(sample, mapping, fields).text();
+      String hint = "\nIf the files have different clients, use --field process=FILE or FILE,NAME.";
       throw new MalformedHistoryException(
-          e.getMessage()
-              + new Advice(sample, mapping, fields).text()
-              + (ops.lines.file().isEmpty()
-                  ? ""
-                  : "\n"
-                      + "If each file is a client, use --field process=FILE. If each numbers its"
-                      + " own clients, use --field process=FILE,NAME."),
-          e);
+          e.getMessage() + advice + (ops.lines.file().isEmpty() ? "" : hint), e);
     }
   }
 
-  private Mapping.Result finish() {
+  private Mapping.Details finish() {
     if (problem != null) {
       throw problem;
     } else if (ops.size() == 0 && skipped > 0) {

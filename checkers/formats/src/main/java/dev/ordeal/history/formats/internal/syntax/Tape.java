@@ -95,11 +95,10 @@ public final class Tape {
     } else {
       var entries = (Map<?, ?>) value;
       int map = open(MAP);
-      entries.forEach(
-          (key, item) -> {
-            add(key);
-            add(item);
-          });
+      for (var entry : entries.entrySet()) {
+        add(entry.getKey());
+        add(entry.getValue());
+      }
       close(map, entries.size());
     }
   }
