@@ -25,6 +25,7 @@ import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -82,15 +83,19 @@ public final class VerdictText {
    * shows the given name.
    */
   public static String ofFile(String name, History history, Conclusion conclusion) {
-    return ofFile(name, history, conclusion, OpLines.NO_PLACES);
+    RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
+    return render(info, history, conclusion, NOWHERE);
   }
 
   /** Returns the verdict text for a history file, given where it has the op at each position. */
   public static String ofFile(
       String name, History history, Conclusion conclusion, IntFunction<String> places) {
     RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
+    // A witness is laid out several times, and finding a place scans the whole history.
+    var known = new HashMap<Integer, String>();
+    IntFunction<String> cached = at -> known.computeIfAbsent(at, places::apply);
     return conclusion.outcome() == Outcome.INVALID
-        ? FailureText.render(info, history, conclusion, NOWHERE, places)
+        ? FailureText.render(info, history, conclusion, NOWHERE, cached)
         : render(info, history, conclusion, NOWHERE);
   }
 
