@@ -78,7 +78,9 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
   /** Returns the assumption that no result is a status, if one that no client wrote sounds so. */
   Optional<Assumption> noStatus() {
     BitSet statuses =
-        unwritten(result -> !DATA.matcher(result).matches() && Words.Outcome.isNegative(result));
+        unwritten(
+            f -> true,
+            result -> !DATA.matcher(result).matches() && Words.Outcome.isNegative(result));
     return statuses.stream()
         .mapToObj(history::get)
         .findFirst()
@@ -94,12 +96,8 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
 
   /** Returns the assumption that no value such as -1 stands for nil, if no read returned nil. */
   Optional<Assumption> noSentinel() {
-    BitSet sentinels = unwritten(Set.of("0", "-1", "-", "", "N/A", "n/a", "NA")::contains);
-    sentinels.stream()
-        .filter(at -> !isRead(history.f(at)))
-        .boxed()
-        .toList()
-        .forEach(sentinels::clear);
+    BitSet sentinels =
+        unwritten(this::isRead, Set.of("0", "-1", "-", "", "N/A", "n/a", "NA")::contains);
     Supplier<Stream<History>> withNil =
         () -> {
           var changed = History.builder();
@@ -125,7 +123,7 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
   }
 
   /** Returns the positions of the results that pass a test, and that no update has in its input. */
-  private BitSet unwritten(Predicate<String> test) {
+  private BitSet unwritten(Predicate<String> function, Predicate<String> test) {
     var written = new HashSet<Object>();
     history
         .invocations()
@@ -136,6 +134,7 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
       positions.set(
           at,
           history.type(at) == Op.Type.OK
+              && function.test(history.f(at))
               && !history.f(at).equals("txn")
               && last(history.value(at))
                   .filter(one -> !written.contains(one) && test.test("" + one))

@@ -59,10 +59,9 @@ public final class Advice {
 
   private final List<Map<String, Object>> rows;
   private final Signatures signatures;
-
   private final Translations translations;
 
-  /** The fields that have no meaning yet, and the field or fields of each meaning. */
+  /** The fields that have no meaning yet. */
   private final List<String> free;
 
   private final Map<String, String> chosen;
@@ -79,7 +78,6 @@ public final class Advice {
   public Advice(Sample sample, Mapping mapping, FieldMapping given) {
     rows = sample.rows;
     signatures = mapping.signatures();
-
     translations = new Translations(mapping.options().types().keySet());
     chosen = new HashMap<>(mapping.options().fields());
     free = new ArrayList<>(sample.names());

@@ -261,13 +261,13 @@ public final class Importer {
       } else if (mapping.signatures() == Signatures.NONE) {
         ops.setProcess(at, fresh++);
       } else {
-        // Only their process orders operations that touch, so those before it move with it.
+        // Only the process orders ops with equal times, so tied predecessors are renumbered too.
         boolean movesAll = !mapping.traits().contains(Mapping.Trait.SESSIONS);
         for (int op = last; op >= 0; op = before[op]) {
           boolean isOwnOp = ops.process(op) == client;
           ops.setProcess(op, isOwnOp ? fresh : ops.process(op));
           if ((!isOwnOp || ops.type(op) == Type.INVOKE)
-              && !(movesAll && touch(before[op], op) && !touch(op, at))) {
+              && !(movesAll && areTied(before[op], op) && !areTied(op, at))) {
             break;
           }
         }
@@ -281,7 +281,7 @@ public final class Importer {
     }
   }
 
-  private boolean touch(int one, int next) {
+  private boolean areTied(int one, int next) {
     return one >= 0 && ops.time(one) == ops.time(next) && (areTiesKept || ops.isTied(next));
   }
 

@@ -38,7 +38,7 @@ public final class Outcomes {
   private final Mapping mapping;
   private final Translations translations;
 
-  /** Whether an option has chosen a field as the error that is named as a status. */
+  /** Whether the error field has a name such as {@code status}, and so may also report success. */
   private final boolean isErrorStatus;
 
   private final boolean isErrorInverted;
