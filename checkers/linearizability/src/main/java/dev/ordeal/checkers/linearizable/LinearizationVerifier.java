@@ -5,9 +5,11 @@ import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -113,45 +115,51 @@ public final class LinearizationVerifier<S> {
    * for a cycle among those edges and the orders by topological sorting.
    */
   private Optional<String> contradiction(int[][] orders, BitSet placed) {
-    int[] next = new int[history.size()];
-    Arrays.fill(next, -1);
-    byte[] waits = new byte[history.size()];
+    int[] ofKey = new int[history.size()];
+    Arrays.fill(ofKey, -1);
     for (int[] order : orders) {
       for (int i = 1; i < order.length; i++) {
-        next[order[i - 1]] = order[i];
-        waits[order[i]]++;
+        ofKey[order[i]] = order[i - 1];
       }
     }
-    placed.stream()
-        .map(index -> touching(index, placed))
-        .filter(after -> after >= 0)
-        .forEach(o -> waits[o]++);
+    int[][] predecessors = {ofKey, touched(placed)};
+    int[] successors = new int[history.size()];
+    for (int[] edges : predecessors) {
+      Arrays.stream(edges).filter(before -> before >= 0).forEach(before -> successors[before]++);
+    }
     var free = new ArrayDeque<Integer>();
-    placed.stream().filter(index -> waits[index] == 0).forEach(free::add);
+    placed.stream().filter(index -> successors[index] == 0).forEach(free::add);
     while (!free.isEmpty()) {
       int index = free.remove();
       placed.clear(index);
-      IntStream.of(next[index], touching(index, placed))
-          .filter(after -> after >= 0 && --waits[after] == 0)
-          .forEach(free::add);
+      for (int[] edges : predecessors) {
+        if (edges[index] >= 0 && --successors[edges[index]] == 0) {
+          free.add(edges[index]);
+        }
+      }
     }
-    return placed.stream().mapToObj(index -> history.get(index) + Replay.PRECEDES).findFirst();
+    return placed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "near " + history.get(placed.length() - 1) + ", an operation" + Replay.PRECEDES);
   }
 
   /**
-   * Returns the placed operation that the same process invokes at the instant at which the given
-   * one completes, or -1.
+   * Returns for each placed operation the last one that its client completed at the instant of its
+   * invocation, or -1.
    */
-  private int touching(int index, BitSet placed) {
-    int end = history.partner(index);
-    if (end < 0 || history.type(end) != Type.OK) {
-      return -1;
+  private int[] touched(BitSet placed) {
+    int[] touched = new int[history.size()];
+    var lastEnds = new HashMap<Integer, Integer>();
+    for (int at = 0; at < touched.length; at++) {
+      Integer end = placed.get(at) ? lastEnds.get(Callers.client(history, at)) : null;
+      touched[at] =
+          end != null && history.time(end) == history.time(at) ? history.partner(end) : -1;
+      if (history.type(at) == Type.OK && placed.get(history.partner(at))) {
+        lastEnds.put(history.process(at), at);
+      }
     }
-    int next = Replay.nextAtOnce(history, end, end);
-    while (next >= 0 && !(history.type(next) == Type.INVOKE && placed.get(next))) {
-      next = Replay.nextAtOnce(history, next, end);
-    }
-    return next;
+    return touched;
   }
 
   private Optional<String> missing(BitSet placed) {

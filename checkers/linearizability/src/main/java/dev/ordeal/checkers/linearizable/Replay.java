@@ -7,6 +7,7 @@ import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -179,7 +180,7 @@ final class Replay<S> {
       if (history.time(end) < latestBegin[order]) {
         return PRECEDES;
       }
-      isTouched |= nextAtOnce(history, end, end) >= 0;
+      isTouched = isTouched || continuesAtOnce(end);
     }
     latestBegin[order] = Math.max(latestBegin[order], history.time(index));
     return null;
@@ -212,16 +213,13 @@ final class Replay<S> {
     return isTouched;
   }
 
-  /**
-   * Returns the next position after {@code behind} with the same process and timestamp as {@code
-   * end}, or -1.
-   */
-  static int nextAtOnce(History history, int behind, int end) {
-    for (int at = behind + 1; at < history.size() && history.time(at) == history.time(end); at++) {
-      if (history.process(at) == history.process(end)) {
-        return at;
+  /** Returns whether the client of a completion has a later op with the same timestamp. */
+  private boolean continuesAtOnce(int end) {
+    for (int at = end + 1; at < history.size() && history.time(at) == history.time(end); at++) {
+      if (Callers.client(history, at) == history.process(end)) {
+        return true;
       }
     }
-    return -1;
+    return false;
   }
 }

@@ -1,17 +1,19 @@
 package dev.ordeal.checkers.internal.rules;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +24,12 @@ public final class ImportRule {
 
   /** Checks the history of a file, and its other readings if the verdict could depend on them. */
   public static Verdict check(Mapping.Details file, Checker checker) {
-    Verdict verdict = checker.check(file.history());
-    if (verdict.validity() == Validity.VALID) {
-      verdict = ofRejoinedClients(file, checker).orElse(verdict);
+    Verdict verdict = check(file.history(), file, checker);
+    if (verdict.validity() == Validity.VALID
+        && !file.callers().isEmpty()
+        && ImportTraits.of(checker.vocabulary()).contains(Mapping.Trait.SESSIONS)) {
+      Verdict other = checker.check(Callers.rejoined(file.history(), file.callers()));
+      verdict = other.validity() == Validity.INVALID ? other : verdict;
     }
     return switch (verdict.validity()) {
       case VALID -> ofPass(verdict, file, checker);
@@ -40,22 +45,39 @@ public final class ImportRule {
     };
   }
 
-  /** Returns a violation of the order between a client's operations and its indeterminate ones. */
-  private static Optional<Verdict> ofRejoinedClients(Mapping.Details file, Checker checker) {
-    var traits = ImportTraits.of(checker.vocabulary());
-    boolean hasSessions = traits.contains(Mapping.Trait.SESSIONS);
-    // A model that knows its callers would take the renumbered client for another one.
-    return file.callers().isEmpty() || (!hasSessions && traits.contains(Mapping.Trait.PROCESSES))
-        ? Optional.empty()
-        : Callers.rejoined(file.history(), file.callers(), !hasSessions)
-            .map(checker::check)
-            .filter(other -> other.validity() == Validity.INVALID);
+  /** Checks one reading of a file. Only the checker sees the marks of {@link Callers}. */
+  private static Verdict check(History reading, Mapping.Details file, Checker checker) {
+    var vocabulary = checker.vocabulary();
+    boolean needsCallers =
+        vocabulary.functions().isEmpty()
+            || ImportTraits.of(vocabulary).contains(Mapping.Trait.PROCESSES);
+    Verdict verdict = checker.check(Callers.marked(reading, file.callers(), needsCallers));
+    return file.callers().isEmpty() ? verdict : unmarked(verdict);
+  }
+
+  private static Verdict unmarked(Verdict verdict) {
+    var anomalies = new ArrayList<Anomaly>();
+    for (Anomaly one : verdict.anomalies()) {
+      var witness = one.witness().stream().map(Callers::unmarked).toList();
+      var breaks = Callers.unmarked(one.breaks());
+      anomalies.add(new Anomaly(one.name(), one.because(), witness, one.argument(), breaks));
+    }
+    var parts = new LinkedHashMap<>(verdict.parts());
+    parts.replaceAll((name, part) -> unmarked(part));
+    return new Verdict(
+        verdict.validity(),
+        anomalies,
+        verdict.reason(),
+        verdict.evidence(),
+        verdict.stats(),
+        parts,
+        verdict.counts());
   }
 
   private static Verdict ofPass(Verdict verdict, Mapping.Details file, Checker checker) {
     var notes = new ArrayList<>(file.limitations());
     for (Assumption one : file.doubts()) {
-      List<Validity> others = outcomes(one, checker).toList();
+      List<Validity> others = outcomes(one, other -> check(other, file, checker)).toList();
       if (others.contains(Validity.INVALID) || others.isEmpty()) {
         return undecided("the history is valid only if " + one.question());
       } else if (others.contains(Validity.UNKNOWN)) {
@@ -75,7 +97,10 @@ public final class ImportRule {
               + " field: compare them with --preview");
     }
     return Stream.concat(file.assumptions().stream(), reads.noStatus().stream())
-        .filter(one -> outcomes(one, checker).noneMatch(Validity.INVALID::equals))
+        .filter(
+            one ->
+                outcomes(one, other -> check(other, file, checker))
+                    .noneMatch(Validity.INVALID::equals))
         .findFirst()
         .map(one -> undecided("the history is invalid only if " + one.question()))
         .orElse(verdict);

@@ -8,7 +8,6 @@ import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
-import dev.ordeal.history.internal.callers.Callers;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
@@ -84,7 +83,7 @@ final class FailedOperations {
 
   private void add(Op op) {
     Role role = mapping.signatures().role(op.f());
-    Object error = Callers.ownError(op);
+    Object error = op.error();
     String word = error == null ? null : translations.word(error, op.f(), true);
     Outcome seen = role == Role.READ || role == Role.COMPARE ? observation(error) : null;
     boolean isFailure = op.type() == Type.FAIL;

@@ -15,7 +15,6 @@ import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Lines;
-import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -261,16 +260,8 @@ public final class Importer {
       } else if (mapping.signatures() == Signatures.NONE) {
         ops.setProcess(at, fresh++);
       } else {
-        // Only the process orders ops with equal times, so tied predecessors are renumbered too.
-        boolean movesAll = !mapping.traits().contains(Mapping.Trait.SESSIONS);
-        for (int op = last; op >= 0; op = before[op]) {
-          boolean isOwnOp = ops.process(op) == client;
-          ops.setProcess(op, isOwnOp ? fresh : ops.process(op));
-          if ((!isOwnOp || ops.type(op) == Type.INVOKE)
-              && !(movesAll && areTied(before[op], op) && !areTied(op, at))) {
-            break;
-          }
-        }
+        ops.setProcess(last, fresh);
+        ops.setProcess(before[last] < 0 ? last : before[last], fresh);
         callers.put(fresh++, clients.number(client));
       }
     }
@@ -279,10 +270,6 @@ public final class Importer {
           callers.entrySet().stream().map(one -> "p" + one.getKey() + " is p" + one.getValue());
       notes.add("in its indeterminate operation, " + FieldMapping.names(all));
     }
-  }
-
-  private boolean areTied(int one, int next) {
-    return one >= 0 && ops.time(one) == ops.time(next) && (areTiesKept || ops.isTied(next));
   }
 
   /** Treats a process as the nemesis if all its ops are infos that name a fault. */
@@ -339,15 +326,8 @@ public final class Importer {
       nemesis.add(ops.op(at, time), isOwn || hasSpans, history.builder());
       return;
     }
-    Type type = ops.type(at);
     int process = clients.number(recorded);
-    if (type == Type.INFO
-        && callers.containsKey(process)
-        && mapping.traits().contains(Mapping.Trait.PROCESSES)) {
-      history.builder().add(Callers.marked(ops.op(at, time), callers.get(process)));
-    } else {
-      history.add(time, process, type, ops.cause(at), ops.f(at), ops.value(at));
-    }
+    history.add(time, process, ops.type(at), ops.cause(at), ops.f(at), ops.value(at));
   }
 
   private long time(int at, HistoryBuilder builder) {

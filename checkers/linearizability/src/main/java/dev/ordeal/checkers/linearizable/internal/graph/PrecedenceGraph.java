@@ -5,6 +5,7 @@ import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Edge;
 import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Vertex;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The precedence graph of operations, built directly from a history, without any code of the
  * searches. One operation precedes another if it completed with {@code ok} at an earlier time than
- * the other's invocation, or earlier in the same process. The graph has a path between two
- * operations if and only if the first precedes the second.
+ * the other's invocation, or earlier by the same {@linkplain Callers client}. The graph has a path
+ * between two operations if and only if the first precedes the second.
  *
  * <p>An edge for each such pair would take quadratic space. Instead, a chain of auxiliary vertices
  * stands for instants. An operation has an edge from the last instant before its invocation, and
@@ -84,7 +85,7 @@ public final class PrecedenceGraph {
       } while (hasUnlinkedBefore(time));
     }
     vertices[at - first] = afterInstant(at);
-    Integer previous = linked < completed ? tied.get(history.process(at)) : null;
+    Integer previous = linked < completed ? tied.get(Callers.client(history, at)) : null;
     if (previous != null) {
       order(history.partner(previous), at);
     }

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -130,7 +131,7 @@ final class HistoryScan {
       if (history.type(at) == Type.OK) {
         ended.put(history.process(at), operation);
       }
-      int before = begins ? ended.getOrDefault(history.process(at), -1) : -1;
+      int before = begins ? ended.getOrDefault(Callers.client(history, at), -1) : -1;
       if (before >= 0) {
         touches(operation, before);
       }
@@ -138,12 +139,13 @@ final class HistoryScan {
   }
 
   /**
-   * Finds the operation that the same process completed at the instant of the invocation at {@code
+   * Finds the operation that the same client completed at the instant of the invocation at {@code
    * begins}.
    */
   private void noteTouching(int from, int begins, int operation) {
+    int client = Callers.client(history, begins);
     for (int at = begins - 1; at >= from; at--) {
-      if (history.process(at) == history.process(begins) && history.type(at) == Type.OK) {
+      if (history.process(at) == client && history.type(at) == Type.OK) {
         int before = operationAt[history.partner(at)] - 1;
         if (before >= 0) {
           touches(operation, before);

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Operation {@code a} precedes {@code b} if a's completion comes before b's invocation and has a
  * strictly smaller timestamp. Endpoints with equal timestamps <i>touch</i>, and the operations
  * count as concurrent, because the clock does not reveal their order. Within one process, the order
- * is always known.
+ * is always known. An indeterminate operation with a stand-in process counts as one of its client,
+ * so several operations may touch the same earlier one.
  *
  * <p>Failed operations are omitted because they did not take effect, and so are indeterminate
  * operations that cannot change the state. Any other indeterminate operation is <i>optional</i>: it
@@ -351,9 +352,11 @@ public final class Problem {
 
   /** Whether one operation precedes another. */
   public boolean precedes(int first, int second) {
+    // A stand-in has the client of the operation that it touches.
+    int own = touching(second) < 0 ? second : touching(second);
     return intervals.precedes(first, second)
         || !isOptional(first)
             && completion(first) < invocation[second]
-            && history.process(invocation[first]) == history.process(invocation[second]);
+            && history.process(invocation[first]) == history.process(invocation[own]);
   }
 }
