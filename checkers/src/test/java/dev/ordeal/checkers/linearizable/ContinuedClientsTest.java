@@ -86,7 +86,9 @@ class ContinuedClientsTest {
 
   private static boolean isDecidedCorrectly(Subject<?> subject, long seed) throws IOException {
     Model<?> model = subject.model();
-    History exact = RandomHistory.small(new Dice(seed), subject).filter(op -> model.knows(op.f()));
+    History generated =
+        RandomHistory.small(new Dice(seed), subject).filter(op -> model.knows(op.f()));
+    History exact = model.vocabulary().read(generated).plain();
     var random = new SplittableRandom(seed);
     long tick = 1 + exact.stream().mapToLong(Op::time).max().orElse(0) / random.nextInt(1, 4);
     List<Op> ops =

@@ -9,21 +9,15 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.linearizable.internal.Algorithms;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
-import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
-import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Keys;
-import dev.ordeal.checkers.linearizable.internal.problem.Parallel;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.ContinuedClients;
-import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
-import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -34,8 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,12 +56,6 @@ public final class Linearizable<S> implements Checker {
 
   /** Longer orders are verified, but not included in the statistics. */
   private static final int SHOWN_ORDER = 1_000;
-
-  /** The budget of each key in the first pass. */
-  private static final long FIRST_BUDGET_STEPS = 50_000;
-
-  /** The budget per operation of a search that ignores ties. They may be what bounds the search. */
-  private static final long UNTIED_STEPS = 2_000;
 
   private final Model<S> model;
   private final long budgetSteps;
@@ -173,13 +159,10 @@ public final class Linearizable<S> implements Checker {
 
   private Verdict judge(History history) {
     var whole = Problem.of(history, model);
-    // A model that knows its callers may rely on the order of their calls.
-    Optional<List<ObjectDecision>> tied =
-        whole.isTied() && model.isAnonymous() ? withTies(whole) : Optional.empty();
-    List<ObjectDecision> parts = tied.isPresent() ? tied.get() : apart(whole);
+    List<ObjectDecision> parts = stages().decide(whole);
     Confirmation confirmation = confirm(history, parts);
     if (confirmation.isRejected() && whole.isTied() && parts.size() > 1) {
-      parts = together(whole);
+      parts = stages().together(whole);
       confirmation = confirm(history, parts);
     }
     var stats = new LinkedHashMap<String, @Nullable Object>();
@@ -208,57 +191,19 @@ public final class Linearizable<S> implements Checker {
         : unknown(undecided, parts.size(), stats);
   }
 
+  private Stages stages() {
+    return new Stages(model, budgetSteps, chosen, deadline);
+  }
+
   private Verdict withUncheckedResults(History history, Verdict verdict) {
     return model.structure() instanceof Structure.Counter
         ? CounterResults.qualify(history, verdict)
         : verdict;
   }
 
-  /**
-   * Decides a history in which a process begins an operation at the instant at which its previous
-   * one ends. A linearization under the line order of the history is a true one. A violation is
-   * certain if it remains when such operations count as concurrent. Both can be checked per key.
-   * Between the two, a local search looks for a linearization of all keys together.
-   */
-  private Optional<List<ObjectDecision>> withTies(Problem whole) {
-    long most = Math.min(budgetSteps, UNTIED_STEPS * whole.size());
-    var search = new MinConflicts(budgetSteps, deadline);
-    List<ObjectDecision> untied = List.of();
-    for (long steps = Math.min(most, FIRST_BUDGET_STEPS); ; steps = most) {
-      var limited = new Linearizable<>(model, steps, chosen, isExplained, deadline);
-      var byLines = limited.apart(whole.byLines());
-      if (isOrdered(byLines)) {
-        return Optional.of(byLines);
-      }
-      boolean isFirst = untied.isEmpty();
-      if (!isFirst && isOrdered(untied)) {
-        return Optional.empty();
-      }
-      untied = limited.apart(whole.untied());
-      if (isRefuted(untied)) {
-        // A witness is minimal under the true order.
-        return Optional.of(ObjectDecision.in(untied, whole, model));
-      }
-      // A second local search differs from the first only if it has a linearization to start from.
-      Optional<List<ObjectDecision>> found =
-          isFirst || isOrdered(untied)
-              ? ObjectDecision.withTies(untied, whole, model, search)
-              : Optional.empty();
-      if (found.isPresent() || steps == most) {
-        return found;
-      }
-    }
-  }
-
-  private List<ObjectDecision> apart(Problem whole) {
-    return Keys.of(whole, model)
-        .map(this::decide)
-        .orElseGet(() -> List.of(decide(null, () -> whole, budgetSteps)));
-  }
-
   /** Confirms the orders that were found, if every key has one. */
   private Confirmation confirm(History history, List<ObjectDecision> parts) {
-    if (!isOrdered(parts)) {
+    if (!Stages.isOrdered(parts)) {
       return Confirmation.SEARCH_ONLY;
     }
     int[][] orders = parts.stream().map(Linearizable::order).toArray(int[][]::new);
@@ -269,100 +214,11 @@ public final class Linearizable<S> implements Checker {
     return LinearizationCheck.isAffordable(orders) ? Confirmation.GRAPH : Confirmation.ARRAYS;
   }
 
-  /**
-   * Checks all keys together. Linearizability is local (can be checked per key) only if precedence
-   * is an interval order. It is not when a process invokes an operation at the instant at which its
-   * previous one completes, and then the orders of two keys may contradict each other. In that
-   * case, either every key is also linearizable under the line order of the history, or the history
-   * is searched as a whole.
-   */
-  private List<ObjectDecision> together(Problem whole) {
-    List<ObjectDecision> byLines = apart(whole.byLines());
-    return isOrdered(byLines) ? byLines : List.of(search(null, () -> whole, budgetSteps));
-  }
-
-  private static boolean isOrdered(List<ObjectDecision> parts) {
-    return parts.stream().allMatch(part -> part.decision() instanceof Ordered);
-  }
-
-  private static boolean isRefuted(List<ObjectDecision> parts) {
-    return parts.stream().anyMatch(part -> part.decision() instanceof Refuted);
-  }
-
   private static String algorithms(List<ObjectDecision> parts) {
     return parts.stream()
         .map(ObjectDecision::algorithm)
         .distinct()
         .collect(Collectors.joining(", "));
-  }
-
-  /**
-   * Checks each key separately, first with a small budget. If that finds a violation, the expensive
-   * keys are not searched further.
-   */
-  private List<ObjectDecision> decide(Keys keys) {
-    long first = Math.min(budgetSteps, FIRST_BUDGET_STEPS);
-    List<ObjectDecision> parts =
-        each(keys, i -> decide(keys.names().get(i), () -> keys.part(i), first));
-    if (isRefuted(parts) || first == budgetSteps) {
-      return parts;
-    }
-    long memory = Budget.memory(deadline);
-    int undecided =
-        (int) parts.stream().filter(part -> part.decision() instanceof Undecided).count();
-    // Without a deadline, the verdict must not depend on the number of processors.
-    int sharing =
-        deadline == Deadline.NONE ? 1 : Math.max(1, Parallel.threads(undecided, keys.operations()));
-    List<ObjectDecision> searched =
-        each(
-            keys,
-            i ->
-                parts.get(i).decision() instanceof Undecided
-                    ? search(
-                        parts.get(i).key(), parts.get(i).problem(), budgetSteps, memory / sharing)
-                    : parts.get(i));
-    if (sharing == 1 || isRefuted(searched)) {
-      return searched;
-    }
-    return searched.stream()
-        .map(part -> isOutOfMemory(part) ? search(part.key(), part.problem(), budgetSteps) : part)
-        .toList();
-  }
-
-  /** Returns whether a search gave up although it had time and steps left. */
-  private boolean isOutOfMemory(ObjectDecision part) {
-    return part.decision() instanceof Undecided
-        && part.algorithm().equals(GeneralSearch.NAME)
-        && part.decision().steps() <= budgetSteps
-        && !deadline.isOver();
-  }
-
-  private static List<ObjectDecision> each(Keys keys, IntFunction<ObjectDecision> decided) {
-    return Parallel.range(keys.names().size(), keys.operations()).mapToObj(decided).toList();
-  }
-
-  private ObjectDecision decide(@Nullable Object key, Supplier<Problem> source, long steps) {
-    List<Algorithm> special =
-        chosen != null ? chosen : Algorithms.of(model.structure(), deadline, steps);
-    for (Algorithm algorithm : special) {
-      Problem problem = source.get();
-      Decision decision = ByIntervals.decide(algorithm, problem, model);
-      if (!(decision instanceof Undecided)) {
-        return ObjectDecision.of(key, source, problem, algorithm.name(), decision);
-      }
-    }
-    return search(key, source, steps);
-  }
-
-  private ObjectDecision search(@Nullable Object key, Supplier<Problem> source, long steps) {
-    return search(key, source, steps, Budget.memory(deadline));
-  }
-
-  private ObjectDecision search(
-      @Nullable Object key, Supplier<Problem> source, long steps, long bytes) {
-    Problem problem = source.get();
-    Decision decision = new GeneralSearch(steps, deadline, bytes).decide(problem, model);
-    return ObjectDecision.of(key, source, problem, GeneralSearch.NAME, decision);
   }
 
   private Verdict valid(
@@ -401,7 +257,7 @@ public final class Linearizable<S> implements Checker {
     String fix = "check a shorter history, or raise the budget";
     if (deadline.isOver()) {
       fix = Budget.Limit.TIME.fix(deadline);
-    } else if (isOutOfMemory(first)) {
+    } else if (stages().isOutOfMemory(first)) {
       fix = Budget.Limit.MEMORY.fix(deadline);
     }
     if (first.key() == null && mayLackKey(first.problem().get())) {
@@ -440,7 +296,8 @@ public final class Linearizable<S> implements Checker {
     }
     var violations = new Violations(history, model, deadline, stats);
     return isExplained
-        ? violations.explained(refuted, part -> search(part.key(), part.problem(), budgetSteps))
+        ? violations.explained(
+            refuted, part -> stages().search(part.key(), part.problem(), budgetSteps))
         : violations.unexplained(refuted.get(0));
   }
 }

@@ -41,8 +41,7 @@ record ObjectDecision(
   }
 
   /** Returns copies of the results of all keys for the same operations in another problem. */
-  static List<ObjectDecision> in(List<ObjectDecision> parts, Problem whole, Model<?> model) {
-    var keys = Keys.of(whole, model);
+  static List<ObjectDecision> in(List<ObjectDecision> parts, Problem whole, Optional<Keys> keys) {
     return IntStream.range(0, parts.size())
         .mapToObj(i -> parts.get(i).in(() -> keys.map(all -> all.part(i)).orElse(whole)))
         .toList();
@@ -61,7 +60,11 @@ record ObjectDecision(
    * @param parts the results without ties, of which none is a refutation
    */
   static Optional<List<ObjectDecision>> withTies(
-      List<ObjectDecision> parts, Problem whole, Model<?> model, MinConflicts search) {
+      List<ObjectDecision> parts,
+      Problem whole,
+      Model<?> model,
+      Optional<Keys> keys,
+      MinConflicts search) {
     int[][] hints =
         parts.stream()
             .map(ObjectDecision::decision)
@@ -69,7 +72,7 @@ record ObjectDecision(
             .map(one -> Arrays.stream(((Ordered) one).order()).map(whole::operationAt).toArray())
             .toArray(int[][]::new);
     return search
-        .find(whole, model, hints)
+        .find(whole, model, keys, hints)
         .map(
             found ->
                 IntStream.range(0, parts.size())

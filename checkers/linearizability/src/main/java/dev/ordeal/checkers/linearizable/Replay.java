@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
+import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 import dev.ordeal.history.Op.Type;
@@ -45,6 +46,11 @@ final class Replay<S> {
   private final @Nullable Object[] own;
   private final long[] pair = new long[2];
 
+  /** For each order, the index of its deferred write plus one, or 0, and that write's value. */
+  private final int[] deferred;
+
+  private final long[] written;
+
   /** For each order, how many of its operations have been checked. */
   private final int[] seen;
 
@@ -85,6 +91,8 @@ final class Replay<S> {
     latestBegin = new long[orders.length];
     states = new ArrayList<>(Collections.nCopies(orders.length, model.initial()));
     own = new @Nullable Object[orders.length];
+    deferred = new int[orders.length];
+    written = new long[orders.length];
     seen = new int[orders.length];
     // With many short orders, widen the window so that visits do not outnumber operations.
     window = (int) Math.min(history.size(), Math.max(WINDOW, 16L * orders.length));
@@ -159,12 +167,49 @@ final class Replay<S> {
       }
     }
     for (int at = seen[order]; at < to && isReplayed; at++) {
-      var step = model.step(states.get(order), PrecedenceGraph.call(history, row[at]));
-      if (step instanceof Illegal<S> illegal) {
-        return Optional.of(history.get(row[at]) + " is placed where " + illegal.because());
+      if (!isDeferred(order, row[at])) {
+        Optional<String> wrong = replay(order, row[at]);
+        if (wrong.isPresent()) {
+          return wrong;
+        }
       }
-      states.set(order, ((To<S>) step).state());
     }
+    return Optional.empty();
+  }
+
+  /**
+   * Accepts a write of a long to a {@link RegisterStore}, or a read of that long, without decoding
+   * the call. The model gets only the last such write, and only if another call follows it.
+   */
+  private boolean isDeferred(int order, int index) {
+    if (!(model instanceof RegisterStore && own[order] instanceof Long key)) {
+      return false;
+    }
+    String f = history.f(index);
+    if (f.equals("write") && history.pair(index, pair) == Pair.LONGS) {
+      deferred[order] = index + 1;
+      written[order] = pair[1];
+      return true;
+    }
+    return deferred[order] > 0
+        && f.equals("read")
+        && history.outcome(index) == Type.OK
+        && history.pair(history.partner(index), pair) == Pair.LONGS
+        && pair[0] == key
+        && pair[1] == written[order];
+  }
+
+  private Optional<String> replay(int order, int index) {
+    if (deferred[order] > 0) {
+      int write = deferred[order] - 1;
+      deferred[order] = 0;
+      return replay(order, write).or(() -> replay(order, index));
+    }
+    var step = model.step(states.get(order), PrecedenceGraph.call(history, index));
+    if (step instanceof Illegal<S> illegal) {
+      return Optional.of(history.get(index) + " is placed where " + illegal.because());
+    }
+    states.set(order, ((To<S>) step).state());
     return Optional.empty();
   }
 

@@ -15,6 +15,9 @@ public record Intervals(int[] begin, int[] end) {
   /** A rank after all others. */
   public static final int NEVER = Integer.MAX_VALUE;
 
+  /** The average number of moves per element after which insertion sort is abandoned. */
+  private static final long MOVES_PER_END = 8;
+
   /** The number of operations. */
   public int size() {
     return begin.length;
@@ -47,6 +50,50 @@ public record Intervals(int[] begin, int[] end) {
       }
     }
     return events;
+  }
+
+  /** Replaces distinct times by their ranks, in place. The begins must be ascending. */
+  static Intervals ranked(int[] begin, int[] end) {
+    long[] ends = new long[end.length];
+    int filled = 0;
+    for (int i = 0; i < end.length; i++) {
+      if (end[i] != NEVER) {
+        ends[filled++] = (long) end[i] << 32 | i;
+      }
+    }
+    sortNearlySorted(ends, filled);
+    int ended = 0;
+    for (int i = 0; i < begin.length; i++) {
+      while (ended < filled && (int) (ends[ended] >>> 32) < begin[i]) {
+        end[(int) ends[ended]] = i + ended++;
+      }
+      begin[i] = i + ended;
+    }
+    for (; ended < filled; ended++) {
+      end[(int) ends[ended]] = begin.length + ended;
+    }
+    return new Intervals(begin, end);
+  }
+
+  /**
+   * Sorts by insertion, which takes linear time if few operations overlap. Falls back to the
+   * library's sort if many do.
+   */
+  private static void sortNearlySorted(long[] ends, int length) {
+    long moves = 0;
+    for (int i = 1; i < length; i++) {
+      long end = ends[i];
+      int at = i;
+      for (; at > 0 && ends[at - 1] > end; at--) {
+        ends[at] = ends[at - 1];
+      }
+      ends[at] = end;
+      moves += i - at;
+      if (moves > MOVES_PER_END * length) {
+        Arrays.sort(ends, 0, length);
+        return;
+      }
+    }
   }
 
   static Intervals of(int operations, int[] events) {

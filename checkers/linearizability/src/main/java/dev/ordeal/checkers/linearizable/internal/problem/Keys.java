@@ -42,6 +42,19 @@ public final class Keys {
     }
   }
 
+  private Keys(Problem whole, Keys keys) {
+    this.whole = whole;
+    accesses = keys.accesses;
+    names = keys.names;
+    operations = keys.operations;
+    start = keys.start;
+  }
+
+  /** Returns this partition for the same operations under another precedence. */
+  public Keys in(Problem other) {
+    return new Keys(other, this);
+  }
+
   /** Partitions a problem by key. The result is empty if some operation has no key. */
   public static Optional<Keys> of(Problem problem, Model<?> model) {
     if (problem.size() == 0 || model.key(problem.call(0)).isEmpty()) {

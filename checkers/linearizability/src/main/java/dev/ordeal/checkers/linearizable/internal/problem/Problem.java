@@ -29,9 +29,6 @@ public final class Problem {
   /** Calls are cached only for problems with at most this many operations. */
   private static final int FEW = 10_000;
 
-  /** The average number of moves per element after which insertion sort is abandoned. */
-  private static final long MOVES_PER_END = 8;
-
   private final History history;
 
   /** The cached calls, filled on demand. */
@@ -115,51 +112,16 @@ public final class Problem {
 
   /** Returns the intervals of the given ascending operations, with ranks renumbered among them. */
   private Intervals intervalsOf(int[] some) {
-    long[] ends = new long[some.length];
-    int filled = 0;
-    for (int i = 0; i < some.length; i++) {
-      if (!isOptional(some[i])) {
-        ends[filled++] = (long) intervals.end()[some[i]] << 32 | i;
-      }
-    }
-    sortNearlySorted(ends, filled);
-    int[] begin = new int[some.length];
-    int[] end = new int[some.length];
-    Arrays.fill(end, Intervals.NEVER);
-    int ended = 0;
-    for (int i = 0; i < some.length; i++) {
-      // The begins are in order already.
-      int next = intervals.begin()[some[i]];
-      while (ended < filled && (int) (ends[ended] >>> 32) < next) {
-        end[(int) ends[ended]] = i + ended++;
-      }
-      begin[i] = i + ended;
-    }
-    for (; ended < filled; ended++) {
-      end[(int) ends[ended]] = some.length + ended;
-    }
-    return new Intervals(begin, end);
+    return Intervals.ranked(gather(intervals.begin(), some), gather(intervals.end(), some));
   }
 
-  /**
-   * Sorts by insertion, which takes linear time if few operations overlap. Falls back to the
-   * library's sort if many do.
-   */
-  private static void sortNearlySorted(long[] ends, int length) {
-    long moves = 0;
-    for (int i = 1; i < length; i++) {
-      long end = ends[i];
-      int at = i;
-      for (; at > 0 && ends[at - 1] > end; at--) {
-        ends[at] = ends[at - 1];
-      }
-      ends[at] = end;
-      moves += i - at;
-      if (moves > MOVES_PER_END * length) {
-        Arrays.sort(ends, 0, length);
-        return;
-      }
+  /** A loop without branches lets the processor overlap the cache misses of scattered entries. */
+  private static int[] gather(int[] column, int[] operations) {
+    int[] some = new int[operations.length];
+    for (int i = 0; i < some.length; i++) {
+      some[i] = column[operations[i]];
     }
+    return some;
   }
 
   /**
@@ -169,11 +131,8 @@ public final class Problem {
    * @param all the register accesses of all operations, if they are known
    */
   Problem part(int[] members, @Nullable RegisterAccesses all) {
-    int[] begins = new int[members.length];
+    int[] begins = gather(invocation, members);
     int[] touches = new int[isTied() ? members.length : 0];
-    for (int i = 0; i < members.length; i++) {
-      begins[i] = invocation[members[i]];
-    }
     for (int i = 0; i < touches.length; i++) {
       int before = touching(members[i]);
       // Skip omitted operations, so that the order between the remaining ones is preserved.
@@ -182,9 +141,19 @@ public final class Problem {
       }
       touches[i] = before < 0 ? -1 : Arrays.binarySearch(members, before);
     }
-    boolean isTied = Arrays.stream(touches).anyMatch(before -> before >= 0);
+    boolean isTied = isTied() && Arrays.stream(touches).anyMatch(before -> before >= 0);
     var own = all == null || all.isForeign() ? null : all.part(members);
-    return new Problem(history, begins, intervalsOf(members), isTied ? touches : new int[0], own);
+    var part =
+        new Problem(history, begins, intervalsOf(members), isTied ? touches : new int[0], own);
+    var known = calls;
+    if (known != null) {
+      @Nullable Call[] some = new Call[members.length];
+      for (int i = 0; i < members.length; i++) {
+        some[i] = known[members[i]];
+      }
+      part.calls = some;
+    }
+    return part;
   }
 
   /** The number of operations. */
@@ -307,36 +276,32 @@ public final class Problem {
    * Returns the intervals that result from treating the line order of the history as time order.
    */
   public Intervals linesAsTimes() {
-    long[] lines = new long[2 * size()];
-    int filled = 0;
-    for (int i = 0; i < size(); i++) {
-      lines[filled++] = (long) invocation[i] << 32 | 2 * i;
-      if (!isOptional(i)) {
-        lines[filled++] = (long) completion(i) << 32 | 2 * i + 1;
-      }
+    int[] ends = new int[size()];
+    for (int i = 0; i < ends.length; i++) {
+      ends[i] = isOptional(i) ? Intervals.NEVER : completion(i);
     }
-    return Intervals.of(size(), sorted(lines, filled));
+    return Intervals.ranked(invocation.clone(), ends);
   }
 
   /** Returns a copy of this problem that treats the line order of the history as time order. */
   public Problem byLines() {
-    return new Problem(history, invocation, linesAsTimes(), new int[0], accesses);
+    return untied(linesAsTimes());
   }
 
   /** Returns a copy of this problem in which touching operations of one process are concurrent. */
   public Problem untied() {
-    return new Problem(history, invocation, intervals, new int[0], accesses);
+    return untied(intervals);
+  }
+
+  private Problem untied(Intervals order) {
+    var copy = new Problem(history, invocation, order, new int[0], accesses);
+    copy.calls = calls;
+    return copy;
   }
 
   /** Returns the operation that is invoked at a position of the history. */
   public int operationAt(int position) {
     return Arrays.binarySearch(invocation, position);
-  }
-
-  /** Sorts longs by their upper halves and returns their lower halves. */
-  private static int[] sorted(long[] keyed, int length) {
-    Arrays.sort(keyed, 0, length);
-    return Arrays.stream(keyed, 0, length).mapToInt(both -> (int) both).toArray();
   }
 
   /** Returns whether an order respects process order between touching operations. */

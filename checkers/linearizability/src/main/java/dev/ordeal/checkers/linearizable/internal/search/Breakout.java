@@ -67,7 +67,7 @@ final class Breakout {
   }
 
   /** Searches from the given points, and returns the order of each key if no conflict remains. */
-  Optional<int[][]> solve(long[] points) {
+  Optional<int[][]> solve(long[] points, long stalledSteps) {
     int[] queue = inOrder(points);
     long[] horizons = horizons(queue, points);
     long mostBytes = automaton.bytes() + Budget.memory(work.deadline());
@@ -76,7 +76,7 @@ final class Breakout {
     int added = 0;
     int furthest = 0;
     while (!work.isSpent()
-        && leftAtProgress - work.left() <= stall
+        && leftAtProgress - work.left() <= Math.min(stall, stalledSteps)
         && automaton.bytes() <= mostBytes) {
       int first = schedule.conflictFrom(0);
       long horizon = horizons[added];

@@ -23,10 +23,16 @@ import java.util.stream.IntStream;
  *
  * @param budgetSteps the number of steps after which the search gives up
  * @param deadline the time at which the search gives up at the latest
+ * @param stalledSteps the number of steps without progress after which it gives up at the latest
  */
-public record MinConflicts(long budgetSteps, Deadline deadline) {
+public record MinConflicts(long budgetSteps, Deadline deadline, long stalledSteps) {
   /** The name of the algorithm, as verdicts show it. */
   public static final String NAME = "min-conflicts";
+
+  /** Creates a search that may stall for as long as the size of the problem justifies. */
+  public MinConflicts(long budgetSteps, Deadline deadline) {
+    this(budgetSteps, deadline, budgetSteps);
+  }
 
   /**
    * Returns a linearization for each of the {@link Keys}, or for the whole problem if it has none.
@@ -36,12 +42,20 @@ public record MinConflicts(long budgetSteps, Deadline deadline) {
    * @param hints for each key, a linearization that may ignore ties; ignored if any is missing
    */
   public Optional<List<Ordered>> find(Problem problem, Model<?> model, int[][] hints) {
-    return Budget.search(
-        Budget.UNLIMITED, () -> search(problem, model, hints), limit -> Optional.empty());
+    return find(problem, model, Keys.of(problem, model), hints);
   }
 
-  private Optional<List<Ordered>> search(Problem problem, Model<?> model, int[][] hints) {
-    int[] keyOf = keyOf(problem, model);
+  /** Returns a linearization for each key of a problem whose keys are already known. */
+  public Optional<List<Ordered>> find(
+      Problem problem, Model<?> model, Optional<Keys> keys, int[][] hints) {
+    return Budget.search(
+        Budget.UNLIMITED,
+        () -> search(problem, model, keyOf(problem, keys), hints),
+        limit -> Optional.empty());
+  }
+
+  private Optional<List<Ordered>> search(
+      Problem problem, Model<?> model, int[] keyOf, int[][] hints) {
     int keys = Arrays.stream(keyOf).max().orElse(0) + 1;
     var work = new SharedWork(budgetSteps, deadline);
     var windows = new Windows(problem);
@@ -51,7 +65,7 @@ public record MinConflicts(long budgetSteps, Deadline deadline) {
             work.isSpent()
                 ? Optional.empty()
                 : new Breakout(problem, model, windows, keyOf, keys, work)
-                    .solve(points)
+                    .solve(points, stalledSteps)
                     .map(
                         orders -> ordered(orders, Math.max(1, (budgetSteps - work.left()) / keys)));
     if (hints.length < keys) {
@@ -66,9 +80,8 @@ public record MinConflicts(long budgetSteps, Deadline deadline) {
     return from.apply(merged).or(() -> from.apply(start.spread()));
   }
 
-  private static int[] keyOf(Problem problem, Model<?> model) {
+  private static int[] keyOf(Problem problem, Optional<Keys> keys) {
     int[] keyOf = new int[problem.size()];
-    var keys = Keys.of(problem, model);
     for (int key = 0; keys.isPresent() && key < keys.get().names().size(); key++) {
       for (int one : keys.get().members(key)) {
         keyOf[one] = key;
