@@ -12,6 +12,7 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.registers.GibbonsKorach;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
 import java.util.Optional;
@@ -168,5 +169,34 @@ class LinearizationVerifierTest {
             IntStream.concat(Arrays.stream(order, 0, at), IntStream.of(index)),
             Arrays.stream(order, at, order.length))
         .toArray();
+  }
+
+  @Test
+  void the_array_replay_of_longs_agrees_with_the_model() {
+    var random = new SplittableRandom(1);
+    Object[] values = {0L, 0L, 0L, 1L, null, "a"};
+    int[][] orders = {{0, 4, 8, 12}, {2, 6, 10}};
+    int valid = 0;
+    for (int round = 0; round < 2_000; round++) {
+      var builder = History.builder();
+      for (long i = 0; i < 7; i++) {
+        long key = random.nextInt(20) == 0 ? 2 : i % 2;
+        var pair = Arrays.asList(key, values[random.nextInt(values.length)]);
+        Op call =
+            random.nextInt(3) > 0
+                ? Op.invoke("write", pair)
+                : Op.invoke("read", Arrays.asList(i % 2, null));
+        builder.add(call.withProcess(0).withTime(2 * i));
+        builder.add(call.ok(pair).withProcess(0).withTime(2 * i + 1));
+      }
+      History history = builder.build();
+      boolean isValid =
+          LinearizationVerifier.verify(history, new RegisterStore(), orders).isEmpty();
+      assertThat(LinearizationVerifier.onArrays(history, new RegisterStore(), orders).isEmpty())
+          .as("%s", history)
+          .isEqualTo(isValid);
+      valid += isValid ? 1 : 0;
+    }
+    assertThat(valid).isBetween(100, 1_900);
   }
 }

@@ -66,19 +66,16 @@ record Stages(
       if (!isFirst && isOrdered(untied)) {
         return Optional.empty();
       }
-      if (isFirst && model.structure() instanceof Structure.Register) {
+      boolean isQuick = isFirst && model.structure() instanceof Structure.Register;
+      untied = new Stages(model, isQuick ? 0 : steps, chosen, deadline).apart(whole.untied(), keys);
+      if (isQuick && !isOrdered(untied) && !isRefuted(untied)) {
         // A register's conflicts are local, so the local search rarely needs a start from the
         // general one. It may stall only for as many steps as that would have taken.
-        untied = new Stages(model, 0, chosen, deadline).apart(whole.untied(), keys);
-        if (!isOrdered(untied) && !isRefuted(untied)) {
-          var brief = new MinConflicts(most, deadline, steps * untied.size());
-          var found = ObjectDecision.withTies(untied, whole, model, keys, brief);
-          if (found.isPresent()) {
-            return found;
-          }
+        var brief = new MinConflicts(most, deadline, steps * untied.size());
+        var found = ObjectDecision.withTies(untied, whole, model, keys, brief);
+        if (found.isPresent()) {
+          return found;
         }
-      }
-      if (untied.isEmpty() || !(isOrdered(untied) || isRefuted(untied))) {
         untied = limited.apart(whole.untied(), keys);
       }
       if (isRefuted(untied)) {

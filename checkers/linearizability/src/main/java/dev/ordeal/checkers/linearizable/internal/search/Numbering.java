@@ -38,11 +38,35 @@ public final class Numbering<T> {
     }
   }
 
+  /** The generated methods of a record use method handles, which are slow in a cold JVM. */
+  private record CallKey(Call call) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof CallKey key
+          && call.process() == key.call.process()
+          && call.seen() == key.call.seen()
+          && call.f().equals(key.call.f())
+          && Objects.equals(call.input(), key.call.input())
+          && Objects.equals(call.output(), key.call.output());
+    }
+
+    @Override
+    public int hashCode() {
+      int hash = 31 * (call.f().hashCode() + call.process()) + Objects.hashCode(call.input());
+      return 0x9E3779B9 * hash + Objects.hashCode(call.output());
+    }
+  }
+
+  private static Object key(Object thing) {
+    if (thing instanceof Call call) {
+      return new CallKey(call);
+    }
+    return thing instanceof Map<?, ?> map ? new MapKey(map) : thing;
+  }
+
   /** Returns the number of an object, assigning a new one if necessary. */
   public int of(T thing) {
-    Integer known =
-        numbers.putIfAbsent(
-            thing instanceof Map<?, ?> map ? new MapKey(map) : thing, things.size());
+    Integer known = numbers.putIfAbsent(key(thing), things.size());
     if (known != null) {
       return known;
     }

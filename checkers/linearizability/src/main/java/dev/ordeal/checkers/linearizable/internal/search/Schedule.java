@@ -2,7 +2,6 @@ package dev.ordeal.checkers.linearizable.internal.search;
 
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +42,7 @@ final class Schedule {
   /** The state to which each operation last changed its key, or {@link #UNKNOWN}. */
   private final int[] effects;
 
-  private final BitSet conflicts = new BitSet();
+  private final Conflicts conflicts;
 
   /** How much more than 1 a conflict of each operation costs. */
   private final int[] penalties;
@@ -66,6 +65,7 @@ final class Schedule {
     previous = new int[points.length];
     next = new int[points.length];
     states = new int[points.length];
+    conflicts = new Conflicts(size);
     inputs = new int[size];
     penalties = new int[size];
     effects = new int[size];
@@ -138,11 +138,11 @@ final class Schedule {
 
   /** Returns the first conflict from the given operation on, or -1. */
   int conflictFrom(int operation) {
-    return conflicts.nextSetBit(operation);
+    return conflicts.from(operation);
   }
 
   boolean isConflict(int operation) {
-    return conflicts.get(operation);
+    return conflicts.contains(operation);
   }
 
   /** Raises the cost of an operation's conflict by 1. */
@@ -238,7 +238,7 @@ final class Schedule {
   }
 
   private void mark(int operation, boolean isConflict) {
-    if (conflicts.get(operation) != isConflict) {
+    if (conflicts.contains(operation) != isConflict) {
       conflicts.flip(operation);
       change += (isConflict ? 1 : -1) * (1 + penalties[operation]);
     }
