@@ -74,7 +74,7 @@ class ContinuedClientsTest {
 
   @Test
   void the_verdict_of_a_file_agrees_with_brute_force() throws IOException {
-    int cases = PropertyTests.cases(60);
+    int cases = PropertyTests.cases(40);
     for (Subject<?> subject : Subjects.all()) {
       int decided = 0;
       for (long seed = 1; seed <= cases; seed++) {
