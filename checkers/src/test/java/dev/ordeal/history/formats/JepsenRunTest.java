@@ -161,11 +161,13 @@ class JepsenRunTest {
     var cases =
         Map.of(
             "2s p0 invoke read\n3s p1 invoke read\n4s p0 ok read 0\n5s p1 ok read 1",
-                Validity.INVALID,
+            Validity.INVALID,
             "20s p0 invoke read\n21s p0 ok read 0\n22s p1 invoke read\n23s p1 ok read 1",
-                Validity.INVALID,
+            Validity.INVALID,
+            "p0 invoke read\np0 ok read 0\np1 invoke read\np1 ok read 1",
+            Validity.UNKNOWN,
             "2s p0 invoke read\n3s p0 ok read 0\n22s p1 invoke read\n23s p1 ok read 1",
-                Validity.VALID);
+            Validity.VALID);
     for (var one : cases.entrySet()) {
       assertThat(check(add + one.getKey(), "counter-durable").validity())
           .as(one.getKey())

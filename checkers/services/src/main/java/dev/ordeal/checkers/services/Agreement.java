@@ -40,7 +40,11 @@ final class Agreement {
       if (!learned.isEmpty()) {
         var responses = proposals.stream().filter(ClientOperation::isOk).toList();
         var deciding =
-            finals.deciding(responses, ClientOperation::invoke, one -> one.output() != null);
+            finals.deciding(
+                responses,
+                ClientOperation::invoke,
+                one ->
+                    one.output() != null || !(finals.namesNodes() || learned.get(0).isBefore(one)));
         forgotten(learned.get(0), deciding.reads(), findings);
         if (deciding.isOutdated()) {
           undecided = deciding.undecided("whether a decision is lost", "request succeeded");

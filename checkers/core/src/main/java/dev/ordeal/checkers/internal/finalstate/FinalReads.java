@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Selects the reads that show the final state of a system.
@@ -35,7 +36,9 @@ import java.util.function.Predicate;
  * <p>If the history does not record which node each process used, the very last read of the object
  * is deciding. So is the last read of each process that did not crash and was still reading in the
  * second half of the period of the object's final reads. Without a final heal, so are the reads of
- * a closing round in which each process reads once, as in Jepsen.
+ * a closing round in which each process reads once, as in Jepsen. If another process's last read is
+ * incomplete, its node may never have caught up. Complete reads then decide only if the test paused
+ * before them.
  */
 public final class FinalReads {
   private final History history;
@@ -52,11 +55,13 @@ public final class FinalReads {
   /** The deciding reads of one object. */
   public final class Deciding<R> {
     private final List<R> reads;
-    private final boolean isOutdated;
 
-    private Deciding(List<R> reads, boolean isOutdated) {
+    /** Why an incomplete read leaves the state open, or an empty text. */
+    private final String doubt;
+
+    private Deciding(List<R> reads, String doubt) {
       this.reads = reads;
-      this.isOutdated = isOutdated;
+      this.doubt = doubt;
     }
 
     /** Returns the reads in the order of their invocations; empty if no read is conclusive. */
@@ -64,19 +69,16 @@ public final class FinalReads {
       return reads;
     }
 
-    /** Returns whether an incomplete read was not repeated before the recovery time ended. */
+    /** Returns whether an incomplete read was not repeated in time. */
     public boolean isOutdated() {
-      return isOutdated;
+      return !doubt.isEmpty();
     }
 
     /** Returns why there are no reads; the parameters are as for {@link FinalReads#undecided}. */
     public Verdict undecided(String question, String missing) {
-      return isOutdated && !isSlow()
+      return isOutdated() && !isSlow()
           ? Verdict.unknown(
-              Gap.Cause.FINAL_STATE_UNKNOWN,
-              "cannot decide %s: the recovery time ended before an incomplete read was repeated;"
-                      .formatted(question)
-                  + " raise Trial.recovery")
+              Gap.Cause.FINAL_STATE_UNKNOWN, "cannot decide " + question + ": " + doubt)
           : FinalReads.this.undecided(question, missing);
     }
   }
@@ -150,6 +152,7 @@ public final class FinalReads {
       byReader.computeIfAbsent(reader, any -> new ArrayList<>()).add(read);
     }
     var deciding = new ArrayList<R>();
+    Op unrepeated = null;
     int round =
         heal.isPresent() ? history.size() : closingRound(all.stream().map(invocation).toList());
     for (List<R> own : byReader.values()) {
@@ -161,7 +164,16 @@ public final class FinalReads {
               invocation.apply(all.get(0)),
               invocation.apply(all.get(all.size() - 1)))) {
         deciding.add(regression(own, invocation, isComplete).orElse(last));
+      } else if (!isComplete.test(last)
+          && mayBeFinal(invocation.apply(last), invocation.apply(all.get(all.size() - 1)))) {
+        unrepeated = invocation.apply(last);
       }
+    }
+    if (unrepeated != null && deciding.stream().allMatch(isComplete)) {
+      return new Deciding<>(
+          List.of(),
+          "the last read of p%d, %s, was incomplete; let each process read again at the end"
+              .formatted(unrepeated.process(), when(unrepeated)));
     }
     deciding.sort(order);
     return withoutOutdated(deciding, invocation, isComplete);
@@ -174,7 +186,7 @@ public final class FinalReads {
   private <R> Deciding<R> withoutOutdated(
       List<R> deciding, Function<R, Op> invocation, Predicate<R> isComplete) {
     if (!isSlow() && !isAtDeadline(history.time(history.size() - 1))) {
-      return new Deciding<>(deciding, false);
+      return new Deciding<>(deciding, "");
     }
     long margin = stability().toNanos();
     var current =
@@ -184,7 +196,11 @@ public final class FinalReads {
                     isAtDeadline(invocation.apply(read).time() + margin) || isComplete.test(read))
             .toList();
     boolean isOutdated = current.size() < deciding.size() && current.stream().allMatch(isComplete);
-    return new Deciding<>(isOutdated ? List.of() : current, isOutdated);
+    return isOutdated
+        ? new Deciding<>(
+            List.of(),
+            "the recovery time ended before an incomplete read was repeated; raise Trial.recovery")
+        : new Deciding<>(current, "");
   }
 
   private <R> Optional<R> regression(
@@ -214,6 +230,20 @@ public final class FinalReads {
       }
     }
     return round;
+  }
+
+  /** Returns whether no pause before the last read exceeds the time that a read had to catch up. */
+  private boolean mayBeFinal(Op read, Op last) {
+    int end = history.partner(read.index());
+    long waited =
+        history.time(end)
+            - Math.max(heal.isPresent() ? 0 : lastUpdate, history.time(Math.max(0, lastFault)));
+    return !crashed.contains(read.process())
+        && IntStream.range(end, last.index())
+            .noneMatch(
+                at ->
+                    history.type(at + 1) == Op.Type.INVOKE
+                        && history.time(at + 1) - history.time(at) > waited);
   }
 
   private boolean isCurrent(Op read, Op first, Op last) {
