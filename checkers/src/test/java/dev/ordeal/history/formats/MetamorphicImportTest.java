@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,10 +64,7 @@ class MetamorphicImportTest {
       assertThat(outcome(files, rendering.mapping(SIGNATURES))).as("%s", what).isEqualTo(known);
       Object plain = outcome(files, following(""));
       if (plain instanceof String question) {
-        assertThat(
-                Stream.concat(rendering.unknownFields().stream(), Stream.of("--type", "--order")))
-            .as("%s%s", what, question)
-            .anyMatch(question::contains);
+        assertThat(rendering.subjects()).as("%s%s", what, question).anyMatch(question::contains);
         outcomes.add("rejected");
         for (Mapping advised :
             List.of(following(question), rendering.translating(following(question)))) {

@@ -139,9 +139,17 @@ final class Rendering {
     return items.get(random.nextInt(items.size()));
   }
 
-  /** Returns the fields whose meaning the importer does not know by their names. */
-  List<String> unknownFields() {
-    return columns.stream().filter(name -> Meaning.ofField(name) == null).toList();
+  /** Returns the fields and the options about which the importer has a reason to ask. */
+  List<String> subjects() {
+    var subjects = new ArrayList<>(columns);
+    subjects.removeIf(name -> Meaning.ofField(name) != null);
+    if (failsIfMissing || !statuses.contains("ok")) {
+      subjects.add("--type");
+    }
+    if (tickMillis > 1 && layout != Layout.WHOLE_OPERATIONS) {
+      subjects.add("--order");
+    }
+    return subjects;
   }
 
   /** Returns options that explain every field. */

@@ -1,5 +1,7 @@
 package dev.ordeal.history.formats;
 
+import static java.util.Comparator.comparingLong;
+
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
@@ -33,6 +35,20 @@ public record Assumption(Supplier<Stream<History>> otherwise, String question) {
         "lines with equal times are in the order of their events. If"
             + " one program wrote them in that order, use --order lines; if the file was merged or"
             + " sorted, --order times");
+  }
+
+  /** Assumes that the ops at these positions did not happen that many nanoseconds later. */
+  public static Assumption ofTimes(
+      History history, int[] positions, long[] shifts, String question) {
+    return new Assumption(
+        () -> {
+          Op[] ops = history.stream().toArray(Op[]::new);
+          for (int i = 0; i < shifts.length; i++) {
+            ops[positions[i]] = ops[positions[i]].withTime(ops[positions[i]].time() + shifts[i]);
+          }
+          return Stream.of(History.of(Stream.of(ops).sorted(comparingLong(Op::time)).toList()));
+        },
+        question);
   }
 
   /** Assumes that a field is no key. Each invocation has the number of its value of that field. */

@@ -65,7 +65,7 @@ public final class JepsenLog {
         ops.add(lines.number(), line);
       }
     }
-    records.importer().endsWith(lines);
+    records.importer().endFile(lines.mayBeTruncated(ops.lacksValue));
     ops.finish();
   }
 }

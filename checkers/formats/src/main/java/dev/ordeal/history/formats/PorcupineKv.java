@@ -107,10 +107,9 @@ public final class PorcupineKv {
   private static Op exported(History history, int at) {
     Op op = history.get(at);
     boolean isResult = op.type() == Type.OK && op.f().equals("get");
-    Object value =
-        isResult || op.type() == Type.INVOKE ? op.value() : history.value(history.partner(at));
-    return new Op(
-        op.index(), op.time(), op.process(), op.type(), op.f(), value, op.error(), op.cause());
+    return isResult || op.type() == Type.INVOKE
+        ? op
+        : op.withValue(history.value(history.partner(at)));
   }
 
   /** Returns whether an op's operation matters to a checker: it succeeded, or may have written. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class Sample {
   /** This many leading rows are consecutive in the file. */
-  static final int CONSECUTIVE = 100;
+  public static final int CONSECUTIVE = 100;
 
   private static final int MOST_ROWS = 2_000;
   private static final int MOST_TOKENS = 200_000;

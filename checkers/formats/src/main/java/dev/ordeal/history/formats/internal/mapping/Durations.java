@@ -1,9 +1,11 @@
 package dev.ordeal.history.formats.internal.mapping;
 
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +26,18 @@ public final class Durations {
   private static final Pattern WITH_UNIT =
       Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,18})?) ?([nuµm]?s)");
 
+  private static final Pattern FRACTION = Pattern.compile("[.,][0-9]++(?![.,]|[ T_][0-9])");
+
   private final LongColumn lengths = new LongColumn();
   private final Map<String, Integer> units = new HashMap<>();
   private long tick = SECOND;
   private long grain = SECOND;
+
+  /** The resolutions with which the times and the durations are written, however round they are. */
+  private long writtenTick = SECOND;
+
+  private long writtenGrain = SECOND;
+  private boolean hasOverlap;
 
   /** Returns the unit in a name as a power of 1,000 nanoseconds, or -1. */
   private static int unit(String name) {
@@ -67,8 +77,11 @@ public final class Durations {
         text.matches()
             ? unit(text.group(2).replace('µ', 'u'))
             : units.computeIfAbsent(name, Durations::unit);
-    if (isTime && number != null && (unit < 0 || value.toString().contains(":"))) {
-      // A date is in nanoseconds. Only one unit makes a Unix time fall between 2001 and 2286.
+    boolean isDate = isTime && value.toString().contains(":");
+    if (isDate) {
+      unit = 0;
+    } else if (isTime && number != null && unit < 0) {
+      // Only one unit makes a Unix time fall between 2001 and 2286.
       int digits = Long.toString(number.longValue()).length();
       unit = digits >= 10 && digits % 3 == 1 ? (19 - digits) / 3 : -1;
     }
@@ -78,11 +91,43 @@ public final class Durations {
                   + " :ns, :us, :ms or :s")
               .formatted(EdnPrinter.shown(name), EdnPrinter.shown(value)));
     }
+    long written = isDate ? SECOND : (long) Math.pow(1000, unit);
+    written = Math.max(1, FRACTION.matcher(value.toString()).find() ? written / 1000 : written);
+    writtenTick = isTime ? Math.min(writtenTick, written) : writtenTick;
+    writtenGrain = isTime ? writtenGrain : Math.min(writtenGrain, written);
     return new BigDecimal(number.toString()).movePointRight(3 * unit).longValue();
   }
 
   /** Sets the missing times of the operations, both of whose events have the known time so far. */
-  public void finish(RecordedOps ops, boolean isStartKnown) {
+  public void finish(Importer importer, boolean isStartKnown, Order order) {
+    RecordedOps ops = importer.ops();
+    if (2 * lengths.size() != ops.size()) {
+      throw new Unmapped("with --field duration, each record must be a whole operation");
+    }
+    long[] times = times(ops, isStartKnown, tick, grain);
+    String resolution = Notation.seconds(tick + grain);
+    importer.note("each duration is extended by the resolution of the times, " + resolution);
+    if ((writtenTick < tick || writtenGrain < grain) && order != Order.NONE) {
+      long[] shifts =
+          times(ops, isStartKnown, Math.min(tick, writtenTick), Math.min(grain, writtenGrain));
+      Arrays.setAll(
+          shifts, row -> Clients.isClient(ops.process(row)) ? shifts[row] - times[row] : 0);
+      // Round numbers prove a coarse clock only if they cannot be exact.
+      if (!hasOverlap) {
+        importer.mayShift(
+            shifts,
+            "its round times and durations are truncated by up to "
+                + resolution
+                + ". Convert each duration to a start and an end that contain the operation");
+      }
+    }
+    for (int row = 0; row < times.length; row++) {
+      ops.setTime(row, times[row]);
+    }
+  }
+
+  private long[] times(RecordedOps ops, boolean isStartKnown, long tick, long grain) {
+    long[] times = IntStream.range(0, ops.size()).mapToLong(ops::time).toArray();
     var neighbours = new ByProcess(RecordedOp.NONE);
     int sign = isStartKnown ? 1 : -1;
     var byTime =
@@ -98,20 +143,11 @@ public final class Durations {
           Math.floorDiv(isStartKnown ? recorded + grain + tick - 1 : recorded - grain, tick) * tick;
       // A client's operations do not overlap, unless the records say so by more than their error.
       long neighbour = neighbours.put(ops.process(2 * i), known);
-      boolean isCut =
-          neighbour != RecordedOp.NONE
-              && sign * (widened - neighbour) > 0
-              && sign * (recorded - neighbour) <= grain / 2 + tick;
-      ops.setTime(isStartKnown ? 2 * i + 1 : 2 * i, isCut ? neighbour : widened);
+      boolean overlaps = neighbour != RecordedOp.NONE && sign * (widened - neighbour) > 0;
+      boolean isCut = overlaps && sign * (recorded - neighbour) <= grain / 2 + tick;
+      hasOverlap |= overlaps && !isCut && Clients.isClient(ops.process(2 * i));
+      times[isStartKnown ? 2 * i + 1 : 2 * i] = isCut ? neighbour : widened;
     }
-  }
-
-  public String note() {
-    return "each duration is extended by the resolution of the times, "
-        + Notation.seconds(tick + grain);
-  }
-
-  public boolean covers(RecordedOps ops) {
-    return 2 * lengths.size() == ops.size();
+    return times;
   }
 }

@@ -352,6 +352,27 @@ public final class FieldMapping {
     return source == null ? meaning.word() : source.name;
   }
 
+  /** Returns whether the current record is an event as Jepsen writes it, and no option applies. */
+  public boolean isPlain() {
+    boolean isPlain =
+        isUnambiguous
+            && unused.isEmpty()
+            && options.fields().isEmpty()
+            && options.types().isEmpty();
+    for (int i = 0; isPlain && i < positions.length; i++) {
+      int at = positions[i];
+      isPlain =
+          switch (MEANINGS[i]) {
+            case KEY, VALUE -> true;
+            case TYPE, F -> tape.kind(at) == Tape.STRING;
+            case PROCESS -> tape.kind(at) == Tape.LONG;
+            case TIME, INDEX -> at == Tape.ABSENT || tape.kind(at) == Tape.LONG;
+            default -> at == Tape.ABSENT;
+          };
+    }
+    return isPlain;
+  }
+
   List<Field> current() {
     return previous;
   }

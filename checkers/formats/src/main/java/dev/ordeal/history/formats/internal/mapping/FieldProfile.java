@@ -19,6 +19,8 @@ final class FieldProfile {
   /** With this many different values and no repeated one, a field identifies operations. */
   private static final int MANY = 20;
 
+  private static final String CODE = "caller|line(no)?|func(tion)?|method|class|msg|message|text";
+
   final String name;
   final boolean isDescriptive;
   private final boolean isIdentifying;
@@ -167,9 +169,9 @@ final class FieldProfile {
     return !repeats && sample.size() > 1 && (isIdentifying || sample.size() >= MANY);
   }
 
-  /** Returns whether the function determines the value, as it does a line of source code. */
+  /** Returns whether it only names the code of each function. A key could be as constant. */
   boolean followsFunction() {
-    return !variesInFunction && !isStatus && count >= MANY;
+    return !variesInFunction && !isStatus && count >= MANY && Words.has(Words.last(name), CODE);
   }
 
   /** Returns whether the values could name the objects that the operations work on. */

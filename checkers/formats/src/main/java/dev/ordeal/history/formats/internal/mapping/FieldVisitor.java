@@ -12,7 +12,8 @@ public interface FieldVisitor {
   static void walk(Tape tape, int collection, String prefix, FieldVisitor visitor) {
     boolean isMap = tape.kind(collection) == Tape.MAP;
     for (int at = collection + 1, i = 0; at < tape.next(collection); at = tape.next(at), i++) {
-      String path = prefix.concat(isMap ? tape.text(at++) : Integer.toString(i));
+      String name = isMap ? tape.text(at++) : Integer.toString(i);
+      String path = prefix.isEmpty() ? name : prefix.concat(name);
       if (visitor.visit(path, at) && tape.kind(at) >= Tape.LIST) {
         walk(tape, at, path.concat("."), visitor);
       }

@@ -14,7 +14,6 @@ import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
-import dev.ordeal.history.formats.internal.syntax.Lines;
 import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -58,6 +58,7 @@ public final class Importer {
   final List<Assumption> assumptions = new ArrayList<>();
   final List<Assumption> doubts = new ArrayList<>();
   private final List<Function<History, Assumption>> assumed = new ArrayList<>();
+  private final List<BiFunction<History, int[], Assumption>> doubted = new ArrayList<>();
   private long jitter;
   private long unit;
 
@@ -96,8 +97,8 @@ public final class Importer {
   }
 
   /** Notes whether the file may have been cut off in its last line. */
-  public void endsWith(Lines lines) {
-    lastRows.set(Math.max(0, ops.size() - 1), lines.mayBeTruncated());
+  public void endFile(boolean mayBeTruncated) {
+    lastRows.set(Math.max(0, ops.size() - 1), mayBeTruncated);
   }
 
   /** Notes the format of the file, which decides the types of the values in options. */
@@ -115,6 +116,11 @@ public final class Importer {
   public void lacksOps(String question, Function<History, Stream<History>> completions) {
     doubts.add(new Assumption(Stream::empty, question));
     assumed.add(part -> new Assumption(() -> completions.apply(part), question));
+  }
+
+  /** Withdraws a pass that does not hold if the op of each row is moved by some nanoseconds. */
+  void mayShift(long[] shifts, String question) {
+    doubted.add((all, positions) -> Assumption.ofTimes(all, positions, shifts, question));
   }
 
   /** Adds a sentence about how the file was read, before the others. */
@@ -195,6 +201,7 @@ public final class Importer {
           "  -> " + EdnPrinter.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
     }
     assumed.forEach(one -> assumptions.add(one.apply(all)));
+    doubted.forEach(one -> doubts.add(one.apply(all, positions)));
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
     }
@@ -233,7 +240,7 @@ public final class Importer {
 
   private void checkSharedClients(boolean hasFields) {
     boolean matters = !hasInvocations || mapping.traits().contains(Mapping.Trait.PROCESSES);
-    if (ops.lines.file().isEmpty() || !ops.hasClientInSeveralFiles()) {
+    if (!ops.lines.hasSeveralFiles() || !ops.hasClientInSeveralFiles()) {
       return;
     } else if (matters && hasFields && !options.fields().containsKey("process")) {
       throw new Unmapped("several files have the same process: confirm with --field process=NAME");

@@ -91,7 +91,7 @@ final class LineOrder {
       refuseSimultaneousOperations();
     }
     byTime();
-    if ((back >= 0 || !ops.lines.file().isEmpty()) && requested == Order.TOLD_BY_FILE) {
+    if ((back >= 0 || ops.lines.hasSeveralFiles()) && requested == Order.TOLD_BY_FILE) {
       refuseClocksFarApart(line);
     }
     return By.SPANS;
@@ -161,7 +161,7 @@ final class LineOrder {
       refuseClocksFarApart(line);
       return Optional.of(By.TIME);
     }
-    if (!ops.lines.file().isEmpty() && !isNumberedInOrder && ops.size() > 0) {
+    if (ops.lines.hasSeveralFiles() && !isNumberedInOrder && ops.size() > 0) {
       if (ops.time(0) == RecordedOp.NONE) {
         throw new MalformedHistoryException(
             "the files have no times. If they follow one another, use --order lines; otherwise use"
@@ -305,9 +305,9 @@ final class LineOrder {
     if (gap > GAP && gap / GAP_TIMES > all - gap) {
       throw refused(
           line,
-          (ops.lines.file().isEmpty()
-                  ? "time goes back here, and the times before and after are "
-                  : "the files are ")
+          (ops.lines.hasSeveralFiles()
+                  ? "the files are "
+                  : "time goes back here, and the times before and after are ")
               + Notation.seconds(gap)
               + " apart: the clocks of these clients are unrelated");
     }

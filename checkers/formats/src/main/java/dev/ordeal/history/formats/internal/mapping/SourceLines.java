@@ -24,6 +24,10 @@ public final class SourceLines {
     return files.lastEntry().getValue();
   }
 
+  public boolean hasSeveralFiles() {
+    return !file().isEmpty();
+  }
+
   /** Returns the number of a line of the current file. */
   public int number(int line) {
     last = Math.max(last, base + line);

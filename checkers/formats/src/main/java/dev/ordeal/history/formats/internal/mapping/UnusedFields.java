@@ -58,8 +58,7 @@ public final class UnusedFields {
    * @param isWhole whether the record has no separate invocation
    */
   public void observe(RecordedOp op, boolean isWhole, int input, int output) {
-    records++;
-    hasOwnInvocations |= op.type == Type.INVOKE;
+
     List<Field> unused = mapping.unused();
     for (int i = 0; i < unused.size(); i++) {
       Field field = unused.get(i);
@@ -71,6 +70,13 @@ public final class UnusedFields {
             profile.count == 1 && !profile.isDescriptive ? records + ADVISED : advisedUntil;
       }
     }
+    observeValues(op, isWhole, input, output);
+  }
+
+  /** Observes a record without unused fields. */
+  public void observeValues(RecordedOp op, boolean isWhole, int input, int output) {
+    records++;
+    hasOwnInvocations |= op.type == Type.INVOKE;
     hasOtherThanTransactions = hasOtherThanTransactions || !op.f.equals("txn");
     if (profiles.isEmpty()) {
       return;

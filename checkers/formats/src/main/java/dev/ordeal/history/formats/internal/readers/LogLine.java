@@ -88,6 +88,9 @@ public final class LogLine {
 
   private boolean hasLoggedOps;
 
+  /** Whether the last op ends before its value, which Jepsen always prints. */
+  public boolean lacksValue;
+
   public LogLine(OpRecords records) {
     this.records = records;
     tape = records.tape;
@@ -281,7 +284,8 @@ public final class LogLine {
     int process = field("process");
     int type = field("type");
     field("function");
-    boolean isKeyword = edn.hasNext() && edn.nextIs(':');
+    lacksValue = !edn.hasNext();
+    boolean isKeyword = edn.nextIs(':');
     int value = tape.size();
     Object error = error(value(text).strip().replace(INVALID, "?"));
     boolean isFailure =

@@ -4,11 +4,11 @@ import dev.ordeal.history.Delta;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
-import dev.ordeal.history.formats.internal.syntax.Batches;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.EdnReader;
 import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import dev.ordeal.history.formats.internal.syntax.Tape;
+import dev.ordeal.history.formats.internal.syntax.Template;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public final class OpForms implements EdnReader.Items {
   private final boolean isJson;
   private final @Nullable ObjIntConsumer<Tape> validator;
   private @Nullable LogLine messages;
-  private @Nullable Batches batches;
+
   private boolean isOwn;
   private boolean isJepsenLog;
   private long count;
@@ -63,18 +63,11 @@ public final class OpForms implements EdnReader.Items {
 
   private void all() throws IOException {
     forms.offerItems(this);
-    try {
-      while (forms.hasNext()) {
-        if (!forms.enter()) {
-          next();
-        } else if (!forms.leave()) {
-          collection();
-        }
-      }
-    } finally {
-      // The error of an earlier record takes precedence over a syntax error.
-      if (batches != null) {
-        batches.finish();
+    while (forms.hasNext()) {
+      if (!forms.enter()) {
+        next();
+      } else if (!forms.leave()) {
+        collection();
       }
     }
     if (isJepsenLog && messages != null) {
@@ -90,37 +83,53 @@ public final class OpForms implements EdnReader.Items {
       return;
     }
     int line = forms.line();
-    Tape parsed = batches == null ? tape : batches.tape();
-    int tuple = parsed.open(Tape.LIST);
+    int tuple = tape.open(Tape.LIST);
     int items = 0;
     do {
       forms.next();
     } while (++items <= TUPLE_ITEMS && !forms.leave());
-    parsed.close(tuple, items);
-    parsed(line);
+    tape.close(tuple, items);
+    parsed(line, tuple);
   }
 
   private void next() throws IOException {
     int line = forms.line();
-    forms.next();
-    if (history == null) {
-      parsed(line);
-    } else {
-      history = null;
-      tape.truncate(0);
+    Template known = forms.nextKnown();
+    if (known == null) {
+      parsed(line, forms.next());
+    }
+    for (; known != null; known = forms.nextKnown()) {
+      repeated(forms.line(), known);
     }
   }
 
-  private void parsed(int line) throws IOException {
-    if (batches != null) {
-      batches.add(line);
-      return;
+  private void parsed(int line, int form) throws IOException {
+    boolean isOp = history == null;
+    history = null;
+    if (isOp) {
+      add(line, form);
+      // A file of ops is no description of a test, whatever their fields hold.
+      forms.offerItems(null);
     }
-    add(line, 0);
-    // A file of ops is no description of a test, whatever their fields hold.
-    forms.offerItems(null);
-    batches = new Batches(tape, this);
-    forms.writeTo(batches.tape());
+    if (!isOp || records.isSampled() || !forms.keep(form)) {
+      tape.truncate(form);
+    }
+  }
+
+  private void repeated(int line, Template known) throws IOException {
+    try {
+      if (known.conversion == null || !known.conversion.test(line)) {
+        add(line, known.at);
+        if (known.conversion == null) {
+          boolean isOp = messages == null && tape.find(known.at, Delta.FIELD) == Tape.ABSENT;
+          known.conversion = isOp && records.fields.isPlain() ? records.conversion() : any -> false;
+        }
+      } else if (isOwn) {
+        checkIndex(tape.find(known.at, "index"));
+      }
+    } catch (IllegalArgumentException e) {
+      throw OpRecords.inLine(line, e);
+    }
   }
 
   @Override

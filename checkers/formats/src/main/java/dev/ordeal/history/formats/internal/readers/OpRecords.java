@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -203,6 +204,35 @@ public final class OpRecords {
     }
   }
 
+  /** Returns whether each record is still needed for the preview or for advice. */
+  boolean isSampled() {
+    return ops.size() < Sample.CONSECUTIVE;
+  }
+
+  /** Returns how to add the last record, a plain one, again with other numbers. */
+  IntPredicate conversion() {
+    int process = fields.at(Meaning.PROCESS);
+    int time = fields.at(Meaning.TIME);
+    int index = fields.at(Meaning.INDEX);
+    int key = fields.at(Meaning.KEY);
+    int value = fields.at(Meaning.VALUE);
+    int error = outcomes.error();
+    Type type = op.type;
+    String f = op.f;
+    return line -> {
+      if (problem != null
+          || (type != Type.INVOKE && pending.get(process(process)) == NO_INVOCATION)) {
+        return false;
+      }
+      op.begin(ops.lines.number(line), process(process), type, f);
+      op.time = time == ABSENT ? RecordedOp.NONE : tape.number(time);
+      op.index = index == ABSENT ? RecordedOp.NONE : tape.number(index);
+      unused.observeValues(op, false, type == Type.INVOKE ? value : ABSENT, value);
+      add(key, value, error, type == Type.INVOKE);
+      return true;
+    };
+  }
+
   private Role role(String f) {
     Role role = roles.get(f);
     return role != null ? role : roles.computeIfAbsent(f, mapping.signatures()::role);
@@ -285,7 +315,7 @@ public final class OpRecords {
       return Clients.NO_CLIENT;
     }
     lineWithoutProcess = lineWithoutProcess == 0 ? ops.lines.number(line) : lineWithoutProcess;
-    if (!isWhole && !ops.lines.file().isEmpty()) {
+    if (!isWhole && ops.lines.hasSeveralFiles()) {
       return importer.clients().of(ops.lines.file());
     }
     return isPaired ? importer.clients().numbered(0) : importer.clients().another();
@@ -349,7 +379,7 @@ public final class OpRecords {
       String advice = new Advice(sample, mapping, fields).text();
       String hint = "\nIf the files have different clients, use --field process=FILE or FILE,NAME.";
       throw new MalformedHistoryException(
-          e.getMessage() + advice + (ops.lines.file().isEmpty() ? "" : hint), e);
+          e.getMessage() + advice + (ops.lines.hasSeveralFiles() ? hint : ""), e);
     }
   }
 
@@ -370,11 +400,7 @@ public final class OpRecords {
       current.checkIncrements();
     }
     if (fields.isDeclared(Meaning.DURATION)) {
-      if (!durations.covers(ops)) {
-        throw new Unmapped("with --field duration, each record must be a whole operation");
-      }
-      durations.finish(ops, fields.has(Meaning.START));
-      importer.note(durations.note());
+      durations.finish(importer, fields.has(Meaning.START), options().order());
     } else {
       importer.assumeUnit(
           Durations.nanosPerUnit(

@@ -84,7 +84,7 @@ public final class Table {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new MalformedHistoryException("the table is malformed: " + cause.getMessage(), e);
     }
-    records.importer().endsWith(lines);
+    records.importer().endFile(lines.mayBeTruncated(false));
   }
 
   /** The text of a table, in which the lines above the header are blank. */

@@ -88,10 +88,4 @@ public record DecodedText(InputStream utf8, String head) {
     return end > 0
         && IntStream.range(0, end).allMatch(at -> (bytes.charAt(at) == 0) == (at % 2 == from));
   }
-
-  static MalformedHistoryException invalidByte(int line, int invalid) {
-    return new MalformedHistoryException(
-        "line %s: the text is not UTF-8: byte 0x%02x is invalid. Save the file as UTF-8"
-            .formatted(line, invalid));
-  }
 }

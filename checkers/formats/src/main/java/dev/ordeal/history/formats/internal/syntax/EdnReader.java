@@ -7,6 +7,7 @@ import dev.ordeal.history.PlainData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The input may be untrusted, so the length and the nesting depth of a form are limited.
  */
 public final class EdnReader {
-  /** Up to this many keys of a map are compared pairwise. */
-  private static final int FEW_KEYS = 32;
+  /** Limits the keys and the records whose spellings are kept. */
+  private static final int MOST_LEARNED = 256;
 
   /** The syntax of the input. */
   public enum Dialect {
@@ -35,15 +36,23 @@ public final class EdnReader {
   }
 
   /** Takes the items of a list in a field of a top-level map, which may be too long for a tape. */
-  public interface Items extends Batches.Converter {
+  public interface Items {
+    /** Takes the item at a position of the tape. */
+    void add(int line, int item) throws IOException;
+
     /** Returns whether it takes the list in this field, given the position of the first item. */
     boolean takes(String field, int first);
   }
 
   private final EdnScanner in;
   private final boolean isJson;
-  private Tape tape;
-  private final KnownKeys knownKeys = new KnownKeys();
+  private final Tape tape;
+  private Spellings<String> keys = new Spellings<>();
+  private final Spellings<Template> templates = new Spellings<>();
+  private final long[] numbers = new long[Template.MOST_NUMBERS];
+  private int learnedKeys;
+  private int learnedRecords;
+  private long start;
   private @Nullable Items taker;
   private boolean isCell;
 
@@ -81,11 +90,6 @@ public final class EdnReader {
   /** Types each unquoted token as {@link Cells} does. */
   void readAsCells() {
     isCell = true;
-  }
-
-  /** Adds the following forms to another tape. */
-  public void writeTo(Tape newTape) {
-    tape = newTape;
   }
 
   /** Returns the current line number, from 1. */
@@ -135,9 +139,30 @@ public final class EdnReader {
   public int next() throws IOException {
     int at = tape.size();
     in.mark();
+    start = in.position();
     form(0);
     in.mark();
     return at;
+  }
+
+  /** Makes the form that was read last a template if possible. It must then stay on the tape. */
+  public boolean keep(int form) {
+    byte[] text =
+        learnedRecords < MOST_LEARNED && tape.kind(form) == Tape.MAP ? in.since(start) : null;
+    learnedRecords += text == null ? 0 : 1;
+    return text != null && Template.learn(templates, text, tape, form);
+  }
+
+  /** Reads the next form into its template and returns that, or else returns null. */
+  public @Nullable Template nextKnown() throws IOException {
+    in.skipBlanks();
+    in.mark();
+    Template known = in.consume(templates, numbers);
+    if (known != null) {
+      tape.setNumbers(known.numbers, numbers);
+    }
+    in.mark();
+    return known;
   }
 
   /** Returns the unparsed part of the text that {@link #of} was given. */
@@ -219,7 +244,7 @@ public final class EdnReader {
   private int skipComments(int first, int depth) throws IOException {
     for (int c = first; ; c = in.skipBlanks()) {
       if (in.beginsComment(c)) {
-        in.skipComment();
+        in.restOfLine();
       } else if (c == '#' && in.peekSecond() == '_') {
         checkDepth(depth);
         in.advance();
@@ -269,17 +294,19 @@ public final class EdnReader {
     int opened = in.line();
     in.advance();
     int map = tape.open(Tape.MAP);
-    boolean isRecord = depth == 0 && taker == null;
-    int count = isRecord ? knownEntries() : 0;
+    int count = 0;
+    // A known sequence of keys has no duplicates.
+    Spellings<String> last = depth == 0 && taker == null ? keys : null;
+    for (Spellings<String> key; last != null && (key = in.consume(last)) != null; last = key) {
+      tape.addText(Objects.requireNonNull(key.meaning));
+      form(1);
+      count++;
+    }
+    int known = count;
     for (long from = in.position(); !closed('}', opened, depth); from = in.position()) {
       String key = key(depth);
-      if (count < FEW_KEYS) {
-        checkIsFresh(key, map);
-      }
-      if (isRecord) {
-        byte[] spelling = in.line() == opened && count < FEW_KEYS ? in.since(from) : null;
-        knownKeys.learn(key, spelling, isJson);
-      }
+
+      last = last != null && in.line() == opened ? learn(last, key, from) : null;
       count++;
       if (depth == 0 && taker != null) {
         offer(key, taker);
@@ -288,20 +315,21 @@ public final class EdnReader {
       }
     }
     tape.close(map, count);
-    if (count > FEW_KEYS) {
+    if (count > known) {
       checkKeysDiffer(map);
     }
   }
 
-  /** Reads the entries whose keys are spelled as in an earlier record, and returns their number. */
-  private int knownEntries() throws IOException {
-    int count = 0;
-    knownKeys.restart();
-    for (String key; (key = knownKeys.consume(in)) != null; count++) {
-      tape.addText(key);
-      form(1);
+  private @Nullable Spellings<String> learn(Spellings<String> last, String key, long from) {
+    byte[] spelling = learnedKeys < MOST_LEARNED ? in.since(from) : null;
+    // Without a separator at its end, it could also be the beginning of a longer key.
+    if (spelling == null || (isJson ? " :" : " ").indexOf(spelling[spelling.length - 1]) < 0) {
+      return null;
     }
-    return count;
+    Spellings<String> next = last.followedBy(spelling);
+    learnedKeys += next.meaning == null ? 1 : 0;
+    next.meaning = key;
+    return next;
   }
 
   /** Reads a key and what separates it from its value. */
@@ -328,25 +356,14 @@ public final class EdnReader {
     return tape.text(at);
   }
 
-  private void checkIsFresh(String key, int map) {
-    for (int at = map + 1; at < tape.size() - 1; at = tape.next(at + 1)) {
-      if (tape.text(at).equals(key)) {
-        throw twice(key);
-      }
-    }
-  }
-
   private void checkKeysDiffer(int map) {
     Set<String> seen = new HashSet<>();
     for (int at = map + 1; at < tape.size(); at = tape.next(at + 1)) {
       if (!seen.add(tape.text(at))) {
-        throw twice(tape.text(at));
+        keys = new Spellings<>();
+        throw in.wrong("key " + EdnPrinter.shown(tape.text(at)) + " occurs twice in a map");
       }
     }
-  }
-
-  private MalformedHistoryException twice(String key) {
-    return in.wrong("key " + EdnPrinter.shown(key) + " occurs twice in a map");
   }
 
   private void offer(String field, Items items) throws IOException {

@@ -40,6 +40,9 @@ final class EdnScanner {
 
   private long mark;
 
+  /** What lies between two marks. */
+  String limited = "a value";
+
   /** Creates a scanner that rejects more than {@code valueBytes} bytes between two marks. */
   EdnScanner(InputStream in, int valueBytes, boolean isJson, int bufferBytes) {
     this.in = in;
@@ -81,7 +84,7 @@ final class EdnScanner {
 
   private void checkSize() {
     if (position() - mark > valueBytes) {
-      throw wrong("a value exceeds the limit of " + valueBytes + " bytes");
+      throw wrong(limited + " exceeds the limit of " + valueBytes + " bytes");
     }
   }
 
@@ -174,11 +177,17 @@ final class EdnScanner {
     };
   }
 
-  /** Skips to the end of the line. */
-  void skipComment() throws IOException {
-    while (peek() != '\n' && peek() != '\r' && peek() != END) {
-      nextCodePoint();
+  /** Reads up to the next line break. */
+  String restOfLine() throws IOException {
+    int from = at;
+    while (at < end && bytes[at] >= 0 && bytes[at] != '\n' && bytes[at] != '\r') {
+      at++;
     }
+    var out = new StringBuilder(new String(bytes, from, at - from, UTF_8));
+    while (peek() != '\n' && peek() != '\r' && peek() != END) {
+      out.appendCodePoint(nextCodePoint());
+    }
+    return out.toString();
   }
 
   private int peekCodePoint() throws IOException {
@@ -190,7 +199,8 @@ final class EdnScanner {
     String text = has(length) ? new String(bytes, at, length, UTF_8) : "";
     byte[] again = text.getBytes(UTF_8);
     if (text.isEmpty() || !Arrays.equals(again, 0, again.length, bytes, at, at + length)) {
-      throw DecodedText.invalidByte(line, c);
+      throw wrong(
+          "the text is not UTF-8: byte 0x%02x is invalid. Save the file as UTF-8".formatted(c));
     }
     return text.codePointAt(0);
   }
@@ -200,7 +210,7 @@ final class EdnScanner {
   }
 
   /** Consumes a character, and returns it with any line ending as LF, or {@link #END}. */
-  private int nextCodePoint() throws IOException {
+  int nextCodePoint() throws IOException {
     int c = peekCodePoint();
     if (c == END) {
       return END;
@@ -228,19 +238,35 @@ final class EdnScanner {
         : Arrays.copyOfRange(bytes, (int) (position - discarded), at);
   }
 
-  /** Consumes these bytes, which hold no line break, if they are next in the buffer. */
-  boolean consume(byte[] expected) {
+  /** Consumes and returns the successor of a spelling that is next in the buffer, if any is. */
+  <T> @Nullable Spellings<T> consume(Spellings<T> last) {
+    Spellings<T> next = last.find(bytes, at, end);
+    at += next == null ? 0 : next.bytes.length;
+    return next;
+  }
+
+  /** Consumes a record in the buffer that has a template, and stores its numbers in an array. */
+  @Nullable Template consume(Spellings<Template> templates, long[] numbers) {
     byte[] all = bytes;
-    int from = at;
-    if (end - from < expected.length) {
-      return false;
+    int i = at;
+    int count = 0;
+    for (var part = templates.find(all, i, end); part != null; part = part.find(all, i, end)) {
+      i += part.bytes.length;
+      if (part.meaning != null) {
+        at = i;
+        return part.meaning;
+      }
+      int first = i;
+      long number = 0;
+      for (int digit; i < end && (digit = all[i] - '0') >= 0 && digit <= 9; i++) {
+        number = 10 * number + digit;
+      }
+      if (i == first || i - first > 19 || number < 0) {
+        break;
+      }
+      numbers[count++] = number;
     }
-    int differences = 0;
-    for (int i = 0; i < expected.length; i++) {
-      differences |= all[from + i] ^ expected[i];
-    }
-    at += differences == 0 ? expected.length : 0;
-    return differences == 0;
+    return null;
   }
 
   /** Adds the next token to a tape if it is a plain long, and returns whether it was. */

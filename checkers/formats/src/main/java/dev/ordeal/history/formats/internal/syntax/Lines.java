@@ -1,14 +1,8 @@
 package dev.ordeal.history.formats.internal.syntax;
 
 import dev.ordeal.history.JsonLines.Limits;
-import dev.ordeal.history.MalformedHistoryException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +16,12 @@ public final class Lines {
   /** Programs write files in blocks, so a smaller one was not cut off by their end. */
   private static final int PAGE = 4096;
 
-  private final InputStream in;
-  private final int lineBytes;
-  private final byte[] block = new byte[1 << 13];
-  private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-  private int at;
-  private int end;
-  private boolean isAfterReturn;
+  private final EdnScanner in;
   private int number;
-  private long size;
-  private boolean isEnded;
 
   public Lines(InputStream in, Limits limits) {
-    this.in = in;
-    lineBytes = limits.lineBytes();
+    this.in = new EdnScanner(in, limits.lineBytes(), false, DecodedText.BLOCK);
+    this.in.limited = "the line";
   }
 
   /** Returns a text with LF as its line ending, and without colour sequences. */
@@ -54,51 +40,19 @@ public final class Lines {
 
   /** Returns the next line without its terminator, or null at the end of the text. */
   public @Nullable String next() throws IOException {
-    if (isAfterReturn && hasMore() && block[at] == '\n') {
-      at++;
-    }
-    isAfterReturn = false;
-    if (!hasMore()) {
+    if (in.peek() == EdnScanner.END) {
       return null;
     }
-    number++;
-    isEnded = false;
-    var line = new ByteArrayOutputStream();
-    while (hasMore()) {
-      int from = at;
-      while (at < end && block[at] != '\n' && block[at] != '\r') {
-        at++;
-      }
-      line.write(block, from, at - from);
-      if (line.size() > lineBytes) {
-        throw new MalformedHistoryException(
-            "line " + number + " exceeds the limit of " + lineBytes + " bytes");
-      }
-      if (at < end) {
-        isAfterReturn = block[at++] == '\r';
-        isEnded = true;
-        break;
-      }
-    }
-    var bytes = ByteBuffer.wrap(line.toByteArray());
-    try {
-      return withoutColours(decoder.decode(bytes).toString());
-    } catch (CharacterCodingException e) {
-      throw DecodedText.invalidByte(number, bytes.get() & 0xff);
-    }
+    number = in.line();
+    in.mark();
+    String line = in.restOfLine();
+    in.mark();
+    in.nextCodePoint();
+    return withoutColours(line);
   }
 
   /** Returns whether the last line has no ending, and may have been written only in part. */
-  public boolean mayBeTruncated() {
-    return !isEnded && size >= PAGE;
-  }
-
-  private boolean hasMore() throws IOException {
-    if (at == end) {
-      at = 0;
-      end = Math.max(0, in.read(block));
-      size += end;
-    }
-    return at < end;
+  public boolean mayBeTruncated(boolean looksPartial) {
+    return in.line() == number && (looksPartial || in.position() >= PAGE);
   }
 }

@@ -70,6 +70,12 @@ public final class Tape {
     add(LONG, number);
   }
 
+  void setNumbers(int[] positions, long[] values) {
+    for (int i = 0; i < positions.length; i++) {
+      numbers[positions[i]] = values[i];
+    }
+  }
+
   void addText(String text) {
     int at = add(STRING, 0);
     texts[at] = text;
@@ -127,22 +133,6 @@ public final class Tape {
     var sorted = items.stream().map(item -> object(item.getValue())).toList();
     truncate(at);
     add(sorted);
-  }
-
-  /** Exchanges the contents of two tapes. */
-  void swap(Tape other) {
-    var kept = new Tape();
-    kept.take(this);
-    take(other);
-    other.take(kept);
-  }
-
-  private void take(Tape other) {
-    kinds = other.kinds;
-    numbers = other.numbers;
-    texts = other.texts;
-    size = other.size;
-    hasDoubles = other.hasDoubles;
   }
 
   /** Converts each number such as 3.0 in a value to 3, for formats with one type of number. */
