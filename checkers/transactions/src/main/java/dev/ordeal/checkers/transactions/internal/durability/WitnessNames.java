@@ -102,7 +102,7 @@ public final class WitnessNames {
         ? fractured
         : fractured
             .or(() -> first(writes, this::lost))
-            .or(() -> first(reads, read -> first(writes, write -> future(read, write))))
+            .or(() -> first(reads, read -> first(writes, write -> future(found, read, write))))
             .or(
                 () ->
                     found.name().equals(STALE)
@@ -202,17 +202,24 @@ public final class WitnessNames {
     return Optional.empty();
   }
 
-  private Optional<Anomaly> future(KeyRead read, Write write) {
+  private Optional<Anomaly> future(Anomaly found, KeyRead read, Write write) {
     Budget.spend(1);
-    String because = "%s read %s from key %s before the transaction that wrote it began";
-    return index.precedes(read.txn(), write.txn()) && committed.shows(read, write)
-        ? Optional.of(
-            anomaly(
+    if (!index.precedes(read.txn(), write.txn()) || !committed.shows(read, write)) {
+      return Optional.empty();
+    }
+    String because =
+        "%s read %s from key %s before the transaction that wrote it began"
+            .formatted(who(read.txn()), write.value(), write.key());
+    // Without real-time order, the reader and the writer alone need not violate the level.
+    return Optional.of(
+        found.name().startsWith("session-")
+            ? new Anomaly(
                 "future-read",
-                because.formatted(who(read.txn()), write.value(), write.key()),
-                read.txn(),
-                write.txn()))
-        : Optional.empty();
+                because + ", and this level requires session order: " + found.because(),
+                found.witness(),
+                found.argument(),
+                history.get(history.partner(read.txn())))
+            : anomaly("future-read", because, read.txn(), write.txn()));
   }
 
   private Optional<Anomaly> stale(Anomaly found, KeyRead read, List<Integer> txns) {
