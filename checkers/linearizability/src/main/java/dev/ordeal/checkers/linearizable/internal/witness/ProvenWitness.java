@@ -61,12 +61,16 @@ public final class ProvenWitness {
     }
     if (found.isLaw()
         || !missesViolation(problem, found, small)
+            && !blamesLegalUpdate(problem, model, found, small)
             && !isExplained(problem, model, small, deadline)) {
       return small;
     }
     var minimal = new MinimalWitness<>(problem, model, found, false, deadline);
     Decision again = isChosen ? minimal.findAmongMore() : small;
-    if (isChosen && again instanceof Refuted && !isExplained(problem, model, again, deadline)) {
+    if (isChosen
+        && again instanceof Refuted
+        && !blamesLegalUpdate(problem, model, found, again)
+        && !isExplained(problem, model, again, deadline)) {
       return again;
     }
     var oracle = WitnessBudgets.ofSearches(problem, model, found, deadline);
@@ -103,6 +107,19 @@ public final class ProvenWitness {
         && IntStream.of(witness.operations())
             .filter(one -> !problem.isOptional(one))
             .allMatch(one -> problem.intervals().end()[one] < found.prefix().events());
+  }
+
+  /**
+   * Returns whether a witness breaks at an update through which the history is linearizable, such
+   * as a release whose acquire was dropped.
+   */
+  private static boolean blamesLegalUpdate(
+      Problem problem, Model<?> model, Refuted found, Decision decision) {
+    int blamed = decision != found && decision instanceof Refuted witness ? witness.blamed() : -1;
+    return blamed >= 0
+        && !model.isPure(problem.call(blamed))
+        && (problem.intervals().end()[blamed] < found.prefix().events()
+            || BreakingPoint.isLinearizableThrough(problem.completion(blamed), problem, model));
   }
 
   /**
