@@ -9,6 +9,8 @@ import dev.ordeal.checkers.models.FifoQueue;
 import dev.ordeal.checkers.models.GrowOnlySet;
 import dev.ordeal.checkers.models.Independent;
 import dev.ordeal.checkers.models.KeyValueStore;
+import dev.ordeal.checkers.models.Mutex;
+import dev.ordeal.checkers.models.OwnerAwareMutex;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -36,6 +38,8 @@ record CorruptedHistory(Model<?> model, History history, Op wrong) {
     QUEUE(new FifoQueue(), "dequeue", "dequeue", "dequeue", "enqueue", "enqueue"),
     SET(new GrowOnlySet(), "read", "add"),
     COUNTER(new Counter(), "read", "add"),
+    MUTEX(new Mutex(), "acquire"),
+    OWNED_MUTEX(new OwnerAwareMutex(), "acquire"),
     /** A register whose model has no hints. */
     CUSTOM(Model.<Object>of("cell", null, CorruptedHistory::step), "read", "write");
 
@@ -48,13 +52,21 @@ record CorruptedHistory(Model<?> model, History history, Op wrong) {
       this.model = model;
       this.functions = List.of(functions);
     }
+
+    boolean isLock() {
+      return functions.contains("acquire");
+    }
   }
 
-  /** The source of the wrong result: an earlier result, a later one, or none. */
+  /** A result becomes an earlier one, a later one or an invented one, or an outcome is inverted. */
   enum Corruption {
     STALE,
     FUTURE,
-    THIN_AIR
+    THIN_AIR,
+    FALSE_SUCCESS,
+    FALSE_FAILURE;
+
+    static final List<Corruption> OF_RESULTS = List.of(STALE, FUTURE, THIN_AIR);
   }
 
   /** The size of a history, and its share of indeterminate operations. */
@@ -81,10 +93,17 @@ record CorruptedHistory(Model<?> model, History history, Op wrong) {
     for (Span span : spans) {
       span.f = type.functions.get(random.nextInt(type.functions.size()));
       List<Long> state = states.computeIfAbsent(span.key, key -> new ArrayList<>());
+      if (type.isLock()) {
+        lock(span, state, random);
+        continue;
+      }
       boolean isLost = span.isTimeout && random.nextBoolean();
       apply(type, span, isLost ? new ArrayList<>(state) : state, ++value, random);
     }
-    Span wrong = corrupt(type, corruption, spans, random);
+    Span wrong =
+        Corruption.OF_RESULTS.contains(corruption)
+            ? corrupt(type, corruption, spans, random)
+            : invert(corruption == Corruption.FALSE_SUCCESS, spans, random);
     boolean isStore = type.model instanceof KeyValueStore;
     boolean isKeyed = isStore || load.keys > 1;
     var ops = new ArrayList<Op>();
@@ -122,9 +141,31 @@ record CorruptedHistory(Model<?> model, History history, Op wrong) {
         switch (corruption) {
           case STALE -> reads.get(Math.max(0, at - distance)).output;
           case FUTURE -> reads.get(Math.min(reads.size() - 1, at + distance)).output;
-          case THIN_AIR -> result(type, List.of(1_000_000_000L));
+          default -> result(type, List.of(1_000_000_000L));
         };
     return reads.get(at);
+  }
+
+  private static Span invert(boolean isFailed, List<Span> spans, SplittableRandom random) {
+    List<Span> conditional =
+        spans.stream()
+            .filter(span -> !span.isTimeout && span.isFailed == isFailed)
+            .filter(span -> List.of("cas", "acquire", "release").contains(span.f))
+            .toList();
+    Span wrong = conditional.get(random.nextInt(conditional.size()));
+    wrong.isFailed = !isFailed;
+    return wrong;
+  }
+
+  /** An acquire that times out is lost, because its process could never release the lock. */
+  private static void lock(Span span, List<Long> holder, SplittableRandom random) {
+    boolean holds = holder.remove(Long.valueOf(span.process));
+    boolean isRelease = holds || random.nextInt(5) == 0;
+    span.f = isRelease ? "release" : "acquire";
+    span.isFailed = isRelease ? !holds : !holder.isEmpty();
+    if (!isRelease && !span.isFailed && !span.isTimeout) {
+      holder.add((long) span.process);
+    }
   }
 
   private static void apply(

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a witness marks the one wrong result in an otherwise correct history. */
@@ -37,12 +38,12 @@ class WrongResultTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*MUTEX")
   void is_marked_by_every_algorithm(Type type) {
     int invalid = 0;
     for (int seed = 0; seed < PropertyTests.cases(6); seed++) {
       var load = new Load(40, 3, 1 + seed / 3 % 2, seed % 2 * 0.05);
-      var corrupted = CorruptedHistory.of(type, Corruption.values()[seed % 3], load, seed);
+      var corrupted = CorruptedHistory.of(type, Corruption.OF_RESULTS.get(seed % 3), load, seed);
       var checker = Linearizable.of(corrupted.model());
       invalid += assertMarked(corrupted, checker.check(corrupted.history()));
       assertMarked(corrupted, checker.bySearchAlone().check(corrupted.history()));
@@ -51,10 +52,65 @@ class WrongResultTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "CAS, FALSE_SUCCESS",
+    "CAS, FALSE_FAILURE",
+    "MUTEX, FALSE_SUCCESS",
+    "OWNED_MUTEX, FALSE_SUCCESS",
+    "OWNED_MUTEX, FALSE_FAILURE"
+  })
+  void is_marked_if_it_is_an_outcome(Type type, Corruption corruption) {
+    int invalid = 0;
+    for (int seed = 0; seed < 10; seed++) {
+      var corrupted =
+          CorruptedHistory.of(type, corruption, new Load(100, 3, 1 + seed % 2, 0), seed);
+      var checker = Linearizable.of(corrupted.model());
+      invalid += assertMarked(corrupted, checker.check(corrupted.history()));
+      assertMarked(corrupted, checker.bySearchAlone().check(corrupted.history()));
+    }
+    assertThat(invalid).isGreaterThan(1);
+  }
+
+  @Test
+  void is_not_sought_in_an_acquire_whose_preceding_release_was_dropped() {
+    var load = new Load(200, 5, 1, 0);
+    var corrupted = CorruptedHistory.of(Type.OWNED_MUTEX, Corruption.FALSE_FAILURE, load, 1);
+
+    var verdict = Linearizable.of(corrupted.model()).check(corrupted.history());
+
+    assertThat(assertMarked(corrupted, verdict)).isOne();
+    assertThat(verdict.anomalies().get(0).name()).isEqualTo("release-by-non-owner");
+  }
+
+  @Test
+  void stays_marked_when_the_witness_grows() {
+    var history =
+        History.parse(
+            "p0 invoke release\np0 ok release\np0 invoke acquire\np0 ok acquire\n"
+                + "p1 invoke acquire\np1 ok acquire");
+    List<Op> ops = history.stream().toList();
+    var two = new Anomaly("mutual-exclusion", "", ops.subList(2, 6), List.of(), ops.get(5));
+
+    Anomaly grown = Suspects.withWitness(Suspects.add(two, List.of(ops.get(3))), ops);
+
+    assertThat(Suspects.of(grown)).containsExactly(ops.get(3), ops.get(5));
+  }
+
+  @Test
+  void is_marked_among_ten_thousand_operations_on_one_key() {
+    var corrupted = CorruptedHistory.of(Type.PUT, Corruption.STALE, new Load(10_000, 16, 1, 0), 0);
+
+    var verdict = Linearizable.of(corrupted.model()).bySearchAlone().check(corrupted.history());
+
+    assertThat(assertMarked(corrupted, verdict)).isOne();
+    assertThat(verdict.anomalies().get(0).witness()).hasSizeLessThan(20);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"REGISTER", "PUT", "APPEND"})
   @Tag("long")
   void is_marked_in_a_small_witness_of_a_long_search(Type type) {
-    for (Corruption corruption : Corruption.values()) {
+    for (Corruption corruption : Corruption.OF_RESULTS) {
       var corrupted = CorruptedHistory.of(type, corruption, new Load(10_000, 16, 1, 0), 0);
       var verdict = Linearizable.of(corrupted.model()).bySearchAlone().check(corrupted.history());
       assertThat(assertMarked(corrupted, verdict)).isOne();

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.lock;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -39,8 +40,7 @@ final class ReleaseWitness {
             .distinct()
             .sorted(Comparator.comparing(Op::index))
             .toList();
-    return new Anomaly(
-        anomaly.name(), anomaly.because(), all, anomaly.argument(), anomaly.breaks());
+    return Suspects.withWitness(anomaly, all);
   }
 
   /** Returns the holder's last release that began before {@code end}, if all of them failed. */

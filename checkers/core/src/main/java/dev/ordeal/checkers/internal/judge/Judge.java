@@ -22,6 +22,7 @@ import dev.ordeal.checkers.internal.rules.RunEvidence;
 import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.checkers.internal.rules.SweepRule;
+import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Mapping;
 import java.util.List;
@@ -76,8 +77,24 @@ public final class Judge {
    */
   public static Verdict verdictOfFile(Mapping.Details file, Checker checker) {
     var reads = new Reads(checker.vocabulary(), file.history());
-    return WitnessMarks.addedTo(ImportRule.check(file, checker), reads)
+    return withMarkedCycles(ImportRule.check(file, checker), reads)
         .withEvidence(RunEvidence.imported(file.history()));
+  }
+
+  /** Marks every read in the witnesses of a checker that finds cycles, since any may be wrong. */
+  private static Verdict withMarkedCycles(Verdict verdict, Reads reads) {
+    if (!reads.vocabulary().functions().contains("txn")
+        && !ImportTraits.of(reads.vocabulary()).contains(Mapping.Trait.SESSIONS)) {
+      return verdict;
+    }
+    return new Verdict(
+        verdict.validity(),
+        verdict.anomalies().stream().map(one -> Suspects.all(one, reads::observes)).toList(),
+        verdict.reason(),
+        verdict.evidence(),
+        verdict.stats(),
+        verdict.parts(),
+        verdict.counts());
   }
 
   /** Returns a verdict whose validity is its outcome, for a caller that has no other. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The ops of a witness whose result may be the wrong one. Besides {@link Anomaly#breaks}, these are
@@ -14,6 +15,9 @@ import java.util.Map;
  * store that clause, which makes it a format: do not reword it.
  */
 public final class Suspects {
+  /** The number of marks that fit on a screen. */
+  public static final int MOST = 8;
+
   private static final String INSTEAD = " may be the wrong one instead";
 
   private Suspects() {}
@@ -22,9 +26,38 @@ public final class Suspects {
   public static Anomaly add(Anomaly anomaly, Collection<Op> others) {
     Map<Op, String> clauses = clauses(anomaly.witness());
     clauses.keySet().retainAll(others);
+    clauses.remove(anomaly.breaks());
     String because = anomaly.because() + String.join("", clauses.values());
     return new Anomaly(
         anomaly.name(), because, anomaly.witness(), anomaly.argument(), anomaly.breaks());
+  }
+
+  /** Returns a copy of an anomaly with a larger witness, in which the same ops are marked. */
+  public static Anomaly withWitness(Anomaly anomaly, List<Op> witness) {
+    String because = anomaly.because();
+    for (String clause : clauses(anomaly.witness()).values()) {
+      because = because.replace(clause, "");
+    }
+    return add(
+        new Anomaly(anomaly.name(), because, witness, anomaly.argument(), anomaly.breaks()),
+        of(anomaly));
+  }
+
+  /**
+   * Returns a copy of an anomaly that suspects all results that pass a test, such as the reads of a
+   * cycle. An anomaly whose checker has named several suspects is returned unchanged.
+   */
+  static Anomaly all(Anomaly anomaly, Predicate<Op> test) {
+    List<Op> all =
+        anomaly.witness().stream().filter(op -> op.type() == Op.Type.OK).filter(test).toList();
+    if (all.isEmpty() || all.size() > MOST || of(anomaly).size() > 1) {
+      return anomaly;
+    }
+    Op breaks = all.contains(anomaly.breaks()) ? anomaly.breaks() : all.get(all.size() - 1);
+    return add(
+        new Anomaly(
+            anomaly.name(), anomaly.because(), anomaly.witness(), anomaly.argument(), breaks),
+        all);
   }
 
   /** Returns the ops to mark, in the order of the witness. */
@@ -41,7 +74,13 @@ public final class Suspects {
 
   /** Names each result by its process, because indexes, times and functions may be rewritten. */
   private static Map<Op, String> clauses(List<Op> witness) {
-    List<Op> results = witness.stream().filter(op -> op.type() == Op.Type.OK).toList();
+    Map<Op, String> clauses = clauses(witness, Op.Type.OK, "result");
+    clauses.putAll(clauses(witness, Op.Type.FAIL, "failure"));
+    return clauses;
+  }
+
+  private static Map<Op, String> clauses(List<Op> witness, Op.Type type, String noun) {
+    List<Op> results = witness.stream().filter(op -> op.type() == type).toList();
     var totals = new HashMap<Integer, Integer>();
     results.forEach(op -> totals.merge(op.process(), 1, Integer::sum));
     var counts = new HashMap<Integer, Integer>();
@@ -50,7 +89,7 @@ public final class Suspects {
       int number = counts.merge(op.process(), 1, Integer::sum);
       int total = totals.getOrDefault(op.process(), 1);
       String which = total == 1 ? "" : " (number " + number + " of its " + total + " shown)";
-      clauses.put(op, "; p" + op.process() + "'s result" + which + INSTEAD);
+      clauses.put(op, "; p" + op.process() + "'s " + noun + which + INSTEAD);
     }
     return clauses;
   }

@@ -18,20 +18,19 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Finds the results that may be wrong instead of the one at which a history stops being
  * linearizable. A wrong result may be legal when it is returned, and only contradict a later one.
  *
- * <p>An operation is a suspect if the history is linearizable once that operation is indeterminate.
- * If no operation achieves that, there are further violations, and ever shorter prefixes take the
- * place of the history. If a limit is reached, the witness takes its place.
+ * <p>An operation is a suspect if the history is linearizable once that operation is indeterminate,
+ * or has failed if success is its only result. {@link FalseFailures} finds the reverse case. If no
+ * operation achieves that, there are further violations, and ever shorter prefixes take the place
+ * of the history. If a limit is reached, the witness takes its place.
  */
 public final class OtherSuspects<S> {
-  /** If more suspects than this are outside the witness, they are counted but not shown. */
-  private static final int MOST_ADDED = 4;
-
   private final Problem problem;
   private final Model<S> model;
   private final Oracle<S> oracle;
@@ -69,22 +68,30 @@ public final class OtherSuspects<S> {
   }
 
   private Anomaly addTo(Anomaly anomaly) {
-    int[] others = breaking < 0 || problem.isOptional(breaking) ? new int[0] : find();
-    if (others.length == 0) {
+    if (breaking < 0 || problem.isOptional(breaking)) {
+      return anomaly;
+    }
+    int[] others = find();
+    int[] failures =
+        new FalseFailures<>(problem, model, oracle, witness).before(anomaly.breaks().index());
+    if (others.length + failures.length == 0) {
       return anomaly;
     }
     String because = anomaly.because();
     long missing = IntStream.of(others).filter(one -> !isInWitness(one)).count();
-    if (missing > MOST_ADDED) {
+    if (missing > Suspects.MOST) {
       others = IntStream.of(others).filter(this::isInWitness).toArray();
       because += "; any of " + missing + " results that are not shown may be wrong instead";
     }
     History history = problem.history();
-    IntStream added =
+    IntStream sources =
         IntStream.of(others)
             .filter(one -> !isInWitness(one))
             .flatMap(this::withSource)
             .flatMap(one -> IntStream.of(problem.invocation(one), problem.completion(one)));
+    IntStream added =
+        IntStream.concat(
+            sources, IntStream.of(failures).flatMap(at -> IntStream.of(history.partner(at), at)));
     List<Op> ops =
         IntStream.concat(anomaly.witness().stream().mapToInt(Op::index), added)
             .filter(at -> at >= 0)
@@ -94,11 +101,13 @@ public final class OtherSuspects<S> {
             .toList();
     return Suspects.add(
         new Anomaly(anomaly.name(), because, ops, anomaly.argument(), anomaly.breaks()),
-        IntStream.of(others).map(problem::completion).mapToObj(history::get).toList());
+        IntStream.concat(IntStream.of(others).map(problem::completion), IntStream.of(failures))
+            .mapToObj(history::get)
+            .toList());
   }
 
   private int[] find() {
-    int[] inside = latest(IntStream.of(witness));
+    int[] inside = latest(IntStream.of(witness), one -> hasResult(one) || isConditional(one));
     int[] outside = outside();
     if (inside.length + outside.length == 0) {
       return inside;
@@ -136,17 +145,17 @@ public final class OtherSuspects<S> {
         IntStream.range(0, problem.size())
             .filter(one -> end[one] > first && !problem.precedes(breaking, one))
             .filter(one -> !isInWitness(one) && !model.isPure(unseen(one)));
-    return IntStream.of(latest(updates))
+    return IntStream.of(latest(updates, this::hasResult))
         .filter(one -> !oracle.isSpent() && explainsWitness(one))
         .toArray();
   }
 
-  /** Returns the last other operations that have a result, latest first. */
-  private int[] latest(IntStream ascending) {
+  /** Returns the last other operations that pass a test, latest first. */
+  private int[] latest(IntStream ascending, IntPredicate test) {
     int[] all = ascending.filter(one -> !problem.precedes(breaking, one)).toArray();
     return IntStream.range(0, Math.min(all.length, WitnessBudgets.LONGEST))
         .map(i -> all[all.length - 1 - i])
-        .filter(one -> one != breaking && hasResult(one))
+        .filter(one -> one != breaking && test.test(one))
         .limit(SmallProblem.MOST)
         .toArray();
   }
@@ -160,6 +169,24 @@ public final class OtherSuspects<S> {
     return model.isPure(call)
         || model.role(call) instanceof Role.CompareAndSet
         || states.stream().anyMatch(state -> !isLegal(state, call) && isLegal(state, unseen(one)));
+  }
+
+  /** Returns whether an operation reports on the state only by succeeding, like an acquire. */
+  private boolean isConditional(int one) {
+    Call call = problem.call(one);
+    Role role = model.role(call);
+    return call.seen()
+        && !hasResult(one)
+        && (role instanceof Role.Acquire
+            || role instanceof Role.Release
+            || role.equals(Role.OTHER) && states.stream().anyMatch(state -> !isLegal(state, call)));
+  }
+
+  /** Returns a part of the problem without the result of an operation, which has a place in it. */
+  private Problem withoutResult(Problem part, int place, int one) {
+    return isConditional(one)
+        ? part.only(IntStream.range(0, part.size()).filter(other -> other != place).toArray())
+        : part.withIndeterminate(place);
   }
 
   private boolean isLegal(S state, Call call) {
@@ -181,7 +208,7 @@ public final class OtherSuspects<S> {
 
   private Decision without(Problem prefix, int one) {
     return oracle.decideByAnyAlgorithm(
-        () -> prefix.withIndeterminate(one).withoutIndeterminateReads(model));
+        () -> withoutResult(prefix, one, one).withoutIndeterminateReads(model));
   }
 
   private boolean explainsWitness(int one) {
@@ -190,7 +217,7 @@ public final class OtherSuspects<S> {
     }
     int[] all =
         IntStream.concat(IntStream.of(witness), IntStream.of(one)).sorted().distinct().toArray();
-    Problem few = problem.only(all).withIndeterminate(Arrays.binarySearch(all, one));
+    Problem few = withoutResult(problem.only(all), Arrays.binarySearch(all, one), one);
     return BreakingPoint.search(few, model) instanceof Ordered;
   }
 
