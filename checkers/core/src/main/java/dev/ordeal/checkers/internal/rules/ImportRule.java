@@ -35,8 +35,7 @@ public final class ImportRule {
       case VALID -> ofPass(verdict, file, checker);
       case INVALID -> ofViolation(verdict, file, checker);
       default ->
-          verdict.evidence().causes().stream()
-                  .anyMatch(gap -> gap.cause() == Gap.Cause.UNREADABLE_HISTORY)
+          isUnreadable(verdict)
               ? verdict.withEvidence(
                   Evidence.noting(
                       "--type translates a result, as in cas.0=false, acquire.nil=fail, or"
@@ -52,7 +51,18 @@ public final class ImportRule {
         vocabulary.functions().isEmpty()
             || ImportTraits.of(vocabulary).contains(Mapping.Trait.PROCESSES);
     Verdict verdict = checker.check(Callers.marked(reading, file.callers(), needsCallers));
-    return file.callers().isEmpty() ? verdict : unmarked(verdict);
+    if (file.callers().isEmpty()) {
+      return verdict;
+    }
+    // The message about an unreadable op quotes it, with its mark.
+    Verdict plain = isUnreadable(verdict) ? checker.check(reading) : verdict;
+    return unmarked(isUnreadable(plain) ? plain : verdict);
+  }
+
+  private static boolean isUnreadable(Verdict verdict) {
+    return verdict.validity() == Validity.UNKNOWN
+        && verdict.evidence().causes().stream()
+            .anyMatch(gap -> gap.cause() == Gap.Cause.UNREADABLE_HISTORY);
   }
 
   private static Verdict unmarked(Verdict verdict) {
