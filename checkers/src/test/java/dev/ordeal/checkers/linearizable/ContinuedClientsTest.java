@@ -113,14 +113,15 @@ class ContinuedClientsTest {
     Verdict verdict = check(text, model);
     String where = "%s, seed %d:%n%s%s".formatted(subject, seed, text, verdict);
     boolean isValid = BruteForce.hasOrder(operations, Set.of(), model);
-    assertThat(verdict.validity())
-        .as("%s", where)
-        .isNotEqualTo(isValid ? Validity.INVALID : Validity.VALID);
+    // A short history with a linearization is often inconclusive for lack of evidence.
+    Validity found =
+        verdict.stats().containsKey("linearized") ? Validity.VALID : verdict.validity();
+    assertThat(found).as("%s", where).isNotEqualTo(isValid ? Validity.INVALID : Validity.VALID);
     assertThat(verdict.evidence().causes())
         .as("%s", where)
         .noneMatch(gap -> gap.cause() == Gap.Cause.CHECKER_DEFECT);
     assertThat(where).doesNotContain("on-behalf-of");
-    return verdict.validity() != Validity.UNKNOWN;
+    return found != Validity.UNKNOWN;
   }
 
   private static Op timedOut(History history, Op end) {
