@@ -10,6 +10,16 @@ final class ArchiveTraining {
   private static final int SHORT = 100;
   private static final int LONG = 60_000;
 
+  /** Whole operations with failures, whose lines are no linearization. */
+  private static final String TIED =
+      """
+      {"client":0,"type":"ok","op":"read","result":1,"start":1,"end":1}
+      {"client":0,"type":"ok","op":"cas","value":[1,2],"start":1,"end":1}
+      {"client":1,"type":"ok","op":"write","value":1,"start":1,"end":1}
+      {"client":1,"type":"info","op":"write","value":1,"start":1,"end":2,"error":"timeout"}
+      {"client":1,"type":"fail","op":"cas","value":[3,2],"start":2,"end":3,"error":"mismatch"}
+      """;
+
   private ArchiveTraining() {}
 
   /** Checks histories with equal times, with a violation, and with too many ops for a graph. */
@@ -20,6 +30,8 @@ final class ArchiveTraining {
       Main.run(
           out, out, "check", "-", "--model=cas-register-store", "--order=times", "--within=1m");
     }
+    System.setIn(new ByteArrayInputStream(TIED.getBytes(StandardCharsets.UTF_8)));
+    Main.run(out, out, "check", "-", "--model=cas-register");
     System.setIn(history(LONG, 1, true));
     Main.main(new String[] {"check", "-", "--model=register-store"});
   }

@@ -3,12 +3,14 @@ package dev.ordeal.checkers.internal;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Collects the anomalies that one checker finds in a history. For each anomaly name and observer it
@@ -95,5 +97,32 @@ public final class Findings {
           counts.put(name, Verdict.Count.exactly(kind.affected.size()));
         });
     return Verdict.of(anomalies).withCounts(counts);
+  }
+
+  /** Returns a copy of a verdict with each anomaly changed, also those of its parts. */
+  public static Verdict changed(Verdict verdict, UnaryOperator<Anomaly> change) {
+    var parts = new LinkedHashMap<>(verdict.parts());
+    parts.replaceAll((name, part) -> changed(part, change));
+    return new Verdict(
+        verdict.validity(),
+        verdict.anomalies().stream().map(change).toList(),
+        verdict.reason(),
+        verdict.evidence(),
+        verdict.stats(),
+        parts,
+        verdict.counts());
+  }
+
+  /** Returns a copy of a verdict with each op of its witnesses changed. */
+  public static Verdict withOps(Verdict verdict, UnaryOperator<Op> change) {
+    return changed(
+        verdict,
+        one ->
+            new Anomaly(
+                one.name(),
+                one.because(),
+                one.witness().stream().map(change).toList(),
+                one.argument(),
+                change.apply(one.breaks())));
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
+import dev.ordeal.history.internal.callers.Callers;
 import java.util.BitSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ public record Assumption(Supplier<Stream<History>> otherwise, String question) {
             if (end < 0 || !positions.get(end) || op.isNemesis()) {
               open.add(op);
             } else if (end != op.index()) {
-              open.add(op.withProcess(++process));
+              open.add(Callers.marked(op.withProcess(++process), op.process()));
             }
           }
           return Stream.of(open.build());

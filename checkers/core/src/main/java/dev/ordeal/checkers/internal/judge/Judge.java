@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.internal.NodeAssertions;
 import dev.ordeal.checkers.internal.facts.RunFacts;
@@ -87,14 +88,7 @@ public final class Judge {
         && !ImportTraits.of(reads.vocabulary()).contains(Mapping.Trait.SESSIONS)) {
       return verdict;
     }
-    return new Verdict(
-        verdict.validity(),
-        verdict.anomalies().stream().map(one -> Suspects.all(one, reads::observes)).toList(),
-        verdict.reason(),
-        verdict.evidence(),
-        verdict.stats(),
-        verdict.parts(),
-        verdict.counts());
+    return Findings.changed(verdict, one -> Suspects.all(one, reads::observes));
   }
 
   /** Returns a verdict whose validity is its outcome, for a caller that has no other. */

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 public final class Suspects {
   /** The number of marks that fit on a screen. */
-  public static final int MOST = 8;
+  public static final int SHOWN = 8;
 
   private static final String INSTEAD = " may be the wrong one instead";
 
@@ -50,7 +50,7 @@ public final class Suspects {
   static Anomaly all(Anomaly anomaly, Predicate<Op> test) {
     List<Op> all =
         anomaly.witness().stream().filter(op -> op.type() == Op.Type.OK).filter(test).toList();
-    if (all.isEmpty() || all.size() > MOST || of(anomaly).size() > 1) {
+    if (all.isEmpty() || all.size() > SHOWN || of(anomaly).size() > 1) {
       return anomaly;
     }
     Op breaks = all.contains(anomaly.breaks()) ? anomaly.breaks() : all.get(all.size() - 1);

@@ -1,18 +1,17 @@
 package dev.ordeal.checkers.internal.rules;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -56,32 +55,13 @@ public final class ImportRule {
     }
     // The message about an unreadable op quotes it, with its mark.
     Verdict plain = isUnreadable(verdict) ? checker.check(reading) : verdict;
-    return unmarked(isUnreadable(plain) ? plain : verdict);
+    return Findings.withOps(isUnreadable(plain) ? plain : verdict, Callers::unmarked);
   }
 
   private static boolean isUnreadable(Verdict verdict) {
     return verdict.validity() == Validity.UNKNOWN
         && verdict.evidence().causes().stream()
             .anyMatch(gap -> gap.cause() == Gap.Cause.UNREADABLE_HISTORY);
-  }
-
-  private static Verdict unmarked(Verdict verdict) {
-    var anomalies = new ArrayList<Anomaly>();
-    for (Anomaly one : verdict.anomalies()) {
-      var witness = one.witness().stream().map(Callers::unmarked).toList();
-      var breaks = Callers.unmarked(one.breaks());
-      anomalies.add(new Anomaly(one.name(), one.because(), witness, one.argument(), breaks));
-    }
-    var parts = new LinkedHashMap<>(verdict.parts());
-    parts.replaceAll((name, part) -> unmarked(part));
-    return new Verdict(
-        verdict.validity(),
-        anomalies,
-        verdict.reason(),
-        verdict.evidence(),
-        verdict.stats(),
-        parts,
-        verdict.counts());
   }
 
   private static Verdict ofPass(Verdict verdict, Mapping.Details file, Checker checker) {

@@ -52,6 +52,7 @@ final class FailedOperations {
   private final Map<Integer, Outcome> possible = new HashMap<>();
   private final Set<String> options = new LinkedHashSet<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
+  private final Map<List<?>, Integer> firsts = new HashMap<>();
   private final BitSet timeouts = new BitSet();
 
   FailedOperations(History history, Mapping mapping) {
@@ -82,6 +83,13 @@ final class FailedOperations {
   }
 
   private void add(Op op) {
+    Integer first = firsts.putIfAbsent(Arrays.asList(op.f(), op.type(), op.error()), op.index());
+    if (first != null) {
+      certain.compute(op.index(), (at, none) -> certain.get(first));
+      possible.compute(op.index(), (at, none) -> possible.get(first));
+      timeouts.set(op.index(), timeouts.get(first));
+      return;
+    }
     Role role = mapping.signatures().role(op.f());
     Object error = op.error();
     String word = error == null ? null : translations.word(error, op.f(), true);

@@ -42,7 +42,7 @@ record FalseFailures<S>(Problem problem, Model<S> model, Oracle<S> oracle, int[]
         .mapToInt(Integer::intValue)
         .limit(SmallProblem.MOST)
         .filter(at -> !oracle.isSpent() && mayExplainWitness(at, completion))
-        .limit(Suspects.MOST)
+        .limit(Suspects.SHOWN)
         .filter(this::explainsProblem)
         .map(history::partner)
         .toArray();

@@ -79,7 +79,7 @@ public final class OtherSuspects<S> {
     }
     String because = anomaly.because();
     long missing = IntStream.of(others).filter(one -> !isInWitness(one)).count();
-    if (missing > Suspects.MOST) {
+    if (missing > Suspects.SHOWN) {
       others = IntStream.of(others).filter(this::isInWitness).toArray();
       because += "; any of " + missing + " results that are not shown may be wrong instead";
     }
