@@ -43,8 +43,7 @@ where /q java.exe || goto nojava
 
 :run
 rem The script for Unix explains these options of the JIT compilers.
-set "options=-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6"
-set "options=%options% -XX:Tier3BackEdgeThreshold=4000"
+set "options=-XX:Tier3BackEdgeThreshold=4000"
 set "options=%options% -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions"
 set "options=%options% -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts"
 set "options=%options% -XX:Tier4InvocationThreshold=300000 -XX:Tier4MinInvocationThreshold=30000"
