@@ -87,7 +87,7 @@ public final class FieldMapping {
   /** The fields that options name, and that the file must have. */
   private final Set<String> required = new LinkedHashSet<>();
 
-  private String file = "";
+  private final SourceLines lines;
   private final Set<String> named = new LinkedHashSet<>();
 
   /** The options that apply to one function, or that name several fields or a unit. */
@@ -99,8 +99,9 @@ public final class FieldMapping {
   private final @Nullable Field[] sources = new Field[MEANINGS.length];
   private final List<Field> unused = new ArrayList<>();
 
-  public FieldMapping(ImportOptions options, Tape tape) {
+  public FieldMapping(ImportOptions options, Tape tape, SourceLines lines) {
     this.options = options;
+    this.lines = lines;
     this.tape = tape;
     for (var option : options.fields().entrySet()) {
       String meaning = option.getKey();
@@ -117,11 +118,6 @@ public final class FieldMapping {
       }
     }
     named.addAll(options.ignoredFields());
-  }
-
-  /** Sets the name of the file that has the next records. */
-  public void beginFile(String name) {
-    file = name;
   }
 
   /** Returns whether an option names a field, or one that contains it. */
@@ -204,7 +200,7 @@ public final class FieldMapping {
     for (String name : names) {
       Field field = fields.get(name);
       int at = field != null && previous.contains(field) ? field.at : Tape.ABSENT;
-      items.add(field == null && name.equals(FILE) ? file : tape.object(at));
+      items.add(field == null && name.equals(FILE) ? lines.file() : tape.object(at));
       if (field != null) {
         field.isUsed = true;
       }

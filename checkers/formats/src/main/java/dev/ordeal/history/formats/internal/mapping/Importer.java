@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -56,8 +56,10 @@ public final class Importer {
   final List<String> limitations = new ArrayList<>();
   final List<Assumption> assumptions = new ArrayList<>();
   final List<Assumption> doubts = new ArrayList<>();
-  private final List<Function<History, Assumption>> assumed = new ArrayList<>();
-  private final List<BiFunction<History, int[], Assumption>> doubted = new ArrayList<>();
+
+  /** Adds assumptions once the history and the position of each row are known. */
+  private final List<BiConsumer<History, int[]>> deferred = new ArrayList<>();
+
   private long jitter;
   private long unit;
 
@@ -114,12 +116,13 @@ public final class Importer {
   /** Withdraws a pass, and a violation that the history's possible completions do not have. */
   public void lacksOps(String question, Function<History, Stream<History>> completions) {
     doubts.add(new Assumption(Stream::empty, question));
-    assumed.add(part -> new Assumption(() -> completions.apply(part), question));
+    deferred.add(
+        (part, any) -> assumptions.add(new Assumption(() -> completions.apply(part), question)));
   }
 
   /** Withdraws a pass that does not hold if the op of each row is moved by some nanoseconds. */
   void mayShift(long[] shifts, String question) {
-    doubted.add((all, positions) -> Assumption.ofTimes(all, positions, shifts, question));
+    deferred.add((all, at) -> doubts.add(Assumption.ofTimes(all, at, shifts, question)));
   }
 
   /** Adds a sentence about how the file was read, before the others. */
@@ -199,8 +202,7 @@ public final class Importer {
       preview.add(
           "  -> " + EdnPrinter.shown(all.get(positions[row]).toString().replaceAll(" +", " ")));
     }
-    assumed.forEach(one -> assumptions.add(one.apply(all)));
-    doubted.forEach(one -> doubts.add(one.apply(all, positions)));
+    deferred.forEach(one -> one.accept(all, positions));
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
     }
@@ -215,16 +217,9 @@ public final class Importer {
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
     var places = ops.lines.places(positions, lines);
+    var typing = typing(mayBeMerged);
     return new Mapping.Details(
-        all,
-        notes,
-        limitations,
-        preview,
-        assumptions,
-        doubts,
-        places,
-        typing(mayBeMerged),
-        callers);
+        all, notes, limitations, preview, assumptions, doubts, places, typing, callers);
   }
 
   private UnaryOperator<String> typing(boolean hasFields) {
@@ -297,10 +292,10 @@ public final class Importer {
   private void order() {
     Order requested = options.order();
     var order = new LineOrder(ops, Clock.convert(ops, isOwn, unit), jitter);
-    Optional<LineOrder.By> by =
+    Optional<String> by =
         hasSpans ? Optional.of(order.settleSpans(requested)) : order.settle(requested);
-    by.ifPresent(criterion -> notes.add(criterion.note));
-    areTiesKept |= by.isPresent() && by.get() != LineOrder.By.INDEX;
+    by.ifPresent(notes::add);
+    areTiesKept |= by.isPresent() && !by.get().equals(LineOrder.BY_INDEX);
     step = timed > 0 && !isOwn ? 1 : MILLISECOND;
     boolean isUnordered = requested == Order.NONE;
     if (!hasInvocations) {

@@ -35,18 +35,9 @@ final class LineOrder {
   private static final int FORWARD = 1;
   private static final int BACKWARD = 2;
 
-  /** The criterion by which the ops were sorted. */
-  enum By {
-    INDEX("sorted by its indexes instead of its line order"),
-    TIME("sorted by its times instead of its line order, assuming a single clock"),
-    SPANS("ordered by the start and end of each operation, assuming a single clock");
-
-    final String note;
-
-    By(String note) {
-      this.note = note;
-    }
-  }
+  private static final String BY_TIME =
+      "sorted by its times instead of its line order, assuming a single clock";
+  static final String BY_INDEX = "sorted by its indexes instead of its line order";
 
   private final RecordedOps ops;
   private final boolean areDates;
@@ -63,8 +54,8 @@ final class LineOrder {
     this.jitter = jitter;
   }
 
-  /** Sorts records of whole operations, whose lines may be in any order. */
-  By settleSpans(Order requested) {
+  /** Sorts records of whole operations, whose lines may be in any order, and returns a note. */
+  String settleSpans(Order requested) {
     if (requested == Order.LINES) {
       throw new MalformedHistoryException(
           "--order lines does not apply to operations with a start and an end: omit it");
@@ -94,7 +85,7 @@ final class LineOrder {
     if ((back >= 0 || ops.lines.hasSeveralFiles()) && requested == Order.TOLD_BY_FILE) {
       refuseClocksFarApart(line);
     }
-    return By.SPANS;
+    return "ordered by the start and end of each operation, assuming a single clock";
   }
 
   /** Returns in which directions the starts of each client's operations follow the lines. */
@@ -126,10 +117,11 @@ final class LineOrder {
     }
   }
 
-  /** Sorts the ops, and returns the criterion; empty if the order of the lines was kept. */
-  Optional<By> settle(Order requested) {
+  /** Sorts the ops, and returns a note; empty if the order of the lines was kept. */
+  Optional<String> settle(Order requested) {
     if (requested == Order.TIMES) {
-      return Optional.of(byTime());
+      byTime();
+      return Optional.of(BY_TIME);
     } else if (requested != Order.TOLD_BY_FILE) {
       return Optional.empty();
     }
@@ -149,7 +141,7 @@ final class LineOrder {
                 + " is not the position of the event, use --ignore-field index; otherwise sort the"
                 + " lines");
       }
-      return Optional.of(By.INDEX);
+      return Optional.of(BY_INDEX);
     }
     int back = firstBack();
     boolean isNumberedInOrder = ops.isIndexed() && restart < 0;
@@ -159,7 +151,7 @@ final class LineOrder {
       int line = ops.line(back);
       byTime();
       refuseClocksFarApart(line);
-      return Optional.of(By.TIME);
+      return Optional.of(BY_TIME);
     }
     if (ops.lines.hasSeveralFiles() && !isNumberedInOrder && ops.size() > 0) {
       if (ops.time(0) == RecordedOp.NONE) {
@@ -169,7 +161,7 @@ final class LineOrder {
       }
       byTime();
       refuseClocksFarApart(ops.line(0));
-      return Optional.of(By.TIME);
+      return Optional.of(BY_TIME);
     } else if (restart >= 0 && ops.time(restart) == RecordedOp.NONE) {
       throw refused(
           ops.line(restart),
@@ -313,13 +305,12 @@ final class LineOrder {
     }
   }
 
-  private By byTime() {
+  private void byTime() {
     for (int at = 0; at < ops.size(); at++) {
       if (ops.time(at) == RecordedOp.NONE) {
         throw refused(ops.line(at), "the ops must be sorted by time, but this op has no time");
       }
     }
     ops.sortBy(ops::time);
-    return By.TIME;
   }
 }

@@ -118,12 +118,12 @@ public final class OpForms implements EdnReader.Items {
 
   private void repeated(int line, Template known) throws IOException {
     try {
-      if (known.conversion == null || !known.conversion.test(line)) {
+      if (known.conversion == null) {
         add(line, known.at);
-        if (known.conversion == null) {
-          boolean isOp = messages == null && tape.find(known.at, Delta.FIELD) == Tape.ABSENT;
-          known.conversion = isOp && records.fields.isPlain() ? records.conversion() : any -> false;
-        }
+        boolean isOp = messages == null && tape.find(known.at, Delta.FIELD) == Tape.ABSENT;
+        known.conversion = isOp && records.fields.isPlain() ? records.conversion() : any -> false;
+      } else if (!known.conversion.test(line)) {
+        add(line, known.at);
       } else if (isOwn) {
         checkIndex(tape.find(known.at, "index"));
       }

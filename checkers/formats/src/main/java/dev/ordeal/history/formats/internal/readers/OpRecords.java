@@ -77,7 +77,7 @@ public final class OpRecords {
     this.mapping = mapping;
     importer = new Importer(mapping);
     ops = importer.ops();
-    fields = new FieldMapping(mapping.options(), tape);
+    fields = new FieldMapping(mapping.options(), tape, ops.lines);
     outcomes = new Outcomes(tape, fields, mapping);
     current = new CurrentRecord(tape, fields, outcomes, ops);
     unused = new UnusedFields(fields, tape, ops, mapping);
@@ -88,7 +88,6 @@ public final class OpRecords {
   public void beginFile(String name) {
     tape.truncate(0);
     ops.lines.beginFile(name);
-    fields.beginFile(name);
   }
 
   public ImportOptions options() {

@@ -171,8 +171,8 @@ public final class EdnReader {
   }
 
   private void form(int depth) throws IOException {
-    int c = in.buffered();
-    if (c != '"' && (c < '0' || c == ';' || c == '`')) {
+    int c = in.peek();
+    if (c != '"' && (c < '0' || c == ';' || c == '`' || c > '~')) {
       c = skipTags(depth);
     }
     if (c == '"') {
@@ -392,7 +392,7 @@ public final class EdnReader {
   }
 
   private boolean closed(char bracket, int opened, int depth) throws IOException {
-    int c = in.buffered() == bracket ? bracket : skip(depth);
+    int c = in.peek() == bracket ? bracket : skip(depth);
     if (c == bracket) {
       in.advance();
       return true;

@@ -93,11 +93,6 @@ final class EdnScanner {
     return at < end || has(1) ? bytes[at] & 0xff : END;
   }
 
-  /** Returns the next byte if it is ASCII and in the buffer, and otherwise a negative number. */
-  int buffered() {
-    return at < end ? bytes[at] : END;
-  }
-
   /** Returns the byte after the next without consuming it, or {@link #END}. */
   int peekSecond() throws IOException {
     return has(2) ? bytes[at + 1] & 0xff : END;

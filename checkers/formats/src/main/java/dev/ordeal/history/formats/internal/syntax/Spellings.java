@@ -11,10 +11,10 @@ final class Spellings<T> {
   private static final int MOST_SUCCESSORS = 16;
 
   final byte[] bytes;
-
   @Nullable T meaning;
-  private @Nullable Spellings<T> successor;
-  private @Nullable Spellings<T> alternative;
+
+  @SuppressWarnings("unchecked") // The array is empty.
+  private Spellings<T>[] successors = (Spellings<T>[]) new Spellings<?>[0];
 
   Spellings(byte... bytes) {
     this.bytes = bytes;
@@ -22,12 +22,10 @@ final class Spellings<T> {
 
   /** Returns the longest successor with which a range of a text begins, or null. */
   @Nullable Spellings<T> find(byte[] text, int from, int to) {
-    for (Spellings<T> next = successor; next != null; next = next.alternative) {
-      byte[] expected = next.bytes;
-      for (int i = expected.length - 1; from + i < to && text[from + i] == expected[i]; i--) {
-        if (i == 0) {
-          return next;
-        }
+    for (Spellings<T> next : successors) {
+      int end = from + next.bytes.length;
+      if (end <= to && Arrays.equals(text, from, end, next.bytes, 0, end - from)) {
+        return next;
       }
     }
     return null;
@@ -35,20 +33,16 @@ final class Spellings<T> {
 
   /** Returns the successor with a spelling. Beyond the limit, a new one is not attached. */
   Spellings<T> followedBy(byte[] spelling) {
-    Spellings<T> longer = null;
-    int count = 0;
-    for (Spellings<T> next = successor; next != null; next = next.alternative, count++) {
+    for (Spellings<T> next : successors) {
       if (Arrays.equals(next.bytes, spelling)) {
         return next;
       }
-      longer = next.bytes.length > spelling.length ? next : longer;
     }
     var added = new Spellings<T>(spelling);
-    added.alternative = longer == null ? successor : longer.alternative;
-    if (count < MOST_SUCCESSORS && longer == null) {
-      successor = added;
-    } else if (count < MOST_SUCCESSORS && longer != null) {
-      longer.alternative = added;
+    if (successors.length < MOST_SUCCESSORS) {
+      successors = Arrays.copyOf(successors, successors.length + 1);
+      successors[successors.length - 1] = added;
+      Arrays.sort(successors, (one, other) -> other.bytes.length - one.bytes.length);
     }
     return added;
   }
