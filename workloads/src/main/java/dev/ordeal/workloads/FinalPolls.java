@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Imported histories, older stored runs and trials with fewer clients than nodes do not
  *       record which node served a read. The deciding reads of an object are then its very last
  *       read, and the last read by each process that was still reading during the second half of
- *       the object's final reads.
+ *       the object's final reads. If they are complete but another process's last read is not, the
+ *       verdict is inconclusive, unless the test paused after that read.
  * </ul>
  *
  * <p>After the final reads, the ready-made workloads send a write to each node. They retry it until
