@@ -1,13 +1,13 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.vocabulary.Misunderstanding;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Rejections;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
@@ -63,7 +63,25 @@ record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) i
   }
 
   private static Verdict recorded(Verdict verdict, Reading reading) {
-    return Findings.withOps(verdict, reading::recorded);
+    var parts = new LinkedHashMap<String, Verdict>();
+    verdict.parts().forEach((name, part) -> parts.put(name, recorded(part, reading)));
+    return new Verdict(
+        verdict.validity(),
+        verdict.anomalies().stream().map(one -> recorded(one, reading)).toList(),
+        verdict.reason(),
+        verdict.evidence(),
+        verdict.stats(),
+        parts,
+        verdict.counts());
+  }
+
+  private static Anomaly recorded(Anomaly anomaly, Reading reading) {
+    return new Anomaly(
+        anomaly.name(),
+        anomaly.because(),
+        anomaly.witness().stream().map(reading::recorded).toList(),
+        anomaly.argument(),
+        reading.recorded(anomaly.breaks()));
   }
 
   @Override

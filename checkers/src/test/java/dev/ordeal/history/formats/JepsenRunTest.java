@@ -166,6 +166,10 @@ class JepsenRunTest {
             Validity.INVALID,
             "p0 invoke read\np0 ok read 0\np1 invoke read\np1 ok read 1",
             Validity.UNKNOWN,
+            "2s p0 invoke read\n3s p0 ok read 0\n20s p0 invoke read\n21s p0 fail read",
+            Validity.UNKNOWN,
+            "20s p0 invoke read\n21s p0 ok read 0\n22s p1 invoke read\n23s p1 fail read",
+            Validity.INVALID,
             "2s p0 invoke read\n3s p0 ok read 0\n22s p1 invoke read\n23s p1 ok read 1",
             Validity.VALID);
     for (var one : cases.entrySet()) {

@@ -165,6 +165,7 @@ public final class FinalReads {
               invocation.apply(all.get(all.size() - 1)))) {
         deciding.add(regression(own, invocation, isComplete).orElse(last));
       } else if (!isComplete.test(last)
+          && !crashed.contains(invocation.apply(last).process())
           && mayBeFinal(invocation.apply(last), invocation.apply(all.get(all.size() - 1)))) {
         unrepeated = invocation.apply(last);
       }
@@ -174,6 +175,12 @@ public final class FinalReads {
           List.of(),
           "the last read of p%d, %s, was incomplete; let each process read again at the end"
               .formatted(unrepeated.process(), when(unrepeated)));
+    }
+    if (heal.isEmpty()
+        && deciding.removeIf(read -> !isComplete.test(read) && isSuperseded(invocation.apply(read)))
+        && deciding.stream().allMatch(isComplete)) {
+      return new Deciding<>(
+          List.of(), "an early read was incomplete, and the final ones did not succeed");
     }
     deciding.sort(order);
     return withoutOutdated(deciding, invocation, isComplete);
@@ -238,12 +245,19 @@ public final class FinalReads {
     long waited =
         history.time(end)
             - Math.max(heal.isPresent() ? 0 : lastUpdate, history.time(Math.max(0, lastFault)));
-    return !crashed.contains(read.process())
-        && IntStream.range(end, last.index())
-            .noneMatch(
-                at ->
-                    history.type(at + 1) == Op.Type.INVOKE
-                        && history.time(at + 1) - history.time(at) > waited);
+    return IntStream.range(end, last.index())
+        .noneMatch(
+            at ->
+                history.type(at + 1) == Op.Type.INVOKE
+                    && history.time(at + 1) - history.time(at) > waited);
+  }
+
+  /** Returns whether the test paused after a read, and then tried in vain to read again. */
+  private boolean isSuperseded(Op read) {
+    return history
+        .last(Op.Type.INVOKE, read.f())
+        .filter(last -> history.outcome(last.index()) != Op.Type.OK && !mayBeFinal(read, last))
+        .isPresent();
   }
 
   private boolean isCurrent(Op read, Op first, Op last) {

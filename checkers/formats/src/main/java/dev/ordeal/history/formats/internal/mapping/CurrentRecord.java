@@ -192,7 +192,7 @@ public final class CurrentRecord {
   }
 
   private Unmapped ambiguous(Meaning meaning) {
-    return FieldMapping.ambiguous(meaning, fields.nameOf(Meaning.VALUE), fields.nameOf(meaning));
+    return Unmapped.ambiguous(meaning, fields.nameOf(Meaning.VALUE), fields.nameOf(meaning));
   }
 
   public @Nullable Number time(Meaning meaning) {

@@ -91,8 +91,10 @@ public final class Durations {
                   + " :ns, :us, :ms or :s")
               .formatted(EdnPrinter.shown(name), EdnPrinter.shown(value)));
     }
-    long written = isDate ? SECOND : (long) Math.pow(1000, unit);
-    written = Math.max(1, FRACTION.matcher(value.toString()).find() ? written / 1000 : written);
+    // A whole number of seconds may have been written as 1.000.
+    boolean isFiner = FRACTION.matcher(value.toString()).find() || unit == UNITS.size() - 1;
+    long written =
+        Math.max(1, (isDate ? SECOND : (long) Math.pow(1000, unit)) / (isFiner ? 1000 : 1));
     writtenTick = isTime ? Math.min(writtenTick, written) : writtenTick;
     writtenGrain = isTime ? writtenGrain : Math.min(writtenGrain, written);
     return new BigDecimal(number.toString()).movePointRight(3 * unit).longValue();

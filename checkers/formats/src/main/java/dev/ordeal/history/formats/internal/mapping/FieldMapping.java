@@ -299,18 +299,7 @@ public final class FieldMapping {
     } else if (tape.hash(field.at) == tape.hash(rival.at)) {
       return false;
     }
-    throw ambiguous(meaning, rival.name, field.name);
-  }
-
-  static Unmapped ambiguous(Meaning meaning, String one, String other) {
-    return new Unmapped(
-        "both %s and %s could be the %s: use %s or %s"
-            .formatted(
-                EdnPrinter.shown(one),
-                EdnPrinter.shown(other),
-                meaning.word(),
-                option(meaning, one),
-                option(meaning, other)));
+    throw Unmapped.ambiguous(meaning, rival.name, field.name);
   }
 
   /** Returns the error for a current record that lacks something. */

@@ -78,7 +78,7 @@ final class LineOrder {
     // If a client's operation starts when its previous one ends, that end must come first.
     ops.sortBy(ops::end);
     ops.sortBy(ops::start);
-    if (directions != FORWARD && directions != BACKWARD) {
+    if (directions == FORWARD + BACKWARD || (directions == 0 && back >= 0)) {
       refuseSimultaneousOperations();
     }
     byTime();

@@ -232,7 +232,8 @@ public final class Outcomes {
     }
     Meaning end =
         fields.has(Meaning.END) && !fields.has(Meaning.DURATION) ? Meaning.END : Meaning.DURATION;
-    return fields.has(end) && tape.isNil(fields.at(end)) ? Type.INFO : Type.OK;
+    boolean isOpen = end == Meaning.DURATION && Objects.equals(tape.object(fields.at(end)), -1L);
+    return fields.has(end) && (isOpen || tape.isNil(fields.at(end))) ? Type.INFO : Type.OK;
   }
 
   /** An error does not show whether the operation took effect, unless an option says so. */
