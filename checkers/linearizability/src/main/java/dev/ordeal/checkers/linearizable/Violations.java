@@ -11,11 +11,13 @@ import dev.ordeal.checkers.anomalies.Diagnosis;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
+import dev.ordeal.checkers.linearizable.internal.explanation.Argument;
 import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import dev.ordeal.checkers.linearizable.internal.witness.IllegalSource;
 import dev.ordeal.checkers.linearizable.internal.witness.OtherSuspects;
 import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
 import dev.ordeal.history.History;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +86,7 @@ final class Violations {
       if (confirmation.isRejected()) {
         return confirmation.defect().withStats(stats);
       }
+      one = cause(one).orElse(one);
       var witness = (Refuted) one.small();
       if (anomalies.isEmpty()) {
         stats.put("precedence", Witnesses.precedence(one.problem(), witness.operations()));
@@ -93,13 +97,41 @@ final class Violations {
     return invalid(anomalies, isConfirmed ? Confirmation.GRAPH : Confirmation.SEARCH_ONLY);
   }
 
+  /** Returns a confirmed violation of which another one is only the consequence. */
+  private Optional<Minimised> cause(Minimised one) {
+    Optional<IllegalSource> source =
+        Budget.search(
+            Budget.UNLIMITED,
+            () -> IllegalSource.behind(one.problem(), model, (Refuted) one.small(), deadline),
+            limit -> Optional.empty());
+    return source
+        .map(other -> new Minimised(one.part(), other.problem(), other.witness()))
+        .filter(
+            other ->
+                confirm(other.problem(), other.small(), WitnessCheck.MAX_STEPS)
+                    == Confirmation.GRAPH);
+  }
+
   private Anomaly anomaly(Minimised one, Refuted witness) {
     Anomaly found = Witnesses.explained(history, model, one.part(), one.problem(), witness);
-    Anomaly cause = Diagnosis.of(history, model, found);
+    Anomaly cause = argued(Diagnosis.of(history, model, found), one.problem());
     return Budget.search(
         Budget.UNLIMITED,
         () -> OtherSuspects.addTo(cause, one.problem(), model, witness, deadline),
         limit -> cause);
+  }
+
+  /** Gives an argument to a witness that the diagnosis has reduced to one impossible update. */
+  private Anomaly argued(Anomaly cause, Problem problem) {
+    int one = problem.operationAt(cause.witness().get(0).index());
+    if (!cause.argument().isEmpty()
+        || cause.witness().size() > 2
+        || one < 0
+        || model.isPure(problem.call(one))) {
+      return cause;
+    }
+    var argument = Argument.of(problem, model, new int[] {one});
+    return new Anomaly(cause.name(), cause.because(), cause.witness(), argument, cause.breaks());
   }
 
   private Verdict invalid(List<Anomaly> anomalies, Confirmation confirmation) {

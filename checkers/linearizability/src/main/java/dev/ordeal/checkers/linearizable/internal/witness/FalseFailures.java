@@ -67,16 +67,14 @@ record FalseFailures<S>(Problem problem, Model<S> model, Oracle<S> oracle, int[]
     if (model.role(call(failed)) instanceof Role.CompareAndSet cas) {
       return IntStream.of(witness)
           .mapToObj(one -> model.role(problem.call(one)))
-          .anyMatch(role -> observes(role, cas));
+          .anyMatch(
+              role ->
+                  role.equals(new Role.Read(cas.to()))
+                      || role instanceof Role.CompareAndSet next
+                          && Objects.equals(next.from(), cas.to()));
     }
     var begun = IntStream.of(witness).filter(one -> problem.invocation(one) < completion);
     return BreakingPoint.search(withSuccess(begun, failed), model) instanceof Ordered;
-  }
-
-  /** Returns whether an operation reads or expects the value that a compare-and-set writes. */
-  static boolean observes(Role role, Role.CompareAndSet cas) {
-    return role.equals(new Role.Read(cas.to()))
-        || role instanceof Role.CompareAndSet next && Objects.equals(next.from(), cas.to());
   }
 
   private boolean explainsProblem(int failed) {

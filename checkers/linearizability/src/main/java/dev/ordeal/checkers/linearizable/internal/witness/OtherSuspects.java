@@ -31,9 +31,6 @@ import java.util.stream.IntStream;
  * of the history. If a limit is reached, the witness takes its place.
  */
 public final class OtherSuspects<S> {
-  private static final String NO_SOURCE =
-      "a value is observed before the compare-and-set that wrote it can have succeeded";
-
   private final Problem problem;
   private final Model<S> model;
   private final Oracle<S> oracle;
@@ -77,14 +74,10 @@ public final class OtherSuspects<S> {
     int[] others = find();
     int[] failures =
         new FalseFailures<>(problem, model, oracle, witness).before(anomaly.breaks().index());
-    int[] illegal = illegalUpdates();
-    others = IntStream.concat(IntStream.of(others), IntStream.of(illegal)).distinct().toArray();
     if (others.length + failures.length == 0) {
       return anomaly;
     }
-    boolean hasSource =
-        anomaly.name().equals("thin-air-read") && IntStream.of(illegal).anyMatch(this::mayBeSource);
-    String because = hasSource ? NO_SOURCE : anomaly.because();
+    String because = anomaly.because();
     long missing = IntStream.of(others).filter(one -> !isInWitness(one)).count();
     if (missing > Suspects.SHOWN) {
       others = IntStream.of(others).filter(this::isInWitness).toArray();
@@ -107,9 +100,7 @@ public final class OtherSuspects<S> {
             .mapToObj(history::get)
             .toList();
     return Suspects.add(
-        hasSource
-            ? new Anomaly(Model.Illegal.NONLINEARIZABLE, because, ops, List.of(), anomaly.breaks())
-            : new Anomaly(anomaly.name(), because, ops, anomaly.argument(), anomaly.breaks()),
+        new Anomaly(anomaly.name(), because, ops, anomaly.argument(), anomaly.breaks()),
         IntStream.concat(IntStream.of(others).map(problem::completion), IntStream.of(failures))
             .mapToObj(history::get)
             .toList());
@@ -148,55 +139,15 @@ public final class OtherSuspects<S> {
    * an item seems to be skipped if the dequeue that removed it returned something else.
    */
   private int[] outside() {
-    return IntStream.of(latest(otherUpdates(), this::hasResult))
-        .filter(one -> !oracle.isSpent() && explainsWitness(one))
-        .toArray();
-  }
-
-  private IntStream otherUpdates() {
     int[] end = problem.intervals().end();
     int first = problem.intervals().begin()[witness[0]];
-    return IntStream.range(0, problem.size())
-        .filter(one -> end[one] > first && !problem.precedes(breaking, one))
-        .filter(one -> !isInWitness(one) && !model.isPure(unseen(one)));
-  }
-
-  /**
-   * Returns the updates during the witness that took effect although the model forbids that, such
-   * as a release by another client. The witness then shows only their consequence.
-   */
-  private int[] illegalUpdates() {
-    if (witness.length > SmallProblem.MOST) {
-      return new int[0];
-    }
-    int[] updates =
-        IntStream.of(latest(otherUpdates(), one -> mayBeSource(one) || isConditional(one)))
-            .limit(Suspects.SHOWN)
-            .filter(one -> mayBeSource(one) || breaksEarlier(one))
-            .toArray();
-    return updates.length == 0 || BreakingPoint.isRefuted(problem.only(with(updates)), model)
-        ? updates
-        : new int[0];
-  }
-
-  /** Returns whether a concurrent compare-and-set wrote what the breaking operation observed. */
-  private boolean mayBeSource(int one) {
-    return !problem.isOptional(one)
-        && !problem.precedes(one, breaking)
-        && model.role(problem.call(one)) instanceof Role.CompareAndSet cas
-        && FalseFailures.observes(model.role(problem.call(breaking)), cas);
-  }
-
-  private boolean breaksEarlier(int one) {
-    int end = problem.intervals().end()[one];
-    return end < problem.intervals().end()[breaking]
-        && until(end + 1) instanceof Refuted
-        && until(end) instanceof Ordered;
-  }
-
-  private Decision until(int events) {
-    return oracle.decideByAnyAlgorithm(
-        () -> problem.until(events).withoutIndeterminateReads(model));
+    IntStream updates =
+        IntStream.range(0, problem.size())
+            .filter(one -> end[one] > first && !problem.precedes(breaking, one))
+            .filter(one -> !isInWitness(one) && !model.isPure(unseen(one)));
+    return IntStream.of(latest(updates, this::hasResult))
+        .filter(one -> !oracle.isSpent() && explainsWitness(one))
+        .toArray();
   }
 
   /** Returns the last other operations that pass a test, latest first. */
