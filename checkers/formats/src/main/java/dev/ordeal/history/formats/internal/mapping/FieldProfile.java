@@ -76,7 +76,7 @@ final class FieldProfile {
   FieldProfile(String name) {
     this.name = name;
     isError = Words.has(name, Words.ERROR);
-    isStatus = Words.has(name, Words.STATUS);
+    isStatus = Words.has(name, Words.STATUS + "|granted|acquired|applied|swapped|committed");
     isDescriptive = !isError && Words.isDescriptive(name);
     places = isDescriptive && Words.has(name, Words.PLACE) ? new LongColumn() : null;
     isLevel = Words.has(name, "level");

@@ -360,6 +360,7 @@ public final class EdnReader {
     Set<String> seen = new HashSet<>();
     for (int at = map + 1; at < tape.size(); at = tape.next(at + 1)) {
       if (!seen.add(tape.text(at))) {
+        // The trie has just learned this sequence.
         keys = new Spellings<>();
         throw in.wrong("key " + EdnPrinter.shown(tape.text(at)) + " occurs twice in a map");
       }
