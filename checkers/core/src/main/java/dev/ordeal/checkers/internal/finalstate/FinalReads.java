@@ -176,9 +176,10 @@ public final class FinalReads {
           "the last read of p%d, %s, was incomplete; let each process read again at the end"
               .formatted(unrepeated.process(), when(unrepeated)));
     }
-    if (heal.isEmpty()
-        && deciding.removeIf(read -> !isComplete.test(read) && isSuperseded(invocation.apply(read)))
-        && deciding.stream().allMatch(isComplete)) {
+    Predicate<R> isEarly =
+        read -> heal.isEmpty() && !isComplete.test(read) && isSuperseded(invocation.apply(read));
+    boolean hadEarlyRead = deciding.removeIf(isEarly);
+    if (hadEarlyRead && deciding.stream().allMatch(isComplete)) {
       return new Deciding<>(
           List.of(), "an early read was incomplete, and the final ones did not succeed");
     }
@@ -239,7 +240,10 @@ public final class FinalReads {
     return round;
   }
 
-  /** Returns whether no pause before the last read exceeds the time that a read had to catch up. */
+  /**
+   * Returns whether a read may belong to the same phase as the last one. It does not if a pause
+   * between them is longer than the time that its node had to catch up.
+   */
   private boolean mayBeFinal(Op read, Op last) {
     int end = history.partner(read.index());
     long waited =
@@ -252,7 +256,7 @@ public final class FinalReads {
                     && history.time(at + 1) - history.time(at) > waited);
   }
 
-  /** Returns whether the test paused after a read, and then tried in vain to read again. */
+  /** Returns whether the test paused after a read, and its last read did not succeed. */
   private boolean isSuperseded(Op read) {
     return history
         .last(Op.Type.INVOKE, read.f())

@@ -169,7 +169,7 @@ final class FieldProfile {
     return !repeats && sample.size() > 1 && (isIdentifying || sample.size() >= MANY);
   }
 
-  /** Returns whether it only names the code of each function. A key could be as constant. */
+  /** Returns whether this is a source location or a message that is constant per function. */
   boolean followsFunction() {
     return !variesInFunction && !isStatus && count >= MANY && Words.has(Words.last(name), CODE);
   }

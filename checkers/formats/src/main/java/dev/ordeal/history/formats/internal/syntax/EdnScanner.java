@@ -40,7 +40,7 @@ final class EdnScanner {
 
   private long mark;
 
-  /** What lies between two marks. */
+  /** How the error for an exceeded limit names the text between two marks. */
   String limited = "a value";
 
   /** Creates a scanner that rejects more than {@code valueBytes} bytes between two marks. */

@@ -22,11 +22,14 @@ public record IllegalSource(Problem problem, Refuted witness) {
   /** Returns the violation behind a read of a witness, if there is one. */
   public static Optional<IllegalSource> behind(
       Problem problem, Model<?> model, Refuted found, Deadline deadline) {
+    if (!model.knows("cas")) {
+      return Optional.empty();
+    }
     int[] reads =
         IntStream.of(found.operations())
             .filter(one -> model.role(problem.call(one)) instanceof Role.Read)
             .toArray();
-    if (reads.length > SmallProblem.MOST || !model.knows("cas")) {
+    if (reads.length > SmallProblem.MOST) {
       return Optional.empty();
     }
     int[] sources =
