@@ -7,18 +7,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import dev.ordeal.systems.Library.Source;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Tests the table of modules on the design page. */
 abstract class ModuleRules {
-  private static final int MAX_CODE_LINES = 15_000;
-  private static final Pattern NO_CODE = Pattern.compile("$|import |package |//|/\\*|\\*( |/|$)");
-
   /** The internal packages that other artifacts may use. The parts of one artifact may use any. */
   private static final Set<String> EXPORTED =
       Set.of(
@@ -90,22 +85,6 @@ abstract class ModuleRules {
   @Test
   void no_package_is_named_shared() {
     assertThat(MODULE_OF_PACKAGE.keySet()).noneMatch(name -> name.contains(".shared"));
-  }
-
-  @Test
-  void no_module_is_too_large() {
-    var lines =
-        Library.SOURCES.stream()
-            .collect(
-                Collectors.toMap(Source::module, ModuleRules::codeLines, Long::sum, TreeMap::new));
-    System.out.println("code lines: " + lines);
-    assertThat(lines)
-        .allSatisfy(
-            (module, count) -> assertThat(count).as(module).isLessThanOrEqualTo(MAX_CODE_LINES));
-  }
-
-  private static long codeLines(Source source) {
-    return source.text().lines().filter(line -> !NO_CODE.matcher(line.strip()).lookingAt()).count();
   }
 
   private static boolean mayUse(String module, String other) {

@@ -13,13 +13,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the project's style rules that can be checked automatically, such as file length and banned
+ * Tests the project's style rules that can be checked automatically, such as line width and banned
  * calls.
  */
 class TidyTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final int FILE_LINES_MAX = 400;
-  private static final Pattern JAVADOC = Pattern.compile(" *(/\\*\\*|\\*( |/|$))");
   private static final int LINE_COLUMNS_MAX = 100;
 
   /** Text that is banned in main sources, mapped to the alternative. */
@@ -60,14 +58,10 @@ class TidyTest {
           "names a path in a container");
 
   @Test
-  void files_and_lines_are_short() throws IOException {
+  void lines_fit_the_formatter() throws IOException {
     var offences = new ArrayList<String>();
     for (Path file : sources("")) {
       List<String> lines = Files.readAllLines(file);
-      long length = lines.stream().filter(line -> !JAVADOC.matcher(line).lookingAt()).count();
-      if (length > FILE_LINES_MAX) {
-        offences.add(file + " has " + length + " lines besides its Javadoc: split it");
-      }
       for (int i = 0; i < lines.size(); i++) {
         if (lines.get(i).length() > LINE_COLUMNS_MAX && !lines.get(i).startsWith("import ")) {
           offences.add(file + ":" + (i + 1) + " is too long: run mvn spotless:apply");

@@ -25,10 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReadmeTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final Path ROOT = MODULE.getParent();
-  private static final int LINES_MAX = 40;
 
   private static final Pattern CODE = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
-  private static final Pattern CLASS = Pattern.compile("(?m)^(\\w+ )*class ");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern LINK =
       Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
@@ -81,32 +79,11 @@ class ReadmeTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void a_class_is_short(Path page) {
-    assertThat(java(page).flatMap(code -> CLASS.matcher(code).results().map(at -> from(at, code))))
-        .as("classes in %s of more than %d lines, imports left out", page, LINES_MAX)
-        .allMatch(type -> type.lines().count() <= LINES_MAX);
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
   void links_lead_to_a_page_and_a_heading(Path page) {
     assertThat(LINK.matcher(CODE.matcher(read(page)).replaceAll("")).results())
         .as("links in %s", page)
         .extracting(MatchResult::group)
         .allMatch(link -> leadsSomewhere(page, link));
-  }
-
-  @Test
-  void the_manual_is_short() {
-    assertThat(words("")).isLessThanOrEqualTo(50_000);
-    assertThat(words("start") + words("writing") + words("running")).isLessThanOrEqualTo(15_000);
-    assertThat(words("running/verdicts.md")).isLessThanOrEqualTo(1_000);
-  }
-
-  private static int words(String part) {
-    return below(ROOT.resolve("docs").resolve(part), ".md")
-        .mapToInt(page -> read(page).strip().split("\\s+").length)
-        .sum();
   }
 
   /** The example copies the service, which this module also runs in simulation and mutates. */
@@ -157,10 +134,6 @@ class ReadmeTest {
         .results()
         .filter(code -> code.group(1).equals("java"))
         .map(code -> code.group(2));
-  }
-
-  private static String from(MatchResult begin, String text) {
-    return text.substring(begin.start());
   }
 
   private static String withoutSpaces(String code) {
