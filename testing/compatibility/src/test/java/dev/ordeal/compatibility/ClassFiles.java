@@ -23,15 +23,19 @@ record ClassFiles(SortedMap<String, byte[]> byName) {
   private static final List<String> MODULES =
       List.of("checkers", "results", "harness", "nemesis", "workloads");
 
+  /** The only package of {@code systems} that has an API. Its subpackage has none. */
+  private static final String REFERENCE_SYSTEMS =
+      "systems/target/classes/dev/ordeal/systems/reference";
+
   /** Reads the classes that Maven has compiled in a checkout. */
   static ClassFiles compiledIn(Path checkout) throws IOException {
     var byName = new TreeMap<String, byte[]>();
-    for (Path module : modules(checkout)) {
-      Path classes = module.resolve("target/classes");
+    for (Path classes : classFolders(checkout)) {
       if (!Files.isDirectory(classes)) {
         throw new IOException(classes + " is missing: run mvn compile in " + checkout);
       }
-      try (Stream<Path> files = Files.walk(classes)) {
+      int depth = classes.endsWith(REFERENCE_SYSTEMS) ? 1 : Integer.MAX_VALUE;
+      try (Stream<Path> files = Files.walk(classes, depth)) {
         for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
           byte[] bytes = Files.readAllBytes(file);
           byName.put(new ClassReader(bytes).getClassName(), bytes);
@@ -72,17 +76,17 @@ record ClassFiles(SortedMap<String, byte[]> byName) {
     return jar;
   }
 
-  /** Returns the modules with main sources and their parts. The agent has no API. */
-  private static List<Path> modules(Path checkout) throws IOException {
-    var modules = new ArrayList<Path>();
+  /** Returns the directories of the classes that can have an API. The agent has none. */
+  private static List<Path> classFolders(Path checkout) throws IOException {
+    var classes = new ArrayList<>(List.of(checkout.resolve(REFERENCE_SYSTEMS)));
     for (String name : MODULES) {
       try (Stream<Path> folders = Files.walk(checkout.resolve(name), 1)) {
         folders
             .filter(
                 one -> Files.isDirectory(one.resolve("src/main/java")) && !one.endsWith("agent"))
-            .forEach(modules::add);
+            .forEach(module -> classes.add(module.resolve("target/classes")));
       }
     }
-    return modules;
+    return classes;
   }
 }

@@ -118,6 +118,19 @@ class CompatibilityTest {
   }
 
   @Test
+  void the_reference_systems_are_covered() throws IOException {
+    var changed = new ClassFiles(new TreeMap<>(current.byName()));
+    change(
+        changed,
+        "systems/reference/ReferenceSystem",
+        t -> t.methods.removeIf(m -> m.name.equals("client")));
+
+    var older = BaselineReader.read(Files.readAllLines(BASELINES.resolve("64da2b38.txt")));
+    assertThat(Incompatibilities.between(older, changed, scratch))
+        .contains("dev.ordeal.systems.reference.ReferenceSystem.client(): METHOD_REMOVED");
+  }
+
+  @Test
   void a_baseline_survives_a_round_trip() {
     List<String> lines = BaselineWriter.print(current);
     assertThat(BaselineWriter.print(BaselineReader.read(lines))).isEqualTo(lines);
