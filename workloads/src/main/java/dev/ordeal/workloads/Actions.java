@@ -289,9 +289,11 @@ public final class Actions implements Workload.Builder {
    *
    * @param rows returns the id, generated or not, and then one or more columns that no step changes
    * @param sent returns the content for an action's id: a value, a {@code List} with one for each
-   *     column, or a {@code Map} whose entries a JSON object must contain. Numbers are compared by
-   *     value, and other values as text. An omitted field equals zero, false and empty, unless the
-   *     server has returned that value in that field.
+   *     column, or a {@code Map} or record whose entries a JSON object must contain. Numbers are
+   *     compared by value, times by their instant, and other values as text. An omitted field
+   *     equals zero, false or empty only if the server omitted that value in that field before a
+   *     fault, and has never returned it. A stored null never equals zero, false or an empty
+   *     string.
    * @throws IllegalArgumentException unless this is one flow
    */
   public Actions stores(Observer rows, LongFunction<?> sent) {

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.json.PlainJson;
+import dev.ordeal.harness.internal.json.ExactJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -93,7 +93,7 @@ final class NotesServer implements AutoCloseable {
           respond(
               exchange,
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-      byte[] body = PlainJson.write(response.body).getBytes(StandardCharsets.UTF_8);
+      byte[] body = ExactJson.write(response.body).getBytes(StandardCharsets.UTF_8);
       // Otherwise the body waits for a delayed TCP acknowledgement.
       exchange.getResponseHeaders().add("Connection", "close");
       exchange.sendResponseHeaders(response.status, body.length);
@@ -125,7 +125,7 @@ final class NotesServer implements AutoCloseable {
     Response done =
         path.length == 2
             ? new Response(
-                201, Map.of("id", add((Map<?, ?>) PlainJson.read(body).orElseThrow().value())))
+                201, Map.of("id", add((Map<?, ?>) ExactJson.read(body).orElseThrow().value())))
             : delete(Long.parseLong(path[2]));
     return writes % 5 == 0 ? error : done;
   }

@@ -10,7 +10,9 @@ import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,39 @@ class StoredRowsTest extends NotesFixture {
                 "wrong-content"))
         .contains("done");
   }
+
+  @Test
+  void a_null_is_not_false_although_other_rows_omit_a_field() {
+    server.add(Map.of("title", "welcome"));
+    fault = () -> server.notes.get(2L).put("done", Optional.empty());
+    Run run = run(matched(LIST).stores(LIST.fields("id", "done"), n -> false));
+    assertThat(because(run, "wrong-content")).contains("sent false, but its row has nil");
+  }
+
+  @Test
+  void an_omission_that_only_follows_a_fault_decides_nothing() {
+    var hasFailed = new AtomicBoolean();
+    fault = () -> hasFailed.set(true);
+    assertInconclusive(
+        matched(LIST)
+            .stores(LIST.fields("id", ""), n -> hasFailed.get() ? Map.of("stars", 0) : Map.of()),
+        "expect null for it in stores(...)");
+  }
+
+  @Test
+  void the_last_digit_of_a_long_decimal_counts() {
+    var amount = new BigDecimal("1234567890123456789.01");
+    fault = () -> server.notes.get(1L).put("amount", new BigDecimal("1234567890123456789.02"));
+    Run run =
+        run(
+            Actions.of("pay", HTTP, (http, n) -> http.post("/notes").json(new Payment(n, amount)))
+                .observerTimeout(ofSeconds(60))
+                .eventually(exactlyOnce(LIST.fields("n")))
+                .stores(LIST.fields("n", ""), n -> new Payment(n, amount)));
+    assertThat(because(run, "wrong-content")).contains("789.01", "789.02", "notes-content: 1");
+  }
+
+  private record Payment(long n, BigDecimal amount) {}
 
   @Test
   void a_chosen_id_that_no_action_sent_is_unexplained() {

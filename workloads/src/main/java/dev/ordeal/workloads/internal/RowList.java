@@ -18,8 +18,6 @@ public final class RowList extends AbstractList<@Nullable Object> {
   private Optional<String> whyUnordered = Optional.empty();
   private Optional<String> whyPartial = Optional.empty();
 
-  private boolean omitsFields;
-
   /** Creates an empty list. */
   public RowList(int columns) {
     this.columns = columns;
@@ -55,16 +53,6 @@ public final class RowList extends AbstractList<@Nullable Object> {
   /** Returns the rows as a set, which shows that they cannot repeat, unless some are missing. */
   public Collection<?> distinct() {
     return whyPartial.isPresent() ? this : new LinkedHashSet<>(rows);
-  }
-
-  /** Records that a null may stand for a field that an item lacks. */
-  public void omitField() {
-    omitsFields = true;
-  }
-
-  /** Returns whether a null may stand for a field that an item lacks. */
-  public boolean omitsFields() {
-    return omitsFields;
   }
 
   /** Returns the number of columns. */

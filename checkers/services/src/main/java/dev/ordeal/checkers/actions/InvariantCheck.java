@@ -108,15 +108,19 @@ final class InvariantCheck {
   private String difference(@Nullable Object row) {
     Object id = ObservedIds.normalized(ObservedRows.cell(row, 0));
     Action action = run.action(id);
-    String stored = Notation.value(ObservedRows.cell(row, 1));
+    String stored = content(ObservedRows.cell(row, 1));
     return action == null
         ? "the row %s has %s, which no request sent".formatted(Notation.value(id), stored)
         : "%s sent %s, but its row has %s. It ran %s"
             .formatted(
                 action.title(),
-                Notation.value(ObservedRows.cell(row, 2)),
+                content(ObservedRows.cell(row, 2)),
                 stored,
                 run.faults().during(action.invocation().time(), action.last().time()));
+  }
+
+  private static String content(@Nullable Object value) {
+    return value == null ? "nil" : Notation.value(value);
   }
 
   private void report(

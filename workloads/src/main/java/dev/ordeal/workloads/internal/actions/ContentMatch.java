@@ -1,113 +1,191 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.actions.internal.Decimals;
+import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.harness.internal.json.PlainJson;
 import dev.ordeal.results.internal.secrets.Secrets;
+import dev.ordeal.workloads.internal.actions.JsonRow.Field;
 import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares stored content with what was sent, for one observer in one run. Thread-safe. */
+/**
+ * The comparison of one row's content with what was sent. It lists the zero values that the row has
+ * and lacks, because only {@link OmittedZeros} knows whether the server omits them.
+ */
 final class ContentMatch {
-  /** The values that Go and Protocol Buffers leave out of JSON. */
-  private static final Set<String> OMITTED = Set.of("", "0", "0.0", "false", "[]", "{}");
+  /**
+   * A value that Go and Protocol Buffers leave out of JSON, in one field.
+   *
+   * @param path the JSON Pointer of the field in the content
+   */
+  record Zero(String path, String value) {}
 
-  /** Those of them that no serializer writes as null. */
-  private static final Set<String> NEVER_NULL = Set.of("0", "0.0", "false");
+  private static final Set<String> SCALAR_ZEROS = Set.of("", "0", "false");
 
-  /** The pairs of a field and such a value that the server has returned, and so does not omit. */
-  private final Set<List<String>> returned = ConcurrentHashMap.newKeySet();
+  /** Go also writes these as null. */
+  private static final Set<String> EMPTY = Set.of("[]", "{}");
 
-  /** Compares a row, in which a null may stand for an omitted field if its source can omit any. */
-  boolean matches(@Nullable Object wanted, @Nullable Object stored, boolean mayOmit) {
-    return matches("", wanted, stored, mayOmit);
+  private final Set<Zero> present = new LinkedHashSet<>();
+  private final Set<Zero> absent = new LinkedHashSet<>();
+  private final Set<Zero> required;
+  private final @Nullable Object wanted;
+  private final @Nullable Object stored;
+  private final boolean matches;
+
+  /** Compares content, in which any zero value but the required ones may be absent. */
+  ContentMatch(@Nullable Object wanted, @Nullable Object stored, Set<Zero> required) {
+    this.wanted = wanted;
+    this.stored = stored;
+    this.required = required;
+    matches = matches("", wanted, stored);
+  }
+
+  /** Returns whether the row has the content, except for its {@link #absent} zero values. */
+  boolean matches() {
+    return matches;
+  }
+
+  /** Returns the zero values that were sent, and that the row has. */
+  Set<Zero> present() {
+    return present;
+  }
+
+  /** Returns the zero values that were sent, and that the row lacks. */
+  Set<Zero> absent() {
+    return absent;
+  }
+
+  /** Returns the stored fields that do not match. Those that the server added may keep changing. */
+  @Nullable Object storedDifference() {
+    return shown(differing("", stored, wanted, stored));
+  }
+
+  /** Returns the sent fields that do not match. */
+  @Nullable Object sentDifference() {
+    return shown(differing("", wanted, wanted, stored));
   }
 
   private static @Nullable Object shown(@Nullable Object value) {
-    Object plain = ObserverResults.plainItem(value);
+    Object plain =
+        ExactJson.plain(
+            value instanceof List<?> cells
+                ? cells.stream().<@Nullable Object>map(JsonRow::orNull).toList()
+                : JsonRow.orNull(value));
     String json = PlainJson.write(plain);
     return Secrets.redact(json).equals(json) ? plain : Secrets.redact(json);
   }
 
-  /**
-   * Returns the fields of one side that do not match. Those that the server added may change with
-   * every read.
-   */
-  @Nullable Object differing(
-      @Nullable Object side, @Nullable Object wanted, @Nullable Object stored) {
-    return differing("", side, wanted, stored);
-  }
-
   private @Nullable Object differing(
       String path, @Nullable Object side, @Nullable Object wanted, @Nullable Object stored) {
-    if (wanted instanceof Map<?, ?> fields
-        && JsonFields.parsed(stored) instanceof Map<?, ?> all
-        && JsonFields.parsed(side) instanceof Map<?, ?> own) {
+    if (ExactJson.node(wanted) instanceof Map<?, ?> fields
+        && node(stored) instanceof Map<?, ?> all
+        && node(side) instanceof Map<?, ?> own) {
       var some = new TreeMap<String, @Nullable Object>();
       fields.forEach(
-          (name, value) -> {
-            if (!matches(path + "/" + name, value, all.get(name), !all.containsKey(name))) {
-              some.put(
-                  String.valueOf(name),
-                  differing(path + "/" + name, own.get(name), value, all.get(name)));
+          (key, value) -> {
+            String name = ExactJson.name(key);
+            if (!matches(path + "/" + name, value, field(all, key))) {
+              some.put(name, differing(path + "/" + name, field(own, key), value, field(all, key)));
             }
           });
-      return shown(some);
+      return some;
     }
-    return shown(side);
+    return JsonRow.orNull(side);
   }
 
-  private boolean matches(
-      String path, @Nullable Object wanted, @Nullable Object stored, boolean mayOmit) {
-    if (wanted == null) {
-      return stored == null;
+  private static @Nullable Object node(@Nullable Object stored) {
+    return stored == Field.OMITTED ? null : ExactJson.node(JsonFields.parsed(stored));
+  }
+
+  private static @Nullable Object field(Map<?, ?> object, @Nullable Object key) {
+    String name = ExactJson.name(key);
+    for (var entry : object.entrySet()) {
+      if (name.equals(ExactJson.name(entry.getKey()))) {
+        return entry.getValue();
+      }
     }
-    boolean isEqual = stored != null && isEqual(path, wanted, stored, mayOmit);
-    String text = wanted.toString();
-    if (!OMITTED.contains(text)) {
+    return Field.OMITTED;
+  }
+
+  private boolean matches(String path, @Nullable Object sent, @Nullable Object stored) {
+    Object wanted = ExactJson.node(sent);
+    Object value = JsonRow.orNull(stored);
+    if (sent == null || wanted == null) {
+      return value == null;
+    }
+    boolean isEqual = value != null && isEqual(path, sent, wanted, value);
+    String text = wanted instanceof Number && isSameNumber(wanted, 0) ? "0" : wanted.toString();
+    boolean isEmpty = EMPTY.contains(text);
+    if (!isEmpty && !SCALAR_ZEROS.contains(text)) {
       return isEqual;
-    } else if (isEqual) {
-      returned.add(List.of(path, text));
     }
-    return isEqual
-        || (stored == null
-            && (mayOmit || !NEVER_NULL.contains(text))
-            && !returned.contains(List.of(path, text)));
+    var zero = new Zero(path, text);
+    if (isEqual) {
+      present.add(zero);
+    } else if ((stored == Field.OMITTED || (stored == null && isEmpty))
+        && !required.contains(zero)) {
+      absent.add(zero);
+      return true;
+    }
+    return isEqual;
   }
 
-  private boolean isEqual(String path, Object wanted, Object stored, boolean mayOmit) {
+  /** Compares every part, even after a difference, to find all zero values. */
+  private boolean isEqual(String path, Object sent, Object wanted, Object stored) {
+    boolean isEqual = true;
     if (wanted instanceof Map<?, ?> fields) {
-      return JsonFields.parsed(stored) instanceof Map<?, ?> all
-          && fields.entrySet().stream()
-              .allMatch(
-                  one ->
-                      matches(
-                          path + "/" + one.getKey(),
-                          one.getValue(),
-                          all.get(one.getKey()),
-                          !all.containsKey(one.getKey())));
+      if (!(node(stored) instanceof Map<?, ?> all)) {
+        return sent instanceof Record && sent.toString().equals(stored.toString());
+      }
+      for (var one : fields.entrySet()) {
+        String name = ExactJson.name(one.getKey());
+        isEqual &= matches(path + "/" + name, one.getValue(), field(all, name));
+      }
+      return isEqual;
     } else if (wanted instanceof List<?> items) {
-      List<?> all =
-          JsonFields.parsed(stored) instanceof List<?> list
-              ? list
-              : Collections.singletonList(stored);
-      return all.size() == items.size()
-          && IntStream.range(0, all.size())
-              .allMatch(i -> matches(path + "/" + i, items.get(i), all.get(i), mayOmit));
+      List<?> all = node(stored) instanceof List<?> list ? list : Collections.singletonList(stored);
+      for (int i = 0; i < Math.min(all.size(), items.size()); i++) {
+        isEqual &= matches(path + "/" + i, items.get(i), all.get(i));
+      }
+      return (isEqual && all.size() == items.size())
+          || (!(sent instanceof List) && sent.toString().equals(stored.toString()));
     }
-    return wanted.toString().equals(stored.toString())
-        || (wanted instanceof Number && isSameNumber(wanted, stored));
+    String text = String.valueOf(ExactJson.node(stored));
+    return sent.toString().equals(stored.toString())
+        || wanted.toString().equals(text)
+        || (sent instanceof Number
+            ? isSameNumber(sent, text)
+            : !(sent instanceof CharSequence) && isSameInstant(wanted.toString(), text));
   }
 
-  private static boolean isSameNumber(Object wanted, Object stored) {
+  /** A binary fraction is compared in its own precision, and any other number exactly. */
+  private static boolean isSameNumber(Object sent, Object stored) {
     try {
-      return new BigDecimal(wanted.toString()).compareTo(new BigDecimal(stored.toString())) == 0;
+      var number = new BigDecimal(stored.toString());
+      if (sent instanceof Float real) {
+        return real.floatValue() == number.floatValue();
+      } else if (sent instanceof Double real) {
+        return real.doubleValue() == number.doubleValue();
+      }
+      var exact = new BigDecimal(sent.toString());
+      return exact.compareTo(number) == 0 || exact.compareTo(Decimals.canonical(number)) == 0;
     } catch (NumberFormatException other) {
+      return false;
+    }
+  }
+
+  private static boolean isSameInstant(String sent, String stored) {
+    try {
+      return OffsetDateTime.parse(sent).isEqual(OffsetDateTime.parse(stored));
+    } catch (DateTimeParseException other) {
       return false;
     }
   }

@@ -3,12 +3,13 @@ package dev.ordeal.workloads.internal.actions;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.workloads.internal.RowList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -16,18 +17,41 @@ import java.util.stream.Collectors;
  * Compares the rows of an observer with what their actions sent, and returns the rows of {@link
  * Rule#CONTENT}.
  */
-public record Contents(
-    String flow, ActionConnector.Source rows, LongFunction<?> sent, boolean isCounted)
-    implements ActionConnector.Source {
+public final class Contents implements ActionConnector.Source {
+  private final String flow;
+  private final ActionConnector.Source rows;
+  private final LongFunction<?> sent;
+  private final boolean isCounted;
+
+  /** All sessions share this set, so that the baseline measures for those with an early fault. */
+  private final Set<ContentMatch.Zero> omitted = ConcurrentHashMap.newKeySet();
+
   /** The ids from before the first action. */
   private record Seed(Set<Object> ids) {}
 
+  /** Creates the comparison for the entities of one flow. */
+  public Contents(
+      String flow, ActionConnector.Source rows, LongFunction<?> sent, boolean isCounted) {
+    this.flow = flow;
+    this.rows = rows;
+    this.sent = sent;
+    this.isCounted = isCounted;
+  }
+
+  String flow() {
+    return flow;
+  }
+
+  /**
+   * Returns the id of each row that matches, and the difference of each other row.
+   *
+   * @throws IllegalStateException if no row is wrong, but one lacks a value that the server may
+   *     omit
+   */
   @Override
   public Collection<?> read(Node node) throws Exception {
     var context = ObserverContext.current();
-    var result = rows.read(node);
-    boolean mayOmit = !(result instanceof RowList list) || list.omitsFields();
-    var all = ObserverResults.contents(result);
+    var all = ObserverResults.contents(rows.read(node));
     Seed seed =
         context.remembered(
             flow,
@@ -37,30 +61,49 @@ public record Contents(
                     all.stream()
                         .map(row -> ObservedIds.normalized(row.get(0)))
                         .collect(Collectors.toSet())));
-    var match = context.remembered(flow, ContentMatch.class, ContentMatch::new);
+    var zeros = context.remembered(flow, OmittedZeros.class, () -> new OmittedZeros(omitted));
+    var owners = all.stream().map(row -> context.issued().owner(flow, row)).toList();
+    var owned = new ArrayList<ContentMatch>();
+    for (int i = 0; i < all.size(); i++) {
+      List<?> row = all.get(i);
+      owners.get(i).ifPresent(owner -> owned.add(compare(owner, row, zeros)));
+    }
+    zeros.measure(owned, !context.followsFault());
+
     var results = new ArrayList<Object>();
-    for (List<?> row : all) {
+    var matches = owned.iterator();
+    Optional<String> doubt = Optional.empty();
+    for (int i = 0; i < all.size(); i++) {
+      List<?> row = all.get(i);
       Object key = ObservedIds.normalized(row.get(0));
-      Object stored = row.size() == 2 ? row.get(1) : row.subList(1, row.size());
-      Long owner = context.issued().owner(flow, row).orElse(null);
+      Long owner = owners.get(i).orElse(null);
       if (owner != null) {
-        Object wanted = sent.apply(owner);
-        results.add(
-            match.matches(wanted, stored, mayOmit)
-                ? owner
-                : Arrays.asList(
-                    owner,
-                    match.differing(stored, wanted, stored),
-                    match.differing(wanted, wanted, stored)));
+        ContentMatch first = matches.next();
+        // A later row may have shown that the server returns what this one lacks.
+        ContentMatch match = first.absent().isEmpty() ? first : compare(owner, row, zeros);
+        if (match.matches()) {
+          results.add(owner);
+          doubt = doubt.or(() -> zeros.doubt(owner, match));
+        } else {
+          results.add(Arrays.asList(owner, match.storedDifference(), match.sentDifference()));
+        }
       } else if (isCounted && !seed.ids.contains(key)) {
         var possible =
-            context.issued().possibleOwners(flow, key).stream().map(sent::apply).toList();
-        if (!possible.isEmpty()
-            && possible.stream().noneMatch(wanted -> match.matches(wanted, stored, mayOmit))) {
-          results.add(Arrays.asList(key, match.differing(stored, possible.get(0), stored), null));
+            context.issued().possibleOwners(flow, key).stream()
+                .map(action -> compare(action, row, zeros))
+                .toList();
+        if (!possible.isEmpty() && possible.stream().noneMatch(ContentMatch::matches)) {
+          results.add(Arrays.asList(key, possible.get(0).storedDifference(), null));
         }
       }
     }
+    if (doubt.isPresent() && results.stream().noneMatch(List.class::isInstance)) {
+      throw new IllegalStateException(doubt.get());
+    }
     return results;
+  }
+
+  private ContentMatch compare(long action, List<?> row, OmittedZeros zeros) {
+    return new ContentMatch(sent.apply(action), JsonRow.content(row), zeros.returned());
   }
 }

@@ -1,8 +1,12 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.actions.internal.Decimals;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.harness.internal.json.PlainJson;
 import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.actions.JsonRow.Field;
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +29,10 @@ public final class JsonFields {
 
   private record Condition(String field, Object wanted) {
     boolean holds(@Nullable Object item) {
-      return wanted.equals(ObservedIds.normalized(value(item, field)));
+      Object found = value(item, field);
+      return wanted.equals(ObservedIds.normalized(found))
+          || (found instanceof BigDecimal decimal
+              && wanted.equals(ObservedIds.normalized(Decimals.canonical(decimal))));
     }
   }
 
@@ -70,23 +77,10 @@ public final class JsonFields {
     fields.forEach(field -> requireInAny(selected, field));
     var rows = new RowList(fields.size());
     for (Object item : selected) {
-      if (!fields.stream().allMatch(field -> has(item, field))) {
-        rows.omitField();
-      }
-
-      rows.addRow(fields.stream().<@Nullable Object>map(field -> value(item, field)).toList());
+      rows.addRow(
+          new JsonRow(fields.stream().<@Nullable Object>map(field -> cell(item, field)).toList()));
     }
     return rows;
-  }
-
-  /** Returns whether an item has a field, even if its value is null. */
-  private static boolean has(@Nullable Object item, String field) {
-    int slash = field.startsWith("/") ? field.lastIndexOf('/') : -1;
-    String name =
-        slash < 0 ? field : field.substring(slash + 1).replace("~1", "/").replace("~0", "~");
-    return value(item, field) != null
-        || (parsed(value(item, field.substring(0, Math.max(0, slash)))) instanceof Map<?, ?> object
-            && object.containsKey(name));
   }
 
   /** Returns whether an item satisfies every condition. */
@@ -122,17 +116,26 @@ public final class JsonFields {
 
   /** Returns the value of a field, or null if there is none. */
   public static @Nullable Object value(@Nullable Object item, String field) {
-    if (!field.startsWith("/")) {
-      return field.isEmpty()
-          ? item
-          : parsed(item) instanceof Map<?, ?> object ? object.get(field) : null;
+    return JsonRow.orNull(cell(item, field));
+  }
+
+  /** Returns the value of a field, or {@code OMITTED} if an object lacks it or its parent. */
+  private static @Nullable Object cell(@Nullable Object item, String field) {
+    if (field.isEmpty()) {
+      return item;
+    } else if (!field.startsWith("/")) {
+      return !(parsed(item) instanceof Map<?, ?> object)
+          ? null
+          : object.containsKey(field) ? object.get(field) : Field.OMITTED;
     }
     Object found = item;
     for (String token : field.substring(1).split("/", -1)) {
       Object whole = parsed(found);
-      found = PlainJson.at(whole, "/" + token);
-      if (found == null && whole instanceof Map<?, ?> object && !object.containsKey(token)) {
-        found = inAnyCase(object, token);
+      String name = token.replace("~1", "/").replace("~0", "~");
+      if (whole instanceof Map<?, ?> object && !object.containsKey(name)) {
+        found = inAnyCase(object, name);
+      } else if (found != Field.OMITTED) {
+        found = PlainJson.at(whole, "/" + token);
       }
     }
     return found;
@@ -145,14 +148,14 @@ public final class JsonFields {
         return entry.getValue();
       }
     }
-    return null;
+    return Field.OMITTED;
   }
 
   /** Returns the JSON object or array in a text, and any other value as it is. */
   public static @Nullable Object parsed(@Nullable Object value) {
     return value instanceof String text
             && (text.stripLeading().startsWith("{") || text.stripLeading().startsWith("["))
-        ? PlainJson.read(text).map(PlainJson.Read::value).orElse(text)
+        ? ExactJson.read(text).map(PlainJson.Read::value).orElse(text)
         : value;
   }
 }

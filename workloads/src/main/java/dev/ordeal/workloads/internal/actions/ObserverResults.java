@@ -4,7 +4,7 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
-import dev.ordeal.history.PlainData;
+import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.workloads.internal.RowList;
 import java.sql.Timestamp;
 import java.util.Arrays;
@@ -129,9 +129,9 @@ public final class ObserverResults {
     return value == null ? null : ObservedIds.normalized(value);
   }
 
-  static @Nullable Object plainItem(@Nullable Object item) {
+  private static @Nullable Object plainItem(@Nullable Object item) {
     try {
-      return PlainData.of(item);
+      return ExactJson.plain(item);
     } catch (IllegalArgumentException notPlain) {
       return String.valueOf(item);
     }

@@ -36,7 +36,7 @@ public record Endpoint(Http http, Map<String, String> headers, Optional<HttpClie
     headers.forEach(request::header);
     try {
       HttpAnswer response = request.send();
-      return new Page(uri, response, response.value());
+      return new Page(uri, response, response.exactValue());
     } catch (RpcException failure) {
       throw new IOException(
           (failure.code() < 100 ? "no response from " : "error from ")

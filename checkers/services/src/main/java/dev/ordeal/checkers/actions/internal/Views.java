@@ -31,7 +31,7 @@ public final class Views {
 
   private static String text(@Nullable Object cell) {
     return ObservedRows.number(cell)
-        .map(number -> number.stripTrailingZeros().toPlainString())
+        .map(number -> Decimals.canonical(number).toPlainString())
         .orElseGet(() -> String.valueOf(cell));
   }
 

@@ -1,10 +1,12 @@
 package dev.ordeal.harness.client.http;
 
+import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.harness.internal.json.PlainJson;
 import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The response to an {@link HttpCall}. */
@@ -93,6 +95,18 @@ public final class HttpAnswer {
     return isMissingData() || body.isBlank()
         ? null
         : PlainJson.read(body).orElse(new PlainJson.Read(body)).value();
+  }
+
+  /**
+   * Returns the {@link #value}, with a {@code BigDecimal} wherever a double would lose digits.
+   * Public only for observers.
+   */
+  @API(status = API.Status.INTERNAL)
+  public @Nullable Object exactValue() {
+    wasInspected = true;
+    return isMissingData() || body.isBlank()
+        ? null
+        : ExactJson.read(body).orElse(new PlainJson.Read(body)).value();
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.client.RpcException;
-import dev.ordeal.harness.internal.json.PlainJson;
+import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
@@ -69,13 +69,19 @@ public final class HttpCall {
   }
 
   /**
-   * Sets the request body to a plain value, encoded as JSON.
+   * Sets the request body to a value, encoded as JSON. A map or a record becomes an object, and a
+   * collection or an array becomes an array. A {@code BigDecimal} or {@code BigInteger} keeps all
+   * its digits. An enum constant, a UUID, a URI and a {@code java.time} value become text, the last
+   * in ISO 8601. A {@code byte[]} becomes Base64 text, and an empty {@code Optional} becomes null.
    *
-   * <p>An integer beyond 64 bits is decoded as its decimal text. To send it back without quotes,
-   * use {@link #body}.
+   * <p>An integer beyond 64 bits in a response is decoded as its decimal text. To send it back
+   * without quotes, convert it to a {@code BigInteger}.
+   *
+   * @throws IllegalArgumentException if the value has a part of another class, or a number that is
+   *     not finite
    */
   public HttpCall json(@Nullable Object value) {
-    return body(PlainJson.write(value), "application/json");
+    return body(ExactJson.write(value), "application/json");
   }
 
   /** Sets the request body to the given text, with the given content type. */

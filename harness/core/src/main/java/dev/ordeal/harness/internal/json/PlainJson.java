@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.json;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
-import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import dev.ordeal.history.PlainData;
 import dev.ordeal.history.StrictJson;
@@ -30,7 +29,7 @@ public final class PlainJson {
       new GsonBuilder()
           .serializeNulls()
           .disableHtmlEscaping()
-          .setObjectToNumberStrategy(PlainJson::number)
+          .setObjectToNumberStrategy(reader -> number(reader.nextString()))
           .create();
 
   private PlainJson() {}
@@ -85,8 +84,7 @@ public final class PlainJson {
     return index < array.size() ? array.get(index) : null;
   }
 
-  private static Number number(JsonReader reader) throws IOException {
-    String text = reader.nextString();
+  static Number number(String text) {
     if (text.indexOf('.') >= 0 || text.indexOf('e') >= 0 || text.indexOf('E') >= 0) {
       return Double.valueOf(text);
     }
