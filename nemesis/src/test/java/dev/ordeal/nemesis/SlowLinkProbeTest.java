@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.VirtualTime;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,38 @@ class SlowLinkProbeTest extends SimulatedFaults {
 
     // A lower bound holds however busy the machine is.
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
+  }
+
+  /** PostgreSQL on Windows starts a process for each connection before it responds. */
+  @Test
+  void a_node_that_is_slower_than_the_default_timeout_is_not_taken_for_down() throws Exception {
+    var real = testbed.cluster().capability(Probes.class).orElseThrow();
+    var slow =
+        new Probes() {
+          @Override
+          public Map<Link, Reply> links(Collection<Link> links, int bytes, Duration timeout) {
+            var replies = new HashMap<>(real.links(links, bytes, timeout));
+            replies.replaceAll((link, reply) -> late(reply, timeout));
+            return replies;
+          }
+
+          @Override
+          public Reply node(Node node) {
+            return node(node, PATIENCE);
+          }
+
+          @Override
+          public Reply node(Node node, Duration timeout) {
+            return late(real.node(node, timeout), timeout);
+          }
+
+          private Reply late(Reply reply, Duration timeout) {
+            return timeout.compareTo(PATIENCE) > 0 ? reply : new Reply(Answer.SILENT, timeout);
+          }
+        };
+    var cluster = new Lacking(testbed.cluster(), Map.of(Probes.class, Optional.of(slow)));
+
+    assertThat(Testbed.inject(nemesis(CUT), CUT, "a", cluster)).asString().contains("bit=true");
   }
 
   private Cluster hangingAt(int look) {

@@ -83,4 +83,12 @@ public interface Probes {
 
   /** Probes a node directly, bypassing the links and their faults. */
   Reply node(Node node);
+
+  /**
+   * Probes a node directly, and waits for its response for the given time instead of {@link
+   * #PATIENCE}. The default implementation ignores the timeout.
+   */
+  default Reply node(Node node, Duration timeout) {
+    return node(node);
+  }
 }

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkProbe {
 
-  private static final Duration LONGER_TIMEOUT = Duration.ofSeconds(1);
+  static final Duration LONGER_TIMEOUT = Duration.ofSeconds(1);
 
   /** An experiment has no timetable and no other fault, so it can outwait a busy machine. */
   private static final Duration EXPERIMENT_TIMEOUT = Duration.ofSeconds(10);
@@ -168,8 +168,7 @@ public final class LinkProbe {
             .filter(link -> !disturbed.contains(new Link(link.to(), link.from())))
             .findFirst();
     var probe = new LinkProbe(cluster, disturbed, other, disturbance);
-    Duration longer =
-        cluster.capability(ExperimentQueue.class).isPresent() ? EXPERIMENT_TIMEOUT : LONGER_TIMEOUT;
+    Duration longer = isExperiment(cluster) ? EXPERIMENT_TIMEOUT : LONGER_TIMEOUT;
     BoundedWait.run(
         cluster, "link-baseline", BASELINE_LIMIT.plus(longer), () -> probe.measureBaseline(longer));
     probe.endBaseline();
@@ -261,9 +260,18 @@ public final class LinkProbe {
   private boolean responds(Node node) {
     return probes
         .filter(looking -> looking.reachesDirectly(node))
-        .map(looking -> looking.node(node).answer() == Answer.ANSWERED)
+        .map(looking -> looking.node(node, nodeTimeout()).answer() == Answer.ANSWERED)
         .or(() -> cluster.capability(Processes.class).map(processes -> processes.alive(node)))
         .orElse(true);
+  }
+
+  /** A node must not count as down because it is as slow as it was before the fault. */
+  private Duration nodeTimeout() {
+    return isExperiment(cluster) ? EXPERIMENT_TIMEOUT : maxWait;
+  }
+
+  private static boolean isExperiment(Cluster cluster) {
+    return cluster.capability(ExperimentQueue.class).isPresent();
   }
 
   /** With jitter, one late response per link is enough to confirm the fault. */

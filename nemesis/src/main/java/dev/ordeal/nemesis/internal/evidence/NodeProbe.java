@@ -83,9 +83,12 @@ public final class NodeProbe {
     return new ProbeResult(isAsExpected, process + "; probe: " + reply.words());
   }
 
-  /** Returns whether the node is alive and responds. */
+  /** Returns whether the node is alive and responds, even if slowly. */
   public boolean responds(Node node) {
     return processes.alive(node)
-        && probes.map(looking -> looking.node(node).answer() == Answer.ANSWERED).orElse(true);
+        && probes
+            .map(
+                looking -> looking.node(node, LinkProbe.LONGER_TIMEOUT).answer() == Answer.ANSWERED)
+            .orElse(true);
   }
 }

@@ -76,4 +76,9 @@ public final class TcpProbes implements Probes {
   public Reply node(Node node) {
     return target.node(node);
   }
+
+  @Override
+  public Reply node(Node node, Duration timeout) {
+    return target.node(node, timeout);
+  }
 }

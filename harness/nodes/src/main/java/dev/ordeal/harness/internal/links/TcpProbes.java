@@ -225,8 +225,13 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Reply node(Node node) {
+    return node(node, PATIENCE);
+  }
+
+  @Override
+  public Reply node(Node node, Duration timeout) {
     var to = new Destination(node.name(), nodes.apply(node), false);
-    return RunClock.measure(() -> sendProbe(new Socket(), to, 0, PATIENCE));
+    return RunClock.measure(() -> sendProbe(new Socket(), to, 0, timeout));
   }
 
   /** The node that a probe is for, the address that leads to it, and whether to skip a greeting. */

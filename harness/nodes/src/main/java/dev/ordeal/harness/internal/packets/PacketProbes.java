@@ -37,6 +37,11 @@ final class PacketProbes implements Probes {
   }
 
   @Override
+  public Reply node(Node node, Duration timeout) {
+    return direct.node(node, timeout);
+  }
+
+  @Override
   public void prepare(Collection<Node> nodes) {
     direct.prepare(nodes);
   }

@@ -61,8 +61,13 @@ final class ServiceProbes implements Probes {
 
   @Override
   public Reply node(Node node) {
+    return node(node, PATIENCE);
+  }
+
+  @Override
+  public Reply node(Node node, Duration timeout) {
     if (hasPort(node)) {
-      return tcp.node(node);
+      return tcp.node(node, timeout);
     }
     long start = System.nanoTime();
     var response = parts.host(node.name()).portlessProbe().orElseThrow().apply(node);

@@ -48,7 +48,8 @@ final class SimulatedProbes implements Probes {
     return node(node, PATIENCE);
   }
 
-  private Reply node(Node node, Duration timeout) {
+  @Override
+  public Reply node(Node node, Duration timeout) {
     var incarnation = cluster.member(node).incarnation();
     if (incarnation == null) {
       return new Reply(Answer.REFUSED, Duration.ZERO);
