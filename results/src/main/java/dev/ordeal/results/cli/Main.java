@@ -179,13 +179,15 @@ public final class Main implements Runnable {
     @Override
     public int handleParseException(CommandLine.ParameterException e, String[] argv) {
       String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-      // Picocli takes a missing argument file for an ordinary argument.
+      // Picocli takes a missing argument file for an ordinary argument, which on Windows is no
+      // path.
       String text =
           Stream.of(argv)
               .filter(
                   one ->
                       one.startsWith("@")
-                          && e instanceof CommandLine.UnmatchedArgumentException
+                          && (e instanceof CommandLine.UnmatchedArgumentException
+                              || one.equals(e.getValue()))
                           && !new File(one.substring(1)).exists())
               .map(
                   one ->
