@@ -68,6 +68,16 @@ class LauncherIT {
     environment.put("JAVA_OPTS", "-Xshare:on -XX:+UseParallelGC -Xlog:class+load");
     assertThat(run(plain, "--version").output().lines().filter(line -> line.contains("cli.Main ")))
         .anyMatch(line -> line.endsWith("source: shared objects file"));
+
+    // Another content of the same size and time: the first entry's local header gets another time.
+    Path jar = plain.resolveSibling("ordeal.jar");
+    var time = Files.getLastModifiedTime(jar);
+    byte[] bytes = Files.readAllBytes(jar);
+    bytes[10] ^= 1;
+    Files.setLastModifiedTime(Files.write(jar, bytes), time);
+    environment.put("JAVA_OPTS", "-Xlog:class+load");
+    assertThat(run(plain, "--version").output().lines().filter(line -> line.contains("cli.Main ")))
+        .anyMatch(line -> line.endsWith("ordeal.jar"));
   }
 
   @Test

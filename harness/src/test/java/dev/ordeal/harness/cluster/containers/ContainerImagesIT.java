@@ -74,6 +74,17 @@ class ContainerImagesIT {
   }
 
   @Test
+  void an_image_is_built_again_if_the_name_of_its_base_has_moved() throws IOException {
+    var base = "localhost/ordeal-test/moving:1";
+    for (String version : new String[] {"VERSION=1", "VERSION=2"}) {
+      build(base, "FROM " + TestNodes.IMAGE.build() + "\nENV " + version + "\n");
+      String image = TestNodes.IMAGE.onBase(base).build();
+      assertThat(Engine.find().client().inspectImageCmd(image).exec().getConfig().getEnv())
+          .contains(version);
+    }
+  }
+
+  @Test
   void a_failed_build_shows_the_error_of_the_engine() {
     assertThatThrownBy(() -> build("ordeal/test-of-failure:1", "FROM scratch\nCOPY absent /\n"))
         .isInstanceOf(SetupFailure.class)

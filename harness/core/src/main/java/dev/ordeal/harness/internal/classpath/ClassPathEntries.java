@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,16 @@ public final class ClassPathEntries {
         .filter(entry -> !entry.isEmpty())
         .flatMap(ClassPathEntries::expanded)
         .toList();
+  }
+
+  /** Returns an entry, and then all files and folders that {@code Class-Path} attributes add. */
+  public static List<Path> withLibraries(Path entry) {
+    var all = new ArrayList<>(List.of(entry));
+    for (int next = 0; next < all.size(); next++) {
+      all.addAll(
+          OwnClassPath.namedBy(all.get(next)).stream().filter(one -> !all.contains(one)).toList());
+    }
+    return all;
   }
 
   /** Joins entries into a class path. */

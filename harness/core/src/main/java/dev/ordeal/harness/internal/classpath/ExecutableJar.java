@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.classpath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.jar.Attributes;
@@ -72,11 +71,6 @@ public record ExecutableJar(Path file, String mainClass) {
 
   /** Returns the jar, and then all files and folders that {@code Class-Path} attributes add. */
   public List<Path> withLibraries() {
-    var all = new ArrayList<>(List.of(file));
-    for (int next = 0; next < all.size(); next++) {
-      all.addAll(
-          OwnClassPath.namedBy(all.get(next)).stream().filter(one -> !all.contains(one)).toList());
-    }
-    return all;
+    return ClassPathEntries.withLibraries(file);
   }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,16 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 record ClassArchive(String classPath, Path file) {
   private static final System.Logger LOG = System.getLogger(ClassArchive.class.getName());
-  private static final Map<Key, Optional<ClassArchive>> KNOWN = new ConcurrentHashMap<>();
 
-  /** The inputs of an archive. System properties are excluded: they do not change the classes. */
-  private record Key(String mainClass, String classPath, List<String> flags) {
-
-    static Key of(JavaCommand command) {
-      var flags = command.flags().stream().filter(flag -> !flag.startsWith("-D")).toList();
-      return new Key(command.mainClass(), command.classPath(), flags);
-    }
-  }
+  /** The archives by the fingerprints of their programs. */
+  private static final Map<String, Optional<ClassArchive>> KNOWN = new ConcurrentHashMap<>();
 
   /**
    * Returns the archive for a command, creating it if necessary, or empty if that fails.
@@ -39,9 +31,17 @@ record ClassArchive(String classPath, Path file) {
    * @param like one of the nodes, used as a template for the training run
    */
   static Optional<ClassArchive> of(JavaCommand command, ClassArchiveTraining.Example like) {
-    return KNOWN
-        .computeIfAbsent(Key.of(command), key -> prepare(key, command, like))
-        .filter(ClassArchive::complete);
+    // System properties do not change the classes.
+    var flags = command.flags().stream().filter(flag -> !flag.startsWith("-D")).toList();
+    try {
+      return KNOWN
+          .computeIfAbsent(
+              ClassPath.fingerprint(command.mainClass(), flags, command.classPath()),
+              name -> prepare(name, command, like))
+          .filter(ClassArchive::complete);
+    } catch (IOException | RuntimeException failure) {
+      return unavailable(failure);
+    }
   }
 
   /** Returns whether all files still exist; the cache may have been cleared in the meantime. */
@@ -53,10 +53,9 @@ record ClassArchive(String classPath, Path file) {
   }
 
   private static Optional<ClassArchive> prepare(
-      Key key, JavaCommand command, ClassArchiveTraining.Example like) {
+      String name, JavaCommand command, ClassArchiveTraining.Example like) {
     try {
       var cache = ArchiveCache.current();
-      var name = ClassPath.fingerprint(key.mainClass(), key.flags(), key.classPath());
       var folder = cache.folder(name);
       var found = new ClassArchive(packed(command, folder), folder.resolve("classes.jsa"));
       boolean isNew = !found.complete();
@@ -66,12 +65,16 @@ record ClassArchive(String classPath, Path file) {
       }
       return Optional.of(found);
     } catch (IOException | RuntimeException failure) {
-      LOG.log(
-          System.Logger.Level.INFO,
-          "nodes will start more slowly, because no class data sharing (CDS) archive is available: "
-              + failure);
-      return Optional.empty();
+      return unavailable(failure);
     }
+  }
+
+  private static Optional<ClassArchive> unavailable(Exception failure) {
+    LOG.log(
+        System.Logger.Level.INFO,
+        "nodes will start more slowly, because no class data sharing (CDS) archive is available: "
+            + failure);
+    return Optional.empty();
   }
 
   /** Returns the class path with each directory replaced by the jar that it is packed into. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.harness.internal.Checksum;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.FolderJar;
 import java.io.IOException;
@@ -12,11 +13,21 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /** Computes fingerprints of class paths and packs their directories into jars. */
 final class ClassPath {
   /** The fixed modification time of all jars. A JVM rejects an archive if a jar's time changed. */
   private static final FileTime EPOCH = FileTime.fromMillis(1_000_000_000_000L);
+
+  /** The options that name further jars whose classes a JVM archives. */
+  private static final Pattern PATH_OPTION =
+      Pattern.compile("(?m)^(?:(?:-p|--module-path)[=\\n]|-Xbootclasspath/a:)(.+)");
+
+  /** The hashes of this JVM's own class path, which cannot be rebuilt while it runs. */
+  private static final Map<Path, String> OWN = new ConcurrentHashMap<>();
 
   private ClassPath() {}
 
@@ -34,7 +45,12 @@ final class ClassPath {
       if (Files.isDirectory(entry)) {
         add(program, entry.toString());
       }
-      addEntry(content, entry);
+      add(content, hash(entry));
+    }
+    for (var option : PATH_OPTION.matcher(String.join("\n", flags)).results().toList()) {
+      for (Path entry : ClassPathEntries.of(option.group(1))) {
+        add(content, hash(entry));
+      }
     }
     return hex(program, 6) + "-" + hex(content, 12);
   }
@@ -51,17 +67,33 @@ final class ClassPath {
     return HexFormat.of().formatHex(digest.digest(), 0, bytes);
   }
 
-  /** Hashes a directory by its files' contents, and a jar by its size and time, as the JVM does. */
-  private static void addEntry(MessageDigest digest, Path entry) throws IOException {
+  private static String hash(Path entry) throws IOException {
+    String hash = OWN.get(entry);
+    if (hash == null) {
+      hash = hashOfContent(entry);
+      if (ClassPathEntries.of(System.getProperty("java.class.path", "")).contains(entry)) {
+        OWN.put(entry, hash);
+      }
+    }
+    return hash;
+  }
+
+  /** The time of a jar counts too, because the JVM rejects an archive if that has changed. */
+  private static String hashOfContent(Path entry) throws IOException {
+    var digest = sha256();
     add(digest, entry.toString());
     if (Files.isDirectory(entry)) {
       for (Path file : files(entry)) {
         add(digest, entry.relativize(file).toString());
         digest.update(Files.readAllBytes(file));
       }
-    } else if (Files.exists(entry)) {
-      add(digest, Files.size(entry) + " " + Files.getLastModifiedTime(entry));
     }
+    for (Path jar : ClassPathEntries.withLibraries(entry)) {
+      if (Files.isRegularFile(jar)) {
+        add(digest, Checksum.of(jar) + " " + Files.getLastModifiedTime(jar));
+      }
+    }
+    return hex(digest, 12);
   }
 
   private static void add(MessageDigest digest, String text) {

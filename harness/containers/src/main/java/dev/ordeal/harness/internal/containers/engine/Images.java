@@ -112,6 +112,13 @@ public final class Images {
         });
   }
 
+  /** Returns the id of a present image, which unlike its name identifies its content. */
+  public String id(String name) {
+    return engine.call(
+        "inspecting the image " + name,
+        () -> String.valueOf(engine.client().inspectImageCmd(name).exec().getId()));
+  }
+
   /** Returns whether an image is present or could be pulled. A failure is not retried. */
   public boolean obtain(String image) {
     var name = named(image);

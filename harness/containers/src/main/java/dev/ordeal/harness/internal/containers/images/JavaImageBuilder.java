@@ -95,7 +95,7 @@ public record JavaImageBuilder(
       try {
         var program = ProgramFiles.of(classPath, mainClass);
         var dockerfile = dockerfile(bottom, program);
-        var name = REPOSITORY + "program:" + hash(dockerfile, program.files());
+        var name = REPOSITORY + "program:" + hash(images.id(bottom) + dockerfile, program.files());
         makeUnlessThere(
             images,
             name,

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.containers.images;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Checksum;
 import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Platform;
@@ -85,10 +86,15 @@ record LinkedRuntime(SortedSet<String> modules) {
     try {
       var release = Files.readString(JDK.resolve("release"));
       return String.join(
-          "\n", release, Platform.current().architecture().name(), modules.toString());
+          "\n",
+          release,
+          Checksum.of(JDK.resolve("lib/modules")),
+          Platform.current().architecture().name(),
+          modules.toString());
     } catch (IOException failure) {
       throw new SetupFailure(
-          cannot("its 'release' file, which identifies the JDK version, cannot be read"), failure);
+          cannot("its files 'release' and 'lib/modules', which identify it, cannot be read"),
+          failure);
     }
   }
 

@@ -53,7 +53,7 @@ public record SidecarImage(String dockerfile, SortedMap<String, Path> files) {
     var architecture = Architecture.named(String.valueOf(info.getArchitecture()));
     try {
       return fromHost(Platform.current(), architecture)
-          .orElseGet(() -> onBase(images.require(BASE)))
+          .orElseGet(() -> onBase(images, images.require(BASE)))
           .build(images);
     } catch (IOException | SetupFailure failure) {
       throw new SetupFailure(
@@ -65,9 +65,14 @@ public record SidecarImage(String dockerfile, SortedMap<String, Path> files) {
     }
   }
 
-  private static SidecarImage onBase(String base) {
+  /** The comment makes the hash of the recipe depend on the content of the base. */
+  private static SidecarImage onBase(Images images, String base) {
     return new SidecarImage(
-        "FROM " + base + "\nRUN apk add --no-cache bash iptables iptables-legacy\n",
+        "# "
+            + images.id(base)
+            + "\nFROM "
+            + base
+            + "\nRUN apk add --no-cache bash iptables iptables-legacy\n",
         new TreeMap<>());
   }
 
