@@ -57,6 +57,17 @@ class TrialOutcomesTest {
     assertStored(run);
     assertThat(run.details()).contains("register is VALID", "-Dordeal.seed=7");
     assertThat(run.directory().resolve("data")).doesNotExist();
+    assertThat(run.text()).doesNotContain("no fault was injected");
+  }
+
+  @Test
+  void the_headline_of_a_trial_without_a_plan_says_how_to_add_one() {
+    var run = trial().run().assertValid();
+    for (String text : List.of(run.text(), run.details())) {
+      assertThat(text.lines().findFirst().orElseThrow())
+          .startsWith("register is VALID: ")
+          .endsWith("; no fault was injected: add .faults(Plan.everything())");
+    }
   }
 
   @Test

@@ -66,7 +66,21 @@ public final class VerdictText {
     }
     String headline = name(info) + " is VALID: " + counts(history);
     return ValidText.render(
-        headline, conclusion, new FaultSummary(info, history), info.checker(), dir);
+        new Screen().line(headline, withoutFaults(info)),
+        conclusion,
+        new FaultSummary(info, history),
+        info.checker(),
+        dir);
+  }
+
+  /** Returns the end of the headline of a trial that has no plan, or else an empty text. */
+  private static String withoutFaults(RunInfo info) {
+    if (!info.faults().plan().equals("no faults")) {
+      return "";
+    }
+    boolean isStack = info.cluster().backend().equals("services");
+    return "; no fault was injected: add "
+        + (isStack ? ".allExperiments()" : ".faults(Plan.everything())");
   }
 
   /** Returns the verdict text, with all notes and statistics even if the run is valid. */
@@ -125,7 +139,9 @@ public final class VerdictText {
     Verdict verdict = conclusion.verdict().orElse(Verdict.unknown(conclusion.message()));
     boolean valid = conclusion.outcome() == Outcome.VALID;
     var screen = new Screen();
-    screen.line(name(info) + (valid ? " is VALID" : " is INCONCLUSIVE") + ": " + counts(history));
+    screen.line(
+        name(info) + (valid ? " is VALID" : " is INCONCLUSIVE") + ": " + counts(history),
+        valid ? withoutFaults(info) : "");
     // If the checker found no violation, the evidence gaps are the reason and come first.
     boolean lacksEvidence = !valid && verdict.validity() == Verdict.Validity.VALID;
     var summary = new FaultSummary(info, history);

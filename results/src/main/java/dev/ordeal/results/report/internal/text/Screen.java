@@ -24,7 +24,12 @@ public final class Screen {
 
   /** Adds a line without escaping it. The caller guarantees that it is safe. */
   public Screen line(String text) {
-    lines.add(ValueText.cut(text, COLUMNS));
+    return line(text, "");
+  }
+
+  /** Adds a line, and an ending that is never cut off. */
+  public Screen line(String text, String ending) {
+    lines.add(ValueText.cut(text, COLUMNS) + ending);
     return this;
   }
 

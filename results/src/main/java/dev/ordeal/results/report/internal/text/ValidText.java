@@ -25,11 +25,11 @@ public final class ValidText {
 
   private ValidText() {}
 
+  /** Completes a screen that has the headline, and returns its text. */
   public static String render(
-      String headline, Conclusion conclusion, FaultSummary summary, String checker, Path dir) {
+      Screen screen, Conclusion conclusion, FaultSummary summary, String checker, Path dir) {
     Evidence evidence = conclusion.verdict().orElseThrow().evidence();
     List<Limit> limits = limits(evidence, conclusion.suppressed());
-    var screen = new Screen().line(headline);
     screen.paragraph("checked:     ", checked(evidence, checker), 1);
     screen.paragraph("tested:      ", tested(evidence, summary), limits.isEmpty() ? 3 : 2);
     int shown = Math.min(limits.size(), LINES - 1 - screen.height());
