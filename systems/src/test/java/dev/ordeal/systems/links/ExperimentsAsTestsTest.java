@@ -87,7 +87,7 @@ class ExperimentsAsTestsTest {
   void each_selected_experiment_is_a_test_and_a_rerun_cannot_refute_its_failure() {
     var results = execute(DiscoverySelectors.selectMethod(Lossy.class, "whole", Trial.class));
     String whole = "ExperimentsAsTestsTest.Lossy.whole: all experiments";
-    assertThat(results).containsOnlyKeys("baseline", FAILS, EXCLUDED, whole);
+    assertThat(results).containsOnlyKeys("baseline", FAILS, EXCLUDED, whole, "whole(Trial)");
     assertThat(results.get("baseline")).isNull();
     assertThat(results.get(EXCLUDED))
         .isInstanceOf(TestAbortedException.class)
@@ -98,6 +98,9 @@ class ExperimentsAsTestsTest {
         .hasMessageContainingAll(
             "<- ", ShellSyntax.local().property("ordeal.experiment", FAILS), ".accept(");
     assertThat(results.get(whole)).isInstanceOf(ViolationError.class);
+    assertThat(results.get("whole(Trial)"))
+        .isInstanceOf(ViolationError.class)
+        .hasMessageContainingAll("is INVALID", "verdict.txt");
 
     assertThat(execute(DiscoverySelectors.selectUniqueId(ids.get(FAILS))).values())
         .singleElement()

@@ -18,12 +18,10 @@ import dev.ordeal.results.run.Outcome;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -50,7 +48,9 @@ public final class Experiments {
    * -Dordeal.shard} or {@code -Dordeal.experiment} have no test.
    *
    * <p>Filtering the stream or selecting one of its tests neither shortens the run nor hides its
-   * verdict. Use {@link Trial#exclude}, {@link Trial#accept} or {@code -Dordeal.experiment}.
+   * verdict. Use {@link Trial#exclude}, {@link Trial#accept} or {@code -Dordeal.experiment}. The
+   * calling method fails too, unless the verdict may be retried and the last test has reported it.
+   * Without {@link OrdealExtension}, it fails when the stream is closed.
    *
    * @throws IllegalStateException if the trial does not run on a stack, or has another plan than
    *     the default one
@@ -61,33 +61,19 @@ public final class Experiments {
       Reruns.noteFailure(run.text());
     }
     Set<String> elsewhere = stored(run, Experiments::elsewhere).orElse(Set.of());
-    var hasBegun = new AtomicBoolean();
     var each =
         run.experiments().stream()
             .filter(one -> one.status() != Status.NOT_RUN || !elsewhere.contains(one.name()))
-            .map(
-                one ->
-                    test(
-                        one.name(),
-                        run,
-                        () -> {
-                          hasBegun.set(true);
-                          report(one, run);
-                        }));
-    var whole = test(trial.name() + ": all experiments", run, run::assertValid);
-    return Stream.concat(each, Stream.of(whole))
-        .onClose(
-            () -> {
-              // The extension asserts only the trials that it has injected.
-              if (hasBegun.get() && !run.isAsserted()) {
-                run.assertValid();
-              }
-            });
+            .map(one -> test(one, run));
+    // Surefire 3.5.3 loses the results of tests whose source is no method, so this has the default.
+    var whole = DynamicTest.dynamicTest(trial.name() + ": all experiments", run::assertValid);
+    return Stream.concat(each, Stream.of(whole)).onClose(EnclosingTest.adopt(run));
   }
 
   /** Surefire numbers the tests whose source is a method, and names those with any other source. */
-  private static DynamicTest test(String name, Run run, Executable check) {
-    return DynamicTest.dynamicTest(name, run.directory().resolve("verdict.txt").toUri(), check);
+  private static DynamicTest test(ExperimentResult result, Run run) {
+    var source = run.directory().resolve("verdict.txt").toUri();
+    return DynamicTest.dynamicTest(result.name(), source, () -> report(result, run));
   }
 
   private static Set<String> elsewhere(StoredExperiments all) {

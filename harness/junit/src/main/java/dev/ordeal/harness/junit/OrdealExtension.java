@@ -8,10 +8,12 @@ import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * A JUnit 5 extension that injects a {@link Trial} into a test method. The test only has to add a
@@ -54,6 +57,7 @@ public final class OrdealExtension
     implements ParameterResolver,
         BeforeAllCallback,
         BeforeEachCallback,
+        BeforeTestExecutionCallback,
         AfterTestExecutionCallback,
         AfterEachCallback,
         ExecutionCondition {
@@ -149,11 +153,21 @@ public final class OrdealExtension
   }
 
   @Override
+  public void beforeTestExecution(ExtensionContext context) {
+    boolean isFactory = AnnotationSupport.isAnnotated(context.getTestMethod(), TestFactory.class);
+    context.getStore(NAMESPACE).put(this, EnclosingTest.begin(isFactory));
+  }
+
+  @Override
   public void afterTestExecution(ExtensionContext context) {
-    var session = context.getStore(NAMESPACE).get(context.getUniqueId(), TestSession.class);
+    var store = context.getStore(NAMESPACE);
+    var enclosing = Optional.ofNullable(store.remove(this, EnclosingTest.class));
+    enclosing.ifPresent(EnclosingTest::end);
+    var session = store.get(context.getUniqueId(), TestSession.class);
     if (session != null) {
       session.afterTest(context.getExecutionException());
     }
+    enclosing.ifPresent(test -> test.report(context.getExecutionException()));
   }
 
   @Override
