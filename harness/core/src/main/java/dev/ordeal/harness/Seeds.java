@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
+import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ public final class Seeds {
             .or(() -> Setting.SEED.find().map(one -> one + "-" + one))
             .orElse(Integer.toString(defaultCount));
     Seeds all = of(text, Setting.SEEDS_FIRST.find().map(Seeds::parseFirst).orElse(1L));
-    return Setting.SHARD.find().map(all::shard).orElse(all);
+    return ConfiguredShard.find().map(all::shard).orElse(all);
   }
 
   /**
@@ -122,7 +123,7 @@ public final class Seeds {
 
   /** Returns the position of this machine's shard, counted from 0. */
   static int shardIndex() {
-    return Setting.SHARD.find().map(text -> Shard.parse(text).index() - 1).orElse(0);
+    return ConfiguredShard.find().map(text -> Shard.parse(text).index() - 1).orElse(0);
   }
 
   /**

@@ -1,10 +1,13 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.environment.ShellSyntax;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
@@ -18,24 +21,29 @@ interface Build {
   /** Detects the build tool that runs the tests in this JVM. */
   static Build here() {
     String configured = Setting.AGAIN.findVerbatim().orElse("");
-    return configured.isEmpty()
-        ? of(System.getProperties(), System.getenv())
-        : configured(configured);
+    if (!configured.isEmpty()) {
+      return configured(configured);
+    }
+    var arguments = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    return of(System.getProperties(), arguments, System.getenv());
   }
 
   /**
-   * Detects the build tool from a JVM's properties and environment. In an IDE, the build file in
-   * the project directory decides.
+   * Detects the build tool from a JVM's properties, options and environment. In an IDE, the build
+   * file in the project directory decides.
    */
-  static Build of(Properties jvm, Map<String, String> environment) {
+  static Build of(Properties jvm, List<String> arguments, Map<String, String> environment) {
     Path folder = Path.of(jvm.getProperty("basedir", jvm.getProperty("user.dir", "")));
-    if (jvm.getProperty(GradleBuild.WORKER) != null) {
-      return GradleBuild.of(folder, jvm);
+    var options = UserOptions.of(jvm, arguments, environment);
+    if (jvm.getProperty(ConfiguredShard.GRADLE_WORKER) != null) {
+      return GradleBuild.of(folder, jvm, options);
     }
     if (Files.exists(folder.resolve("pom.xml"))) {
-      return MavenBuild.of(folder, jvm, environment);
+      return MavenBuild.of(folder, jvm, environment, options);
     }
-    return GradleBuild.isIn(folder) ? GradleBuild.of(folder, jvm) : unknown(ShellSyntax.of(jvm));
+    return GradleBuild.isIn(folder)
+        ? GradleBuild.of(folder, jvm, options)
+        : unknown(ShellSyntax.of(jvm), options);
   }
 
   private static Build configured(String prefix) {
@@ -46,13 +54,13 @@ interface Build {
             + properties(withInvocation(test, settings), syntax);
   }
 
-  private static Build unknown(ShellSyntax syntax) {
+  private static Build unknown(ShellSyntax syntax, UserOptions options) {
     return (test, settings) ->
         test.type().getName()
             + "#"
             + test.method()
             + ", run the same way, with the JVM options"
-            + properties(withInvocation(test, settings), syntax);
+            + properties(options.all(withInvocation(test, settings)), syntax);
   }
 
   /** Adds the invocation number, because build tools can select only whole test methods. */

@@ -5,6 +5,7 @@ import dev.ordeal.results.run.BoundedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -18,8 +19,16 @@ import java.util.regex.Pattern;
  * @param module the module directory, relative to the root of the build; empty for the root
  * @param integration whether Failsafe runs the tests; empty if unknown
  */
-record MavenBuild(String command, String module, Optional<Boolean> integration, ShellSyntax syntax)
+record MavenBuild(
+    String command,
+    String module,
+    Optional<Boolean> integration,
+    ShellSyntax syntax,
+    UserOptions options)
     implements Build {
+  /** A system property that Surefire and Failsafe set in every test JVM. */
+  static final String CLASS_PATH = "surefire.test.class.path";
+
   /** The environment variable in which Maven's launcher stores the root of the build. */
   private static final String START = "MAVEN_PROJECTBASEDIR";
 
@@ -36,7 +45,8 @@ record MavenBuild(String command, String module, Optional<Boolean> integration, 
   private static final Pattern INTEGRATION = Pattern.compile("IT.*|.*IT|.*ITCase");
 
   /** Detects the build of the module in a folder from the properties of its test JVM. */
-  static MavenBuild of(Path folder, Properties jvm, Map<String, String> environment) {
+  static MavenBuild of(
+      Path folder, Properties jvm, Map<String, String> environment, UserOptions options) {
     Path module = folder.toAbsolutePath().normalize();
     Path start = Path.of(environment.getOrDefault(START, "/")).normalize();
     Path root = module;
@@ -49,7 +59,7 @@ record MavenBuild(String command, String module, Optional<Boolean> integration, 
     String within = root.relativize(module).toString().replace('\\', '/');
     var syntax = ShellSyntax.of(jvm);
     var command = hasWrapper ? syntax.script("mvnw") : "mvn";
-    return new MavenBuild(command, within, isIntegration(module, jvm), syntax);
+    return new MavenBuild(command, within, isIntegration(module, jvm), syntax, options);
   }
 
   /** Both plugins start the same kind of JVM, so only the report directory tells them apart. */
@@ -95,18 +105,21 @@ record MavenBuild(String command, String module, Optional<Boolean> integration, 
     if (!module.isEmpty()) {
       words.add("-pl").add(syntax.quote(module)).add("-am");
     }
+    options.profiles().forEach(profiles -> words.add(syntax.quote("-P" + profiles)));
     words.add(syntax.quote((isIntegration ? "-Dit.test=" : "-Dtest=") + selected));
+    var properties = new LinkedHashMap<String, String>();
     if (isIntegration) {
       // Unit tests come first, and one that fails would end the build.
-      words.add(syntax.property("test", "none"));
+      properties.put("test", "none");
     }
     if (isIntegration && !module.isEmpty()) {
-      words.add(syntax.property("it.failIfNoSpecifiedTests", "false"));
+      properties.put("it.failIfNoSpecifiedTests", "false");
     }
     if (isIntegration || !module.isEmpty()) {
-      words.add(syntax.property("surefire.failIfNoSpecifiedTests", "false"));
+      properties.put("surefire.failIfNoSpecifiedTests", "false");
     }
-    return words + Build.properties(Build.withInvocation(test, settings), syntax);
+    options.all(Build.withInvocation(test, settings)).forEach(properties::putIfAbsent);
+    return words + Build.properties(properties, syntax);
   }
 
   /** Masks the plugins' pattern characters, which other JVM languages allow in method names. */

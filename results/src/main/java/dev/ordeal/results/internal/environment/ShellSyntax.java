@@ -17,7 +17,7 @@ public enum ShellSyntax {
 
     @Override
     public String property(String name, String value) {
-      return "-D" + name + "=" + quote(value);
+      return "-D" + quote(name) + "=" + quote(value);
     }
 
     @Override

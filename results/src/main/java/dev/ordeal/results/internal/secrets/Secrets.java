@@ -84,6 +84,9 @@ public final class Secrets {
 
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
 
+  private static final Pattern OPTION =
+      Pattern.compile("(?:" + NAME + "|(?i:token|key|authorization|cookie|\\b(?:pass|pw|auth)))$");
+
   private static final Pattern HEADER =
       Pattern.compile(NAME + "|(?i:token|authorization|cookie|(?<!idempotency)-key)");
   private static final Pattern FILE = Pattern.compile(NAME + "|(?i:token|key)");
@@ -195,6 +198,11 @@ public final class Secrets {
   /** Returns a command line without credentials, including those that contain spaces. */
   public static String command(List<String> words) {
     return redact(joined(words.stream().map(Secrets::redactScript).toList()));
+  }
+
+  /** Returns the value of a system property without credentials. */
+  public static String property(String name, String value) {
+    return !value.isEmpty() && OPTION.matcher(name).find() ? MASK : redactLine(value);
   }
 
   /** An argument that is no option may be a script, whose own quotes delimit its values. */

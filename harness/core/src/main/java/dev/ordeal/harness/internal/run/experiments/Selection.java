@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
@@ -22,8 +23,7 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
   static Selection configured(ExperimentOptions options) {
     var only = Setting.EXPERIMENT.find().map(NamePattern::new);
     var shard =
-        Setting.SHARD
-            .find()
+        ConfiguredShard.find()
             .filter(any -> options.isSharded())
             .map(Shard::parse)
             .filter(any -> only.stream().allMatch(Selection::hasWildcard));
