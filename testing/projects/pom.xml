@@ -16,7 +16,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <projects.tests>ExamplesIT</projects.tests>
+    <projects.tests>ExamplesIT,RunnersIT</projects.tests>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>

@@ -15,7 +15,10 @@ import org.xml.sax.SAXException;
 final class Reports {
   private Reports() {}
 
-  /** Returns the failure text of each test by name. The text is empty if the test passed. */
+  /**
+   * Returns the failure text of each test by name. The text is empty if the test passed. A factory
+   * shares its name with its numbered tests.
+   */
   static Map<String, String> below(Path folder) throws IOException {
     var tests = new LinkedHashMap<String, String>();
     if (Files.isDirectory(folder)) {
@@ -41,7 +44,8 @@ final class Reports {
             why.append(kind).append(": ").append(of.item(0).getTextContent());
           }
         }
-        tests.put(test.getAttribute("name").replaceAll("\\(.*", ""), why.toString());
+        tests.merge(
+            test.getAttribute("name").replaceAll("\\(.*", ""), why.toString(), String::concat);
       }
     } catch (ParserConfigurationException | SAXException e) {
       throw new IOException(file + " is no report: " + e.getMessage(), e);
