@@ -2,7 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
-import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
+import dev.ordeal.harness.internal.ConfiguredShard;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;

@@ -106,7 +106,7 @@ class HiddenVerdictTest {
   }
 
   @Test
-  void the_calling_method_fails() {
+  void the_calling_method_fails_and_with_the_extension_its_class() {
     Map<String, TestExecutionResult> methods = new ConcurrentHashMap<>();
     LauncherFactory.create()
         .execute(
@@ -127,13 +127,13 @@ class HiddenVerdictTest {
             new TestExecutionListener() {
               @Override
               public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (test.getUniqueId().endsWith("()]")) {
+                if (test.getUniqueId().matches(".*(\\(\\)|WithExtension)]")) {
                   methods.put(test.getUniqueId(), result);
                 }
               }
             });
     assertThat(methods)
-        .hasSize(7)
+        .hasSize(8)
         .allSatisfy(
             (method, result) ->
                 assertThat(result.getThrowable()).containsInstanceOf(ViolationError.class));

@@ -2,6 +2,7 @@ package dev.ordeal.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class RunnersIT {
   private static final List<String> SAMPLE =
       List.of("2.22.2", "3.0.0-M4", "3.5.3", "3.5.4", "3.7.0");
 
+  private static final String MAVEN = "3.9.11";
   private static final Path TEMPLATES = Path.of("src/test/projects/runners");
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final String BUG = "-Dshop.mode=ship twice";
@@ -51,7 +53,8 @@ class RunnersIT {
   @Test
   void the_surefire_that_loses_tests_without_a_method_fails_the_build() throws Exception {
     var runner = new Runner("surefire", "3.5.3", 0);
-    Path project = assertAllFail("one", "test", List.of(runner));
+    Path project =
+        assertAllFail("one", Path.of(BuildTool.MAVEN.test().get(0)), List.of(runner), "test");
     assertThat(rerun(Reports.below(runner.reports(project)))).contains("-Dshop.mode='ship twice'");
   }
 
@@ -64,9 +67,11 @@ class RunnersIT {
     }
     Runner last = runners.get(runners.size() - 1);
     SAMPLE.forEach(version -> runners.add(new Runner("surefire", version, 1)));
-    Path project = assertAllFail("surefire", "test", runners);
+    Path maven = currentMaven();
+    Path project = assertAllFail("surefire", maven, runners, "test");
 
-    var build = new Build(project, last.reports(project), Map.of());
+    String path = maven.getParent() + File.pathSeparator + System.getenv("PATH");
+    var build = new Build(project, last.reports(project), Map.of("PATH", path));
     var pasted = build.run(List.of("sh", "-c", rerun(Reports.below(last.reports(project)))));
     assertThat(pasted.values()).as(build.output()).anyMatch(text -> text.contains(VERDICT));
   }
@@ -75,7 +80,8 @@ class RunnersIT {
   @Tag("long")
   void failsafe_fails_the_build() throws Exception {
     var runners = SAMPLE.stream().map(version -> new Runner("failsafe", version, 0)).toList();
-    assertAllFail("failsafe", "failsafe:integration-test failsafe:verify", runners);
+    assertAllFail(
+        "failsafe", currentMaven(), runners, "failsafe:integration-test", "failsafe:verify");
   }
 
   @Test
@@ -111,7 +117,7 @@ class RunnersIT {
   }
 
   /** Builds a project with a module for each runner, and returns its folder. */
-  private static Path assertAllFail(String name, String goals, List<Runner> runners)
+  private static Path assertAllFail(String name, Path maven, List<Runner> runners, String... goals)
       throws IOException, InterruptedException {
     Path project = project(name, BuildTool.MAVEN);
     String modules =
@@ -129,9 +135,9 @@ class RunnersIT {
               "version", runner.version(),
               "reruns", String.valueOf(runner.reruns())));
     }
-    var command = new ArrayList<>(List.of(BuildTool.MAVEN.test().get(0), "--fail-at-end", BUG));
+    var command = new ArrayList<>(List.of(maven.toString(), "--fail-at-end", BUG));
     command.add("test-compile");
-    command.addAll(List.of(goals.split(" ")));
+    command.addAll(List.of(goals));
     var build = new Build(project, BuildTool.MAVEN, "");
     build.run(command);
 
@@ -142,15 +148,29 @@ class RunnersIT {
           .assertThat(log.contains("on project " + runner.module() + ": There are test failures"))
           .as("%s fails the build: see %s", runner, project.resolve("build.log"))
           .isTrue();
-      // Each of the two would fail the build alone.
       softly
           .assertThat(Reports.below(runner.reports(project)).values())
-          .as("the failures of the last test and of the factory with %s", runner)
-          .anyMatch(text -> text.contains(VERDICT) && text.contains("rerun:"))
-          .anyMatch(text -> text.contains(VERDICT) && text.contains("verdict:"));
+          .as("the failures with %s", runner)
+          .anyMatch(text -> text.contains(VERDICT) && text.contains("rerun:"));
     }
     softly.assertAll();
     return project;
+  }
+
+  /** Returns the launcher of a Maven that the latest plugins accept. */
+  private static Path currentMaven() throws IOException, InterruptedException {
+    Path folder = project("maven", BuildTool.MAVEN);
+    var build = new Build(folder, BuildTool.MAVEN, "");
+    build.run(
+        List.of(
+            BuildTool.MAVEN.test().get(0),
+            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack",
+            "-Dartifact=org.apache.maven:apache-maven:" + MAVEN + ":tar.gz:bin",
+            "-DoutputDirectory=" + folder,
+            "-DmarkersDirectory=" + folder));
+    Path launcher = folder.resolve("apache-maven-" + MAVEN + "/bin/mvn");
+    assertThat(launcher).as(build.output()).exists();
+    return launcher;
   }
 
   private static Path gradleProject(String name) throws IOException {

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
+import dev.ordeal.harness.internal.ConfiguredShard;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.lang.management.ManagementFactory;

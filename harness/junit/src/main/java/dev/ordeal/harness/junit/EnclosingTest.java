@@ -55,6 +55,13 @@ final class EnclosingTest {
     CURRENT.set(outer);
   }
 
+  /** Returns a run that only the failure of this factory is going to report, if there is one. */
+  Optional<Run> unreported() {
+    return runs.stream()
+        .filter(run -> isFactory && run.outcome() != Outcome.VALID && !run.isAsserted())
+        .findFirst();
+  }
+
   /** Fails unless the method has failed already. A failed assumption does not hide a violation. */
   void report(Optional<Throwable> thrown) {
     for (Run run : runs) {
@@ -72,13 +79,18 @@ final class EnclosingTest {
     } else if (isFactory
         && run.outcome() != Outcome.VALID
         && !VerdictPolicy.isRepeatable(run.verdict())) {
-      String text =
-          run.text().lines().findFirst().orElse("")
-              + "\n  verdict:     "
-              + run.directory().resolve("verdict.txt");
-      throw run.outcome() == Outcome.INVALID
-          ? new ViolationError(text)
-          : new InconclusiveError(text);
+      throw headline(run);
     }
+  }
+
+  /** Returns a short failure for a verdict that another failure shows in full. */
+  static AssertionError headline(Run run) {
+    String text =
+        run.text().lines().findFirst().orElse("")
+            + "\n  verdict:     "
+            + run.directory().resolve("verdict.txt");
+    return run.outcome() == Outcome.INVALID
+        ? new ViolationError(text)
+        : new InconclusiveError(text);
   }
 }

@@ -1,14 +1,17 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.results.internal.environment.Setting;
+import dev.ordeal.results.run.Outcome;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -60,6 +63,7 @@ public final class OrdealExtension
         BeforeTestExecutionCallback,
         AfterTestExecutionCallback,
         AfterEachCallback,
+        AfterAllCallback,
         ExecutionCondition {
   private static final Namespace NAMESPACE = Namespace.create(OrdealExtension.class);
 
@@ -163,6 +167,12 @@ public final class OrdealExtension
     var store = context.getStore(NAMESPACE);
     var enclosing = Optional.ofNullable(store.remove(this, EnclosingTest.class));
     enclosing.ifPresent(EnclosingTest::end);
+    enclosing
+        .flatMap(EnclosingTest::unreported)
+        .filter(
+            run -> context.getExecutionException().isEmpty() || run.outcome() == Outcome.INVALID)
+        .ifPresent(
+            run -> context.getParent().orElseThrow().getStore(NAMESPACE).put(Run.class, run));
     var session = store.get(context.getUniqueId(), TestSession.class);
     if (session != null) {
       session.afterTest(context.getExecutionException());
@@ -175,6 +185,18 @@ public final class OrdealExtension
     var session = context.getStore(NAMESPACE).get(context.getUniqueId(), TestSession.class);
     if (session != null) {
       session.settle(context.getExecutionException());
+    }
+  }
+
+  /**
+   * Fails the class if no test of a factory has reported its verdict, because Surefire 3.0.0-M4
+   * ignores the failure of a factory.
+   */
+  @Override
+  public void afterAll(ExtensionContext context) {
+    Run unreported = context.getStore(NAMESPACE).remove(Run.class, Run.class);
+    if (unreported != null) {
+      throw EnclosingTest.headline(unreported);
     }
   }
 

@@ -7,7 +7,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
-import dev.ordeal.harness.internal.run.configure.ConfiguredShard;
+import dev.ordeal.harness.internal.ConfiguredShard;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.run.configure;
+package dev.ordeal.harness.internal;
 
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.run.configure;
+package dev.ordeal.harness.internal;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
