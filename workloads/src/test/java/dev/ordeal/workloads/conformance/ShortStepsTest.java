@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.conformance;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +10,10 @@ import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
 import dev.ordeal.history.History;
 import dev.ordeal.workloads.Effect;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,11 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShortStepsTest extends ShortSteps {
   @ParameterizedTest
   @ValueSource(ints = {1, 150})
-  void a_healthy_system_passes_each_check_at_once(int steps) {
+  void a_healthy_system_passes_each_check_after_two_rounds(int steps) {
     History history = trial(orders(this::mail), steps, 0).run().assertValid().history();
     assertThat(PassedCheck.in(history))
         .hasSize(steps + 1)
-        .allMatch(one -> history.time(one.ended()) - history.time(one.began()) < 60e6);
+        .allMatch(one -> history.time(one.ended()) - history.time(one.began()) < 2 * 60e6);
   }
 
   static Stream<Arguments> deaths() {
@@ -88,6 +91,58 @@ class ShortStepsTest extends ShortSteps {
     } else {
       assertEnd(run, 1, "stalled-effect in mails");
     }
+  }
+
+  /** Takes all queued orders once it is woken, one in 100 ms. */
+  private final class Subscriber {
+    private final Queue<Long> queue = new ArrayDeque<>();
+    private boolean isAwake;
+
+    void add(long id, boolean notifies) {
+      queue.add(id);
+      if (notifies && !isAwake) {
+        take();
+      }
+    }
+
+    private void take() {
+      isAwake = !queue.isEmpty();
+      if (isAwake) {
+        testbed.after(
+            ofMillis(100).toNanos(),
+            () -> {
+              mails.add(queue.remove());
+              take();
+            });
+      }
+    }
+  }
+
+  /** The notification of the first order after the fault is the last. */
+  @ParameterizedTest
+  @CsvSource({"1, 0", "1, 10", "3, 0", "3, 10"})
+  void a_subscriber_that_drains_its_backlog_but_is_never_woken_again_has_stalled(
+      int step, int recovery) {
+    var subscriber = new Subscriber();
+    var later = new AtomicInteger();
+    var orders =
+        orders((node, id) -> subscriber.add(id, kills < step || later.incrementAndGet() == 1));
+
+    assertEnd(trial(orders, 3, recovery).run(), step, "stalled-effect in mails");
+  }
+
+  @Test
+  void so_it_has_in_a_plan_without_checks() {
+    var subscriber = new Subscriber();
+    var orders = orders((node, id) -> subscriber.add(id, kills == 0));
+
+    Run run =
+        trial(orders, 0, 60)
+            .faults(new Outage(testbed, List.of("n2"), ofMillis(500), ofMillis(500)))
+            .time(ofSeconds(2))
+            .run();
+
+    run.assertAnomaly("stalled-effect");
   }
 
   @Test

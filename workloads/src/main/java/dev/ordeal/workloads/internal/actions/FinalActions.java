@@ -51,13 +51,16 @@ record FinalActions(
   /** An action for a free process, and the state after it has begun. */
   record Begun(Op op, int process, FinalActions rest) {}
 
-  /** How many tracers of one kind may still be sent, and when the next one is due. */
-  record Tracing(long left, long due, boolean isFirst) {
+  /**
+   * How many tracers of one kind may still be sent, and when the next one is due.
+   *
+   * @param since when their round began
+   */
+  record Tracing(long left, long due, boolean isFirst, long since) {
     boolean isNeeded(Ledger.Lag lag, FinalWindow window, long now) {
-      long waited = now - window.start();
+      long waited = now - since;
       boolean isRepeated =
-          waited >= 2 * (due - window.start())
-              && waited < window.allowance() / Thresholds.STUCK_DIVISOR;
+          waited >= 2 * (due - since) && waited < window.allowance() / Thresholds.STUCK_DIVISOR;
       return lag == Ledger.Lag.OVERTAKEN || (lag == Ledger.Lag.WAITING && (isFirst || isRepeated));
     }
   }
@@ -72,7 +75,9 @@ record FinalActions(
     long first = schedule.window().start() + schedule.window().recovery() / 5;
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
-      tracers.put(kind.name(), new Tracing(Tracers.all(acknowledged), first, true));
+      tracers.put(
+          kind.name(),
+          new Tracing(Tracers.all(acknowledged), first, true, schedule.window().start()));
       if (isTentative && acknowledged > 0 && kind.role().isRoot()) {
         burst.addAll(
             Collections.nCopies(
@@ -97,6 +102,14 @@ record FinalActions(
         tracers,
         burst,
         Map.of());
+  }
+
+  /** Returns these actions, which have not begun, as a round that follows another after a time. */
+  FinalActions following(FinalActions earlier, long delay) {
+    var later = new HashMap<>(tracers);
+    later.replaceAll(
+        (kind, one) -> new Tracing(one.left, one.due + delay, true, one.since + delay));
+    return new FinalActions(probes, earlier.inputs, later, burst, inFlight);
   }
 
   boolean isDone() {
@@ -157,14 +170,14 @@ record FinalActions(
     }
     for (Declaration effect : ledger.observers()) {
       String kind = effect.subject();
-      Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0, false));
+      Tracing tracing = tracers.getOrDefault(kind, new Tracing(0, 0, false, 0));
       boolean isRequired = effect.rule().isRequired();
       if (tracing.left > 0
           && tracing.due <= now
           && probes.succeeded().contains(kind)
           && (isRequired
               ? !isLate && tracing.isNeeded(ledger.lag(effect, window.stability()), window, now)
-              : now < window.start() + window.allowance() && ledger.hasStopped(effect))) {
+              : now < tracing.since + window.allowance() && ledger.hasStopped(effect))) {
         long pause =
             (isRequired
                     ? window.recovery() / 8 / Thresholds.DECISIVE_TRACERS
@@ -173,7 +186,9 @@ record FinalActions(
         int sent = inputs.take(kind).op().f().equals(kind) ? 1 : 0;
         var fewer = new HashMap<>(tracers);
         fewer.put(
-            kind, new Tracing(tracing.left - sent, now + pause, tracing.isFirst && sent == 0));
+            kind,
+            new Tracing(
+                tracing.left - sent, now + pause, tracing.isFirst && sent == 0, tracing.since));
         return Optional.of(
             new FinalActions(probes, inputs, fewer, burst, inFlight).begin(kind, anyFree(context)));
       }

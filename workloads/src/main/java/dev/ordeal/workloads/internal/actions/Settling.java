@@ -7,6 +7,7 @@ import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.internal.phases.Resumable;
@@ -24,8 +25,9 @@ import java.util.stream.LongStream;
 
 /**
  * The goal of the final phase of {@code Actions}: the effects have been correct and unchanged for
- * the quiet period, actions have succeeded again, and jobs are running. It is progress if the
- * backlog of an observer is smaller than ever before, or loses its oldest items.
+ * the quiet period, actions have succeeded again, also in an {@link IdleRound}, and jobs are
+ * running. It is progress if the backlog of an observer is smaller than ever before, or loses its
+ * oldest items.
  *
  * @param quietPeriod the one that the user has set
  * @param consistentSince since when the state has been consistent and unchanged
@@ -36,6 +38,7 @@ public record Settling(
     Ledger ledger,
     List<ObserverPoll> polls,
     FinalActions actions,
+    IdleRound idle,
     long consistentSince)
     implements Goal {
   private static final long NEVER = ObserverPoll.NEVER;
@@ -64,21 +67,32 @@ public record Settling(
       var checks = PassedCheck.in(history);
       var polls = new ArrayList<ObserverPoll>();
       for (Declaration one : observers) {
-        long idle = one.rule().isRequired() ? Cadence.longestIdle(one, history, checks, window) : 0;
+        long pause =
+            one.rule().isRequired() ? Cadence.longestIdle(one, history, checks, window) : 0;
         var source =
-            new ObserverPoll.Source(one, one.invocation(quietPeriod.orElse(Duration.ZERO)), idle);
+            new ObserverPoll.Source(one, one.invocation(quietPeriod.orElse(Duration.ZERO)), pause);
         // A check polls as soon as its actions have ended. An earlier result cannot end it.
         polls.add(
             ObserverPoll.first(
                 source, window.start(), isTentative ? schedule.nextPoll(window.start()) : 0));
       }
+      var actions = FinalActions.of(kinds, history, schedule, isTentative);
       return new Settling(
           isTentative ? Mode.CHECK : Mode.FINAL,
           quietPeriod,
           Ledger.of(ActionKind.flows(kinds), observers, history, window),
           polls,
-          FinalActions.of(kinds, history, schedule, isTentative),
+          actions,
+          isTentative || hasUncheckedFault(history, checks)
+              ? IdleRound.of(actions)
+              : IdleRound.NONE,
           NEVER);
+    }
+
+    private static boolean hasUncheckedFault(History history, List<PassedCheck> checks) {
+      int checked = checks.isEmpty() ? -1 : checks.get(checks.size() - 1).ended();
+      return FaultTimeline.inferred(history).faults().stream()
+          .anyMatch(fault -> fault.began().position() > checked);
     }
   }
 
@@ -86,7 +100,7 @@ public record Settling(
   public Goal inFull() {
     return mode == Mode.IN_FULL
         ? this
-        : new Settling(Mode.IN_FULL, quietPeriod, ledger, polls, actions, NEVER);
+        : new Settling(Mode.IN_FULL, quietPeriod, ledger, polls, actions, idle, NEVER);
   }
 
   /** A duplicate must have lasted for the stability period to be reported. */
@@ -104,17 +118,38 @@ public record Settling(
     return known.isConsistent(mode == Mode.IN_FULL);
   }
 
+  /** After the deadline of a final phase, the actions of an idle round could not get their time. */
+  @Override
+  public Goal at(Context context, Schedule schedule) {
+    FinalWindow window = schedule.window();
+    long now = context.time();
+    if (idle.owed().isEmpty() || !isSettled(now, window, 0)) {
+      return this;
+    } else if (mode != Mode.CHECK && now >= window.deadline()) {
+      return new Settling(
+          mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince);
+    }
+    FinalActions round = idle.owed().get().following(actions, now - window.start());
+    return round.isDone()
+        ? new Settling(mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince)
+        : new Settling(mode, quietPeriod, ledger, polls, round, IdleRound.begunAt(now), NEVER);
+  }
+
   @Override
   public boolean isReached(Context context, Schedule schedule) {
     FinalWindow window = schedule.window();
-    long quiet = quiet(window);
+    return idle.owed().isEmpty()
+        && isSettled(context.time(), window, quiet(window))
+        && polls.stream().noneMatch(ObserverPoll::awaitsJob);
+  }
+
+  private boolean isSettled(long now, FinalWindow window, long quiet) {
     // Faults would miss a consumer that is still starting.
-    boolean isEarly = mode == Mode.CHECK && context.time() < window.start() + window.recovery() / 2;
+    boolean isEarly = mode == Mode.CHECK && now < window.start() + window.recovery() / 2;
     return actions.isDone()
         && !(isEarly && ledger.awaitsFirstOptionalEffect())
         && consistentSince != NEVER
-        && polls.stream()
-            .allMatch(poll -> poll.confirmed() - consistentSince >= quiet && !poll.awaitsJob());
+        && polls.stream().allMatch(poll -> poll.confirmed() - consistentSince >= quiet);
   }
 
   /**
@@ -134,7 +169,8 @@ public record Settling(
       return Optional.empty();
     }
     var rest =
-        new Settling(mode, quietPeriod, ledger, with(first.dueAt(NEVER)), actions, consistentSince);
+        new Settling(
+            mode, quietPeriod, ledger, with(first.dueAt(NEVER)), actions, idle, consistentSince);
     return Optional.of(
         new Step(first.source().invocation(), context.free().pick(context.time()), rest));
   }
@@ -147,7 +183,7 @@ public record Settling(
                 new Step(
                     one.op(),
                     one.process(),
-                    new Settling(mode, quietPeriod, ledger, polls, one.rest(), NEVER)));
+                    new Settling(mode, quietPeriod, ledger, polls, one.rest(), idle, NEVER)));
   }
 
   @Override
@@ -169,12 +205,12 @@ public record Settling(
     }
     for (ObserverPoll poll : polls) {
       Declaration observer = poll.observer();
-      long idle =
+      long pause =
           observer.rule().isRequired() && ledger.isBehind(observer)
               ? poll.source().longestIdle()
               : 0;
-      stuck = Math.max(stuck, poll.work().progress().stuckAt(Math.max(least, idle)));
-      stuck = Math.max(stuck, waitingSince(window) + idle);
+      stuck = Math.max(stuck, poll.work().progress().stuckAt(Math.max(least, pause)));
+      stuck = Math.max(stuck, waitingSince(window) + pause);
       if (poll.awaitsJob()) {
         long lastRun = poll.job().map(Recurrence::lastRun).orElse(window.start());
         stuck = Math.max(stuck, lastRun + half + 2 * observer.period());
@@ -189,7 +225,8 @@ public record Settling(
 
   /** Probes that keep failing would move this time without end. */
   private long waitingSince(FinalWindow window) {
-    return Math.max(window.start(), actions.probes().isDone() ? ledger.waitingSince() : 0);
+    long round = Math.max(window.start(), idle.began());
+    return Math.max(round, actions.probes().isDone() ? ledger.waitingSince() : 0);
   }
 
   /**
@@ -231,6 +268,7 @@ public record Settling(
             ledger.with(attempt, actions.isPreparation(invocation)),
             polls,
             actions.after(attempt, schedule),
+            idle,
             NEVER);
     return actions.isTracing() ? next : next.confirming(completion.time());
   }
@@ -244,6 +282,7 @@ public record Settling(
             ledger,
             polls.stream().map(poll -> poll.confirming(since)).toList(),
             actions,
+            idle,
             consistentSince)
         : this;
   }
@@ -280,6 +319,7 @@ public record Settling(
         seen,
         with(poll.after(invocation, completion, work, next)),
         actions,
+        idle,
         since);
   }
 

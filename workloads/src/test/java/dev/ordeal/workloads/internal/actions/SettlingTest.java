@@ -80,6 +80,7 @@ class SettlingTest {
 
     for (int i = 0; i < 600 && !goal.isReached(now, schedule); i++) {
       now = new Context(ofMillis(100L * i).toNanos(), clients, clients, 1);
+      goal = goal.at(now, schedule);
       var step = goal.due(now, schedule).orElse(null);
       if (step != null) {
         Op op = step.op().withProcess(step.process()).withTime(now.time()).withIndex(4 + 2 * i);

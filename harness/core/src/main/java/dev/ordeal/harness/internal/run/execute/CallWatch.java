@@ -88,6 +88,11 @@ final class CallWatch {
     return hasLeftovers() ? polled + POLL.toNanos() : Long.MAX_VALUE;
   }
 
+  /** Returns the number of connections and streams that faults have left. */
+  int leftovers() {
+    return state.count();
+  }
+
   boolean hasLeftovers() {
     return state.count() > 0;
   }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Holds back a plan's mark {@link Recovered}, and with it all further faults, until the system has
  * recovered. It ends the main phase if the system does not, or if the history already has a
  * violation. A later restart therefore cannot hide the damage of an earlier fault. If a fault has
- * left connections behind, a {@link Release} ends them, and the check is repeated.
+ * left connections behind, a {@link Release} ends them once a check has passed without touching
+ * them, and the check is repeated.
  *
  * <p>This generator is mutable, and must be the outermost one of the main phase.
  */
@@ -132,7 +133,12 @@ final class StepGate implements Generator {
   private Next check(Context context) {
     WatchedCheck running = Objects.requireNonNull(check);
     Next next = running.next(context);
-    if (next instanceof Exhausted) {
+    if (next instanceof Exhausted && checks.pausesLoad() && running.hasPassedWhileWaiting()) {
+      check = null;
+      timeout = context.time() + checks.timeout().toNanos();
+      stage = Stage.DRAINING;
+      return drain(context);
+    } else if (next instanceof Exhausted) {
       return releases
           .after(running, checks, false)
           .map(release -> mark(release, Stage.RELEASING, context))

@@ -12,11 +12,13 @@ final class WatchedCheck implements Generator {
   private final RecoveryCheck check;
   private final CallWatch calls;
   private final boolean isRepeatable;
+  private final int leftovers;
   private boolean isComplete;
 
   WatchedCheck(RecoveryCheck check, CallWatch calls, boolean isRepeatable) {
     this.check = check;
     this.calls = calls;
+    this.leftovers = calls.leftovers();
     this.isRepeatable = isRepeatable;
   }
 
@@ -35,6 +37,17 @@ final class WatchedCheck implements Generator {
 
   boolean hasPassed() {
     return isComplete && check.hasPassed();
+  }
+
+  /**
+   * Returns whether the system has passed while it gave up some silent connections, but kept
+   * others. A consumer that waited on one was not idle, and may depend on another to be woken.
+   */
+  boolean hasPassedWhileWaiting() {
+    return hasPassed()
+        && calls.overdue().isEmpty()
+        && calls.hasLeftovers()
+        && calls.leftovers() < leftovers;
   }
 
   /** Returns whether a certain violation has ended the check, which then waits for nothing. */
