@@ -108,7 +108,9 @@ class NamedRequestsTest {
     assertThat(read(send("DEL 4")) + read(send("INCR 5"))).isEqualTo("+4+5");
     assertThat(arrived).contains("3").doesNotContain("2");
     assertThat(report().toString().replace('"', '\''))
-        .contains("{'name':'DEL N','role':'commit','response':true,'count':2}");
+        .contains(
+            "{'name':'DEL"
+                + " N','role':'commit','response':true,'count':2,'tables':[],'unreadable':''}");
   }
 
   @Test

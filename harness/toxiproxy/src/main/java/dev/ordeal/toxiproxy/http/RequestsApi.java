@@ -41,6 +41,10 @@ record RequestsApi(Calls calls, Proxies proxies) {
     object.addProperty("role", row.role().name().toLowerCase(Locale.ROOT));
     object.addProperty("response", row.hasResponse());
     object.addProperty("count", row.count());
+    var tables = new JsonArray();
+    row.tables().forEach(tables::add);
+    object.add("tables", tables);
+    object.addProperty("unreadable", row.unreadable());
     return object;
   }
 

@@ -41,7 +41,7 @@ final class RequestGate implements Outlet {
   void fromClient(ByteBuffer bytes, Consumer<ByteBuffer> server) {
     List<Boundary> found = conversation.fromClient(bytes);
     for (Boundary one : found) {
-      faults.calls().add(one.call());
+      faults.calls().add(one.call(), conversation.protocol());
       remember(one.call());
     }
     pass(bytes, found, true, server);

@@ -43,6 +43,47 @@ class RequestNamesIT {
         "jdbc:mysql" + rest + "true&sslMode=DISABLED");
   }
 
+  @Test
+  void a_call_of_pgjdbc_may_write() throws Exception {
+    Clusters.assumePostgresql();
+    try (var cluster = Clusters.open(Stack.of(Service.postgres("db")), folder);
+        var db =
+            DriverManager.getConnection(
+                "jdbc:postgresql://%s/postgres?user=postgres"
+                    .formatted(cluster.nodes().get(0).hostPort()))) {
+      db.createStatement()
+          .execute(
+              "create table orders (id int); create function place(int) returns void as 'insert"
+                  + " into orders values ($1)' language sql");
+      var call = db.prepareCall("{call place(?)}");
+      call.setInt(1, 7);
+      call.execute();
+      db.getMetaData().getColumns(null, null, "orders", null).close();
+
+      assertThat(cluster.capability(LinkRequests.class).orElseThrow().seen())
+          .filteredOn(one -> one.role() == LinkRequests.Role.COMMIT)
+          .extracting(LinkRequests.Request::name)
+          .containsExactly("CREATE", "SELECT place");
+    }
+  }
+
+  @Test
+  void an_unreadable_connection_has_its_protocol() throws Exception {
+    Clusters.assumeInstalled("mariadbd");
+    try (var cluster = Clusters.open(Stack.of(MysqlFailoverIT.server()), folder);
+        var db =
+            DriverManager.getConnection(
+                "jdbc:mysql://%s/?user=root&useCompression=true"
+                    .formatted(cluster.nodes().get(0).hostPort()))) {
+      assertThat(db.isValid(60)).isTrue();
+
+      assertThat(cluster.capability(LinkRequests.class).orElseThrow().seen())
+          .filteredOn(one -> one.role() == LinkRequests.Role.OPAQUE)
+          .extracting(LinkRequests.Request::unreadable)
+          .containsExactly("mysql");
+    }
+  }
+
   private void check(Service server, String... urls) throws Exception {
     try (var cluster = Clusters.open(Stack.of(server), folder)) {
       for (String url : urls) {

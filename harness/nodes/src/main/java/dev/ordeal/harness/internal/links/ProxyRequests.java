@@ -92,7 +92,11 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
                       row.get("name").getAsString(),
                       Role.valueOf(constant(row, "role")),
                       row.get("response").getAsBoolean(),
-                      row.get("count").getAsLong()))
+                      row.get("count").getAsLong(),
+                      StreamSupport.stream(row.getAsJsonArray("tables").spliterator(), false)
+                          .map(JsonElement::getAsString)
+                          .toList(),
+                      row.get("unreadable").getAsString()))
           .forEach(one -> all.merge(List.of(one.link(), one.name()), one, ProxyRequests::sum));
     }
     return List.copyOf(all.values());
@@ -108,7 +112,9 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         one.name(),
         Collections.max(List.of(one.role(), other.role())),
         one.hasResponse() || other.hasResponse(),
-        one.count() + other.count());
+        one.count() + other.count(),
+        Stream.concat(one.tables().stream(), other.tables().stream()).distinct().toList(),
+        one.unreadable().isEmpty() ? other.unreadable() : one.unreadable());
   }
 
   @Override

@@ -27,8 +27,22 @@ public interface LinkRequests {
    *
    * @param name the same in every run, such as {@code INSERT orders}
    * @param count how many have been sent since the cluster was opened
+   * @param tables the SQL tables to which it wrote, in lower case
+   * @param unreadable if it is opaque, the protocol with which its connection began; may be empty
    */
-  record Request(Link link, String name, Role role, boolean hasResponse, long count) {}
+  record Request(
+      Link link,
+      String name,
+      Role role,
+      boolean hasResponse,
+      long count,
+      List<String> tables,
+      String unreadable) {
+    /** Creates a readable request that writes to no table. */
+    public Request(Link link, String name, Role role, boolean hasResponse, long count) {
+      this(link, name, role, hasResponse, count, List.of(), "");
+    }
+  }
 
   /** Returns the kinds of request, each link's in the order in which they first occurred. */
   List<Request> seen();

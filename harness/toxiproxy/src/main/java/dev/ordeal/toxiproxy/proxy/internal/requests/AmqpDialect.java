@@ -50,12 +50,21 @@ final class AmqpDialect extends FramedDialect {
                   Role.COMMIT,
                   confirming.contains(channel) ? Wait.SHARED : Wait.NONE),
               "confirm" + channel);
-      case "60.70" -> send(shared("basic.get", Role.READ), channel);
+      case "40.20" -> send(shared("exchange.delete", Role.COMMIT), channel);
+      case "50.30" -> send(shared("queue.purge", Role.COMMIT), channel);
+      case "50.40" -> send(shared("queue.delete", Role.COMMIT), channel);
+      case "60.70" ->
+          send(shared("basic.get", isAutoAck(frame) ? Role.COMMIT : Role.READ), channel);
       case "60.80" -> send(oneWay("basic.ack", Role.COMMIT));
       case "60.90", "60.120" -> send(oneWay("basic.nack", Role.COMMIT));
       case "90.20" -> send(shared("tx.commit", Role.COMMIT), channel);
       default -> {}
     }
+  }
+
+  /** Returns whether a {@code basic.get} removes its message. The flag is its last argument. */
+  private static boolean isAutoAck(ByteBuffer frame) {
+    return (frame.get(frame.limit() - 2) & 1) != 0;
   }
 
   @Override

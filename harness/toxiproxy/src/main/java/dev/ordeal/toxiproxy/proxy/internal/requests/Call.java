@@ -7,8 +7,15 @@ import java.util.List;
  *
  * @param subject its table, key or path; may be empty
  * @param parameters the names in its query, which are no part of its name
+ * @param tables the SQL tables to which it writes, in lower case
  */
-public record Call(String verb, String subject, Role role, Wait waiting, List<String> parameters) {
+public record Call(
+    String verb,
+    String subject,
+    Role role,
+    Wait waiting,
+    List<String> parameters,
+    List<String> tables) {
   /** The name of the requests of an unknown protocol. */
   static final String ANY = "any request";
 
@@ -40,11 +47,15 @@ public record Call(String verb, String subject, Role role, Wait waiting, List<St
   }
 
   public Call(String verb, String subject, Role role, Wait waiting) {
-    this(verb, subject, role, waiting, List.of());
+    this(verb, subject, role, waiting, List.of(), List.of());
   }
 
   public Call(String verb, Role role, Wait waiting) {
     this(verb, "", role, waiting);
+  }
+
+  Call writing(List<String> written) {
+    return new Call(verb, subject, role, waiting, parameters, written);
   }
 
   public String name() {

@@ -5,7 +5,9 @@ import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Counts the requests of one proxy by name. If too many names differ first in the same segment,
@@ -22,13 +24,28 @@ public final class CallTable {
 
   private static final int MOST_SEGMENTS = 12;
 
-  /** The requests of one name. */
-  public record Row(Role role, boolean hasResponse, long count) {
+  private static final int MOST_TABLES = 64;
+
+  /**
+   * The requests of one name.
+   *
+   * @param tables the SQL tables to which they wrote
+   * @param unreadable for opaque requests, the protocol with which their connection began, if any
+   */
+  public record Row(
+      Role role, boolean hasResponse, long count, List<String> tables, String unreadable) {
     Row plus(Row other) {
       return new Row(
           role.compareTo(other.role) < 0 ? other.role : role,
           hasResponse || other.hasResponse,
-          count + other.count);
+          count + other.count,
+          tables.containsAll(other.tables)
+              ? tables
+              : Stream.concat(tables.stream(), other.tables.stream())
+                  .distinct()
+                  .limit(MOST_TABLES)
+                  .toList(),
+          unreadable.isEmpty() ? other.unreadable : unreadable);
     }
   }
 
@@ -42,10 +59,21 @@ public final class CallTable {
 
   /** Counts a request. */
   public void add(Call call) {
+    add(call, "");
+  }
+
+  /** Counts a request of a connection that began in a known protocol. */
+  public void add(Call call, String protocol) {
     hasBlockingCalls |= call.waiting() == Wait.BLOCKING && call.role() != Role.HANDSHAKE;
     boolean hasResponse = call.waiting() != Wait.NONE && call.waiting() != Wait.UNKNOWN;
     String name = nameOf(call);
-    var row = new Row(name.equals(Call.ANY) ? Role.OPAQUE : call.role(), hasResponse, 1);
+    var row =
+        new Row(
+            name.equals(Call.ANY) ? Role.OPAQUE : call.role(),
+            hasResponse,
+            1,
+            call.tables(),
+            call.role() == Role.OPAQUE ? protocol : "");
     if (rows.merge(name, row, Row::plus).count == 1) {
       collapse(name, call.verb().length() + 1);
     }
@@ -54,7 +82,9 @@ public final class CallTable {
   /** Records a response, which an unknown protocol need not have. */
   public void responded(Call call) {
     if (call.waiting() == Wait.UNKNOWN) {
-      rows.computeIfPresent(call.name(), (name, row) -> new Row(row.role, true, row.count));
+      rows.computeIfPresent(
+          call.name(),
+          (name, row) -> new Row(row.role, true, row.count, row.tables, row.unreadable));
     }
   }
 

@@ -61,7 +61,10 @@ public final class Conversation {
     hasData = true;
     if (!parses(bytes.slice(), isOfClient)) {
       dialect =
-          new OpaqueDialect(hasRequests ? protocol() : "", dialect.whenOpaque(), !hasRequests);
+          new OpaqueDialect(
+              hasRequests || dialect.whenOpaque() != Wait.UNKNOWN ? protocol() : "",
+              dialect.whenOpaque(),
+              !hasRequests);
       parses(bytes.slice(), isOfClient);
     }
     return (isOfClient ? dialect.client : dialect.server).endRead(bytes.remaining());

@@ -2,6 +2,7 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ public final class HttpCalls {
   private static final Pattern LONG_POLL = Pattern.compile("[?&](?:watch|wait|follow)=(?!false)");
   private static final Pattern PARAMETER = Pattern.compile("(?<=[?&])[A-Za-z_]++");
   private static final Pattern READING_METHOD =
-      Pattern.compile("(?:Get|List|Range|Read|Find|Search|Query|Watch)(?![a-z]|Or|And)");
+      Pattern.compile("(?:Get|List|Range|Find|Search|Watch)(?![a-z]|.*(?:Or|And)[A-Z])");
 
   private HttpCalls() {}
 
@@ -38,7 +39,8 @@ public final class HttpCalls {
         path,
         role,
         blocks ? Wait.BLOCKING : waiting,
-        PARAMETER.matcher(target).results().map(MatchResult::group).sorted().toList());
+        PARAMETER.matcher(target).results().map(MatchResult::group).sorted().toList(),
+        List.of());
   }
 
   /** Returns a call such as {@code Payments/Charge}. */

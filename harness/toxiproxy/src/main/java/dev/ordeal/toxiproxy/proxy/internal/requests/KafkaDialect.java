@@ -58,7 +58,32 @@ final class KafkaDialect extends FramedDialect {
       case 36 -> shared("SaslAuthenticate", Role.HANDSHAKE);
       case 78 -> shared("ShareFetch", Role.COMMIT);
       case 79 -> shared("ShareAcknowledge", Role.COMMIT);
-      default -> shared("API " + key, Role.UPKEEP);
+      // These describe or list something, or carry telemetry or heartbeats.
+      case 15,
+          16,
+          23,
+          29,
+          32,
+          35,
+          46,
+          48,
+          50,
+          55,
+          60,
+          61,
+          65,
+          66,
+          69,
+          71,
+          72,
+          74,
+          75,
+          77,
+          88,
+          89,
+          90 ->
+          shared("API " + key, Role.UPKEEP);
+      default -> shared("API " + key, Role.COMMIT);
     };
   }
 

@@ -68,10 +68,7 @@ final class MysqlDialect extends FramedDialect {
     return switch (packet.get(HEADER) & 0xff) {
       case 0x01 -> new Call("QUIT", Role.UPKEEP, Wait.NONE);
       case 0x02 -> new Call("USE", Role.HANDSHAKE, Wait.EXCLUSIVE);
-      case 0x03 ->
-          hasAttributes(packet)
-              ? new Call("QUERY", Role.COMMIT, Wait.EXCLUSIVE)
-              : session.execute(statements(packet));
+      case 0x03 -> hasAttributes(packet) ? unseenQuery() : session.execute(statements(packet));
       case 0x0e -> new Call("PING", Role.UPKEEP, Wait.EXCLUSIVE);
       case 0x11, 0x1f -> {
         session = new SqlSession();
@@ -88,8 +85,15 @@ final class MysqlDialect extends FramedDialect {
       case 0x18 -> new Call("SEND_LONG_DATA", Role.UPKEEP, Wait.NONE);
       case 0x19 -> new Call("CLOSE", Role.UPKEEP, Wait.NONE);
       case 0x1c -> new Call("FETCH", Role.READ, Wait.EXCLUSIVE);
-      default -> new Call("other command", Role.UPKEEP, Wait.EXCLUSIVE);
+      case 0x04, 0x09, 0x15, 0x1a, 0x1b -> new Call("other command", Role.UPKEEP, Wait.EXCLUSIVE);
+      default -> new Call("unknown command", Role.COMMIT, Wait.EXCLUSIVE);
     };
+  }
+
+  /** It may commit, or write in a transaction whose commit is then a change. */
+  private Call unseenQuery() {
+    session.execute(List.of(SqlStatement.plain("QUERY", Role.WRITE)));
+    return new Call("QUERY", Role.COMMIT, Wait.EXCLUSIVE);
   }
 
   /** Returns whether the values of query attributes precede the text. */

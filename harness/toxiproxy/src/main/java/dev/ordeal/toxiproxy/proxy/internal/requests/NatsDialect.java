@@ -14,6 +14,10 @@ final class NatsDialect extends FramedDialect {
   private static final Set<String> WITH_PAYLOAD = Set.of("PUB", "HPUB", "MSG", "HMSG");
   private static final Pattern SPACES = Pattern.compile("\\s+");
 
+  private static final Pattern API_READ =
+      Pattern.compile(
+          "\\$JS\\.API\\.(?:INFO|DIRECT\\.GET|(?:STREAM|CONSUMER)\\.(?:INFO|LIST|NAMES|MSG\\.GET))");
+
   private boolean isConnecting;
 
   NatsDialect() {
@@ -67,7 +71,9 @@ final class NatsDialect extends FramedDialect {
     if (subject.contains(".CONSUMER.MSG.NEXT.")) {
       return oneWay("NEXT", Role.READ);
     } else if (subject.startsWith("$JS.API.")) {
-      return shared("JetStream API", Role.READ);
+      return API_READ.matcher(subject).lookingAt()
+          ? shared("JetStream API", Role.READ)
+          : shared("JetStream change", Role.COMMIT);
     }
     return new Call(
         subject.startsWith("$JS.ACK.") ? "ACK" : "PUB",

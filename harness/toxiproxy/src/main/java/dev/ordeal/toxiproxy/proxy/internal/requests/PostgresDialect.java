@@ -73,7 +73,7 @@ final class PostgresDialect extends FramedDialect {
       case 'B' -> bound = session.prepared(strings(message)[1]);
       case 'E' -> execute(session.execute(bound));
       case 'S' -> sync();
-      case 'F' -> send(new Call("function call", Role.WRITE, Wait.EXCLUSIVE));
+      case 'F' -> send(session.execute(List.of(SqlStatement.plain("function call", Role.WRITE))));
       case 'p' -> send(new Call("authentication", Role.HANDSHAKE, Wait.EXCLUSIVE));
       default -> {}
     }

@@ -32,6 +32,23 @@ final class RedisDialect extends FramedDialect {
       Set.of("ping", "echo", "info", "role", "time", "cluster", "sentinel", "quit", "reset");
   private static final Set<String> OTHER_WRITES =
       Set.of("eval", "evalsha", "fcall", "publish", "spublish");
+
+  /** The commands that are known to change no data. Any other may. */
+  private static final Set<String> READS =
+      Subjects.words(
+          """
+          bitcount bitfield_ro bitpos dbsize dump eval_ro evalsha_ro exists expiretime fcall_ro
+          geodist geohash geopos georadius_ro georadiusbymember_ro geosearch get getbit getrange
+          hexists hexpiretime hget hgetall hkeys hlen hmget hpexpiretime hpttl hrandfield hscan
+          hstrlen httl hvals keys lcs lindex llen lpos lrange mget pexpiretime pfcount pttl randomkey
+          scan scard sdiff sinter sintercard sismember smembers smismember sort_ro srandmember sscan
+          strlen substr sunion touch ttl type xinfo xlen xpending xrange xread xrevrange zcard zcount
+          zdiff zinter zintercard zlexcount zmscore zrandmember zrange zrangebylex zrangebyscore
+          zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
+          asking lastsave latency memory monitor object psync pubsub readwrite replconf slowlog sync
+          unwatch wait waitaof watch json.get json.mget ts.get ts.mget ft.get ft.sugget
+          """);
+
   private static final Pattern SUBSCRIPTION = Pattern.compile("[ps]?(?:un)?subscribe");
   private static final Pattern MESSAGE = Pattern.compile("[ps]?message");
   private static final Pattern BLOCKING = Pattern.compile("b[lrz]m?(?:pop|move).*|wait.*|monitor");
@@ -105,21 +122,17 @@ final class RedisDialect extends FramedDialect {
           ? new Call(verb, Role.READ, Wait.SHARED)
           : new Call("EXEC after " + write.verb(), write.subject(), Role.COMMIT, Wait.SHARED);
     }
-    boolean writes =
-        Redis.isWrite(name)
-            || OTHER_WRITES.contains(name)
-            || (name.contains(".") && !name.endsWith("get"));
+    boolean writes = !READS.contains(name);
     boolean blocks =
         BLOCKING.matcher(name).matches() || (name.startsWith("xread") && !after("block").isEmpty());
     Role role = !writes ? Role.READ : isWithinTransaction ? Role.WRITE : Role.COMMIT;
     var call =
-        new Call(
-            verb, Subjects.ofKey(key(name, writes)), role, blocks ? Wait.BLOCKING : Wait.SHARED);
+        new Call(verb, Subjects.ofKey(key(name)), role, blocks ? Wait.BLOCKING : Wait.SHARED);
     lastWrite = role == Role.WRITE ? call : lastWrite;
     return call;
   }
 
-  private String key(String name, boolean writes) {
+  private String key(String name) {
     return switch (name) {
       case "eval",
           "evalsha",
@@ -133,7 +146,10 @@ final class RedisDialect extends FramedDialect {
           argument(2).equals("0") ? "" : argument(3);
       case "xread", "xreadgroup" -> after("streams");
       case "xgroup", "xinfo", "bitop", "lmpop", "zmpop" -> argument(2);
-      default -> writes || KEYED_READ.matcher(name).matches() ? argument(1) : "";
+      default ->
+          Redis.isWrite(name) || OTHER_WRITES.contains(name) || KEYED_READ.matcher(name).matches()
+              ? argument(1)
+              : "";
     };
   }
 

@@ -40,7 +40,7 @@ final class SqlSession {
       named =
           named.verb().equals("BEGIN") || next.role().compareTo(named.role()) > 0 ? next : named;
     }
-    return named;
+    return named.writing(statements.stream().flatMap(one -> one.written().stream()).toList());
   }
 
   private Call execute(SqlStatement statement) {
@@ -56,7 +56,8 @@ final class SqlSession {
       endTransaction();
     } else if (role == Role.WRITE && (isOpen || commitsManually)) {
       lastWrite = statement;
-      changes++;
+      // A response that reports no affected row withdraws only one.
+      changes += statement.hasOtherWrites() ? 2 : 1;
     } else if (role == Role.WRITE) {
       role = Role.COMMIT;
     }

@@ -3,16 +3,33 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Splits SQL into lower-case words and parentheses, without strings, comments and qualifiers. */
 final class SqlWords {
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?:[A-Za-z_]\\w*)?\\$");
 
+  private static final Set<String> BEFORE_NAMES = Set.of("as", "with", "recursive", ":");
+
   private final String sql;
   private final boolean isMysql;
-  private final List<List<String>> statements = new ArrayList<>();
+  private final List<Words> statements = new ArrayList<>();
   private List<String> words = new ArrayList<>();
+  private List<String> applied = new ArrayList<>();
+
+  /** The previous token and the one before it, with operators, but without comments. */
+  private String last = "";
+
+  private String beforeLast = "";
+
+  /**
+   * One statement.
+   *
+   * @param applied the words that a parenthesis follows, except aliases and types: its functions,
+   *     some keywords, and the table of an INSERT
+   */
+  record Words(List<String> all, List<String> applied) {}
 
   private SqlWords(String sql, boolean isMysql) {
     this.sql = sql;
@@ -20,7 +37,7 @@ final class SqlWords {
   }
 
   /** Returns the words of each statement that has any. */
-  static List<List<String>> of(String sql, boolean isMysql) {
+  static List<Words> of(String sql, boolean isMysql) {
     var scanner = new SqlWords(sql, isMysql);
     for (int at = 0; at < sql.length(); ) {
       at = scanner.token(at);
@@ -40,6 +57,7 @@ final class SqlWords {
       add(at, end, end);
     } else if (first == '\'' || (first == '"' && isMysql)) {
       end = endOfString(at);
+      remember("'");
     } else if (first == '"' || first == '`') {
       end = after(String.valueOf(first), end);
       add(at + 1, end - 1, end);
@@ -51,11 +69,26 @@ final class SqlWords {
       var quote = DOLLAR_QUOTE.matcher(sql).region(at, sql.length());
       end = quote.lookingAt() ? after(quote.group(), quote.end()) : end;
     } else if (first == '(' || first == ')') {
+      if (first == '(' && isLastAWord() && !BEFORE_NAMES.contains(beforeLast)) {
+        applied.add(last);
+      }
       words.add(String.valueOf(first));
+      remember(String.valueOf(first));
     } else if (first == ';') {
       endStatement();
+    } else if (!Character.isWhitespace(first)) {
+      remember(String.valueOf(first));
     }
     return end;
+  }
+
+  private boolean isLastAWord() {
+    return !last.isEmpty() && isOfWord(last.charAt(0));
+  }
+
+  private void remember(String token) {
+    beforeLast = last;
+    last = token;
   }
 
   private static boolean isOfWord(char one) {
@@ -64,7 +97,8 @@ final class SqlWords {
 
   private void add(int from, int to, int next) {
     if (from < to && !sql.startsWith(".", next)) {
-      words.add(sql.substring(from, to).toLowerCase(Locale.ROOT));
+      remember(sql.substring(from, to).toLowerCase(Locale.ROOT));
+      words.add(last);
     }
   }
 
@@ -89,8 +123,10 @@ final class SqlWords {
 
   private void endStatement() {
     if (!words.isEmpty()) {
-      statements.add(words);
+      statements.add(new Words(words, applied));
       words = new ArrayList<>();
+      applied = new ArrayList<>();
+      last = "";
     }
   }
 }

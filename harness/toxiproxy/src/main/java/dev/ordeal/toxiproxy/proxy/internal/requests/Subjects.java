@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.proxy.internal.requests;
 
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Removes ids and values from the keys, paths and identifiers in the names of requests. */
@@ -64,5 +65,10 @@ final class Subjects {
                         ? (char) one
                         : '_'));
     return name.isEmpty() || name.charAt(0) == '.' ? "_" : SUFFIX.matcher(name).replaceFirst(ID);
+  }
+
+  /** Returns the words of a text, which must be distinct. */
+  static Set<String> words(String text) {
+    return Set.of(text.strip().split("\\s+"));
   }
 }

@@ -45,7 +45,9 @@ final class ZooKeeperDialect extends FramedDialect {
       case 14 -> shared("multi", Role.COMMIT);
       case 100, 102 -> shared("auth", Role.HANDSHAKE);
       case 101, 105, 106 -> shared("setWatches", Role.HANDSHAKE);
-      default -> shared("other request", Role.UPKEEP);
+      // These read, remove watches, or end the session.
+      case 6, 13, 17, 18, 22, 103, 104, 107, -11 -> shared("other request", Role.UPKEEP);
+      default -> shared("other change", Role.COMMIT);
     };
   }
 

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -187,6 +188,28 @@ class ConversationTest {
         "begin; update a; insert into b; rollback to s; commit | COMMIT after INSERT b | COMMIT",
         "set autocommit=0; delete from a; set autocommit=1 | COMMIT after DELETE a | COMMIT",
         "select place_order('secret') | SELECT place_order | COMMIT",
+        "select * from place_order($1) as result | SELECT place_order | COMMIT",
+        "select count(*), app.charge (id) from due | SELECT charge | COMMIT",
+        "select id from jobs where claim(id) | SELECT claim | COMMIT",
+        "select now(), unlock_account(1) | SELECT unlock_account | COMMIT",
+        "select current_order(1) | SELECT current_order | COMMIT",
+        "select * from pg_notify('a', 'b') | SELECT pg_notify | COMMIT",
+        "with a as (select f(1)) select * from a | SELECT f | COMMIT",
+        "with a as (select 1 from b where c in (1 | WITH | COMMIT",
+        "begin; select * from f($1); commit | COMMIT after SELECT f | COMMIT",
+        "select * into copy from stock | SELECT INTO | COMMIT",
+        "explain analyze delete from a | EXPLAIN | COMMIT",
+        "set statement max_statement_time=1 for update a set b=1 | UPDATE a | COMMIT",
+        "set @a = f(1) | SET | COMMIT",
+        "grant all on a to b | GRANT | COMMIT",
+        "prepare transaction 'a' | PREPARE TRANSACTION | COMMIT",
+        "select count(*), coalesce(sum(a), 0)::numeric(9, 2) from b where c in (1) | SELECT b |"
+            + " READ",
+        "select a, (b + 1) * (c) from t join (values (1)) as v(d) using (d) | SELECT t | READ",
+        "with a(b) as (select 1 from t) select b from a where b = any($1) | SELECT t | READ",
+        "select format_type(oid, 1) from pg_catalog.pg_type | SELECT pg_type | HANDSHAKE",
+        "select pg_try_advisory_lock(1) | SELECT pg_try_advisory_lock | READ",
+        "savepoint a | SAVEPOINT | READ",
         "select 1 | SELECT | UPKEEP",
         "-- ping | empty query | UPKEEP",
         "set password = 'secret' | SET | HANDSHAKE"
@@ -194,6 +217,70 @@ class ConversationTest {
   void sql_is_named_by_its_verb_and_table(String sql, String name, Call.Role role) {
     Call call = new SqlSession().execute(SqlStatement.parse(sql, false));
     assertThat(List.of(call.name(), call.role())).containsExactly(name, role);
+  }
+
+  @Test
+  void a_write_that_affects_no_row_may_have_others_within() {
+    var session = new SqlSession();
+    Call call =
+        session.execute(
+            SqlStatement.parse(
+                "begin; with a as (insert into s.log(b) values (1)) update t set c = 1", false));
+    session.affectedNoRow("UPDATE");
+
+    assertThat(call.tables()).containsExactly("log", "t");
+    assertThat(session.execute(SqlStatement.parse("commit", false)).role())
+        .isEqualTo(Call.Role.COMMIT);
+  }
+
+  static Stream<Arguments> roles() {
+    String kafka = sized(ints(18 << 16, 1) + "\0\0");
+    String zooKeeper = sized(ints(0, 0, 0, 9, 0, 0, 16, 0, 0, 0, 0));
+    String get = ints(60 << 16 | 70) + "\0\0\1q";
+    return Stream.of(
+        Arguments.of(resp("hgetall a"), false),
+        Arguments.of(resp("eval_ro s 0"), false),
+        Arguments.of(resp("delex a"), true),
+        Arguments.of(resp("queue.forget a"), true),
+        Arguments.of(mongo(1, 0, "aggregate\0a\0$match\0"), false),
+        Arguments.of(mongo(1, 0, "aggregate\0a\0$merge\0"), true),
+        Arguments.of(mongo(1, 0, "aggregate\0a\0$out\0"), true),
+        Arguments.of(mongo(1, 0, "aggregate\0" + "a".repeat(20_000)), true),
+        Arguments.of(mongo(1, 0, "listIndexes\0"), false),
+        Arguments.of(mongo(1, 0, "renameCollection\0"), true),
+        Arguments.of(kafka + sized(ints(60 << 16, 2)), false),
+        Arguments.of(kafka + sized(ints(21 << 16, 2)), true),
+        Arguments.of(zooKeeper + sized(ints(1, 6)), false),
+        Arguments.of(zooKeeper + sized(ints(1, 7)), true),
+        Arguments.of(AmqpDialect.HEADER + "\1\0\1" + sized(get + "\0") + "\316", false),
+        Arguments.of(AmqpDialect.HEADER + "\1\0\1" + sized(get + "\1") + "\316", true));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("roles")
+  void a_request_may_write_unless_it_is_a_known_read(String bytes, boolean mayWrite) {
+    var found = new Conversation().fromClient(StandardCharsets.ISO_8859_1.encode(bytes));
+    assertThat(found.get(found.size() - 1).call().role() == Call.Role.COMMIT).isEqualTo(mayWrite);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GetOrder, READ",
+    "GetUserOrCreate, COMMIT",
+    "FindOneAndUpdate, COMMIT",
+    "Query, COMMIT"
+  })
+  void a_grpc_method_is_a_read_only_by_convention(String method, Call.Role role) {
+    assertThat(HttpCalls.ofGrpc("/shop.Shop/" + method).role()).isEqualTo(role);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STREAM.INFO.a, READ", "STREAM.PURGE.a, COMMIT", "STREAM.MSG.DELETE.a, COMMIT"})
+  void jetstream_requests_may_write(String subject, Call.Role role) {
+    var conversation = new Conversation();
+    conversation.fromServer(StandardCharsets.ISO_8859_1.encode("INFO {}\r\n"));
+    var bytes = StandardCharsets.ISO_8859_1.encode("PUB $JS.API." + subject + " box 0\r\n\r\n");
+    assertThat(conversation.fromClient(bytes).get(0).call().role()).isEqualTo(role);
   }
 
   @ParameterizedTest
