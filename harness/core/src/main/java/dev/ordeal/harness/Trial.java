@@ -487,7 +487,7 @@ public final class Trial {
         hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
         fragileNodes,
         standbys,
-        ConfiguredWaivers.addedTo(experiments.waivers(waivers)),
+        ConfiguredWaivers.addedTo(waivers),
         experiments.accepted(),
         store,
         quiet,

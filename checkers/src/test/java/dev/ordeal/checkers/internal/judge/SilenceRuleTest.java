@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.facts.UndetectableSilences;
@@ -22,6 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which violations stand after a silence that TCP keep-alive could not detect. */
 class SilenceRuleTest {
+  private static final LinkFacts LINKS =
+      new LinkFacts(
+          List.of(new LinkFacts.Service("app", List.of("app-1"), List.of("db", "pay"))),
+          List.of(),
+          Map.of(),
+          Map.of(),
+          List.of(),
+          false);
+
   private static List<String> words(String text) {
     return Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).toList();
   }
@@ -32,6 +42,9 @@ class SilenceRuleTest {
     "no-progress, '', '', INVALID",
     "no-progress duplicate-effect, app->db, '', INVALID",
     "no-progress, app->db, silence-undetectable, INVALID",
+    "no-progress, app-1->db, silence-undetectable:app->db, INVALID",
+    "no-progress, app-1->db, silence-undetectable:app->pay, UNKNOWN",
+    "no-progress, app-1->pay app-1->db, silence-undetectable:app->pay, UNKNOWN",
     "'', app->db, '', VALID"
   })
   void only_anomalies_that_a_hang_explains_are_withdrawn(
@@ -45,7 +58,7 @@ class SilenceRuleTest {
             Expectations.standard(),
             List.of(),
             Duration.ZERO,
-            new UndetectableSilences(words(links)).addedTo(recorded));
+            new UndetectableSilences(words(links)).addedTo(LINKS.addedTo(recorded)));
     var anomalies = words(names).stream().map(name -> Anomaly.of(name, "", history.get(1)));
 
     var verdict = Judge.verdict(Verdict.of(anomalies.toList()), facts);
@@ -53,6 +66,7 @@ class SilenceRuleTest {
     assertThat(VerdictPolicy.outcome(verdict)).isEqualTo(outcome);
     assertThat(VerdictPolicy.findings(verdict))
         .extracting(Gap::code)
-        .isEqualTo(outcome == Validity.UNKNOWN ? List.of("silence-undetectable") : List.of());
+        .isEqualTo(
+            outcome == Validity.UNKNOWN ? List.of("silence-undetectable:app->db") : List.of());
   }
 }

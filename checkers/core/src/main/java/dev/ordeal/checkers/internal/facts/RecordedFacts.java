@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,5 +49,11 @@ public record RecordedFacts(
   public RecordedFacts interruptedBy(Gap reason) {
     return new RecordedFacts(
         declared, waivers, omissions, measurements, Optional.of(interruption.orElse(reason)));
+  }
+
+  /** Returns a copy with further waivers. */
+  public RecordedFacts waiving(List<String> codes) {
+    var all = Stream.concat(waivers.stream(), codes.stream()).toList();
+    return new RecordedFacts(declared, all, omissions, measurements, interruption);
   }
 }

@@ -148,15 +148,12 @@ public final class HangRule {
   }
 
   private void add(Anomaly anomaly, List<EndedCall> causes) {
-    Gap doubt =
-        SilenceRule.finding(
-            anomaly, causes.stream().map(one -> one.call().link()).distinct().toList());
-    if (causes.isEmpty()
-        || waivers.cover(doubt)
-        || causes.stream().anyMatch(one -> !one.call().isUndetectable())) {
+    var links = causes.stream().map(one -> one.call().link()).distinct().toList();
+    var doubts = SilenceRule.findings(anomaly, links, facts, waivers);
+    if (doubts.isEmpty() || causes.stream().anyMatch(one -> !one.call().isUndetectable())) {
       anomalies.add(anomaly);
     } else {
-      gaps.add(doubt);
+      gaps.addAll(doubts);
     }
   }
 

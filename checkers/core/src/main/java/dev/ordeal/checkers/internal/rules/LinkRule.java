@@ -143,7 +143,7 @@ public final class LinkRule {
       notApplicable(subject, "its faults are declared withoutTraffic()");
       return;
     }
-    unconfirmed(subject, faults).ifPresent(gaps::add);
+    gaps.addAll(unconfirmed(subject, faults));
     long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
     if (subject.isIdle()) {
       notApplicable(subject, "it carried no traffic");
@@ -173,7 +173,7 @@ public final class LinkRule {
    * Each kind of fault that the plan aims at a link by name must take effect there. A link that
    * random faults select needs any one of them, if it is in use.
    */
-  private Optional<Gap> unconfirmed(Subject subject, List<AppliedFault> faults) {
+  private List<Gap> unconfirmed(Subject subject, List<AppliedFault> faults) {
     var groups = new LinkedHashMap<String, List<AppliedFault>>();
     for (AppliedFault fault : faults) {
       fault
@@ -198,7 +198,7 @@ public final class LinkRule {
                 group.stream().allMatch(this::isReportedByKind)
                     || (!isUnused && group.stream().anyMatch(this::isConfirmedAfterLastRestart)));
     if (groups.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     var first = groups.values().iterator().next();
     AppliedFault last = first.get(first.size() - 1);
@@ -216,10 +216,13 @@ public final class LinkRule {
                 Agenda.listed(List.copyOf(groups.keySet())),
                 FaultNotes.sentence(why));
     // An exploration must test each declared link, but may select any other just once and in vain.
-    return Optional.of(
-        subject.isDeclared
-            ? Gap.of(Cause.LINK_UNTESTED, subject.name, text)
-            : Gap.of(Cause.FAULT_UNCONFIRMED, last.kind(), text));
+    // The waiver of one kind must not cover another.
+    return subject.isDeclared
+        ? List.of(Gap.of(Cause.LINK_UNTESTED, subject.name, text))
+        : groups.values().stream()
+            .map(group -> Gap.of(Cause.FAULT_UNCONFIRMED, group.get(group.size() - 1).kind(), text))
+            .distinct()
+            .toList();
   }
 
   private boolean isConfirmedAfterLastRestart(AppliedFault fault) {

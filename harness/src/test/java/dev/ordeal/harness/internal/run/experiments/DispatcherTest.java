@@ -123,11 +123,17 @@ class DispatcherTest {
   }
 
   @Test
-  void an_accepted_hang_is_reported_even_where_packets_cannot_be_dropped() {
-    assertThat(ExperimentOptions.DEFAULT.accepting("*", "hung-call", "known").waivers(List.of()))
-        .containsExactly("silence-undetectable");
-    assertThat(ExperimentOptions.DEFAULT.accepting("*", "lost-effect", "known").waivers(List.of()))
-        .isEmpty();
+  void an_accepted_hang_waives_an_undetectable_silence_only_on_its_own_link() {
+    var options =
+        ExperimentOptions.DEFAULT
+            .accepting("silence1", "hung-call", "known")
+            .accepting("*", "lost-effect", "known");
+    var run =
+        List.<Experiment>of(
+            new Planned("app->db", "silence", 1), new Planned("app->pay", "silence", 2));
+
+    assertThat(dispatcher(options, Optional.empty(), Optional.empty()).waivers(run))
+        .containsExactly("silence-undetectable:app->db");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
 import dev.ordeal.checkers.internal.events.BackgroundRows;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +65,11 @@ public interface ExperimentQueue {
   /** Returns the experiments that nothing has run, unless the run lists them elsewhere. */
   default List<Experiment> omitted() {
     return List.of();
+  }
+
+  /** Returns the facts of a run that has ended, with those that follow from its experiments. */
+  default RecordedFacts addedTo(RecordedFacts facts) {
+    return facts;
   }
 
   /** Takes note of an event of the run. */

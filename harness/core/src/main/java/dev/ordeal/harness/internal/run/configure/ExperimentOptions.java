@@ -6,8 +6,10 @@ import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.HangRule;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,10 +120,15 @@ public record ExperimentOptions(
     }
   }
 
-  /** Returns the waivers of a trial. A user who accepts a hang knows that no keep-alive ends it. */
-  public List<String> waivers(List<String> own) {
-    return accepted().stream().anyMatch(one -> one.anomaly().equals(HangRule.HUNG_CALL))
-        ? and(own, Gap.Cause.SILENCE_UNDETECTABLE.code())
-        : own;
+  /**
+   * Returns the waiver that follows from the acceptances of an experiment. A user who accepts its
+   * hang knows that no keep-alive ends one on its link.
+   */
+  public Optional<String> waiver(Experiment one) {
+    return acceptances.stream()
+        .filter(any -> any.experiments().matches(one.name()))
+        .filter(any -> any.symptom().anomaly().equals(HangRule.HUNG_CALL))
+        .findFirst()
+        .map(any -> Gap.of(Gap.Cause.SILENCE_UNDETECTABLE, one.target(), "").code());
   }
 }

@@ -68,6 +68,7 @@ public final class Executor {
             queue.ifPresent(one -> one.record(event));
           });
       facts = measured(facts, links);
+      facts = queue.isPresent() ? queue.get().addedTo(facts) : facts;
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);
     }

@@ -233,6 +233,11 @@ final class Dispatcher {
     return !acceptances(one).isEmpty() || !(isCapped || isNamed(one));
   }
 
+  /** Returns the waivers that the acceptances of some experiments imply. */
+  List<String> waivers(List<Experiment> some) {
+    return some.stream().flatMap(one -> options.waiver(one).stream()).distinct().toList();
+  }
+
   private Set<Symptom> acceptances(Experiment one) {
     return options.acceptances().stream()
         .filter(any -> any.experiments().matches(one.name()))

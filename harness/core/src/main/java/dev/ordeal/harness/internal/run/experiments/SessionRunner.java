@@ -11,6 +11,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Waivers;
 import dev.ordeal.harness.HarnessFailure;
@@ -181,6 +182,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     next.ifPresent(taken::add);
     shared.onList.run();
     return next;
+  }
+
+  @Override
+  public RecordedFacts addedTo(RecordedFacts facts) {
+    return facts.waiving(shared.dispatcher.waivers(taken));
   }
 
   @Override
