@@ -16,8 +16,14 @@ import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomFault;
+import dev.ordeal.harness.cluster.ForwardingBackend;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
@@ -28,11 +34,17 @@ import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a custom fault is scheduled, confirmed, replayed and shrunk as a built-in one is. */
 class CustomFaultsTest {
@@ -108,6 +120,58 @@ class CustomFaultsTest {
         .isEqualTo(effects(run))
         .containsOnly(NodeFault.How.DOWN, NodeFault.How.STILL);
     assertThat(replay.verdict().evidence().faults()).containsOnlyKeys("custom/unplug", "pause");
+  }
+
+  static Stream<Arguments> reportedTraffic() {
+    var link = new Link("n1", "n2");
+    var busy = new BusyTraffic(Map.of(), Map.of());
+    Traffic blind =
+        (Traffic)
+            SimulatedServices.proxy(
+                Traffic.class,
+                (self, method, args) ->
+                    method.getName().equals("mayMissBypass") ? true : method.invoke(busy, args));
+    return Stream.of(
+        Arguments.of(Optional.of(busy), List.of()),
+        Arguments.of(
+            Optional.of(new DirectTraffic(Set.of(link), false)), List.of("link-bypassed:nodes")),
+        Arguments.of(
+            Optional.of(new DirectTraffic(Set.of(), false)), List.of("link-unverified:nodes")),
+        Arguments.of(Optional.of(blind), List.of("link-unverified:nodes")),
+        Arguments.of(Optional.empty(), List.of("link-unverified:nodes")));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("reportedTraffic")
+  void its_links_must_carry_the_traffic_on_a_backend_of_the_user(
+      Optional<Traffic> traffic, List<String> findings) {
+    var grudge = Grudge.oneWay(List.of("n1"), List.of("n2"));
+    var split =
+        CustomFault.of(
+            "split",
+            (node, cluster) ->
+                cluster.capability(Network.class).orElseThrow().cut(grudge, Network.Cut.BLACKHOLE)
+                    ::lift,
+            (node, cluster) ->
+                cluster
+                    .capability(Probes.class)
+                    .orElseThrow()
+                    .links(grudge.links(), 1)
+                    .values()
+                    .stream()
+                    .anyMatch(reply -> reply.answer() != Probes.Answer.ANSWERED));
+    var own =
+        new ForwardingBackend(SimulatedBackend.of(3, name -> new Uptime())) {
+          @Override
+          protected Cluster stand(Cluster opened) {
+            return new Lacking(opened, Map.of(Traffic.class, traffic));
+          }
+        };
+
+    var run =
+        trial(split, Plan.parse("custom/split n1, once for 1 s")).on(own.withFault(split)).run();
+
+    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).isEqualTo(findings);
   }
 
   @Test

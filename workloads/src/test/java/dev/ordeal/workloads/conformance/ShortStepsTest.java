@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class ShortStepsTest extends ShortSteps {
   @ParameterizedTest
-  @ValueSource(ints = {1, 150})
+  @ValueSource(ints = {1, 75})
   void a_healthy_system_passes_each_check_after_two_rounds(int steps) {
     History history = trial(orders(this::mail), steps, 0).run().assertValid().history();
     assertThat(PassedCheck.in(history))

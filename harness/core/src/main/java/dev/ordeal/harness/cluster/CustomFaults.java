@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster;
 
+import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,12 +30,15 @@ public record CustomFaults(SortedMap<String, CustomFault> byName) {
         var all = new TreeMap<>(of(opened));
         all.put(fault.name(), fault);
         var faults = new CustomFaults(Collections.unmodifiableSortedMap(all));
+        var links = new CustomLinks();
         return new ForwardingCluster(opened) {
           @Override
           public <C> Optional<C> capability(Class<C> kind) {
             return kind == CustomFaults.class
                 ? Optional.of(kind.cast(faults))
-                : super.capability(kind);
+                : kind == CustomLinks.class
+                    ? Optional.of(kind.cast(links))
+                    : super.capability(kind);
           }
         };
       }

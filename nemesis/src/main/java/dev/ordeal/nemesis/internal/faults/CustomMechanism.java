@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.cluster.CustomFaults;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -58,8 +59,10 @@ public record CustomMechanism(String name) implements Mechanism {
     for (Node node : nodes) {
       observed.add(new Observed(fault.probe(), node, cluster));
     }
+    Cluster watched =
+        cluster.capability(CustomLinks.class).map(links -> links.watching(cluster)).orElse(cluster);
     for (Node node : nodes) {
-      AutoCloseable heal = fault.injection().inject(node, cluster);
+      AutoCloseable heal = fault.injection().inject(node, watched);
       undo.add(heal::close);
     }
     for (Observed one : observed) {

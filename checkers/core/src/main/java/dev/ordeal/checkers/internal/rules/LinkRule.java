@@ -6,6 +6,8 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.internal.events.FaultTargets.Link;
+import dev.ordeal.checkers.internal.facts.BypassSigns;
+import dev.ordeal.checkers.internal.facts.DisturbedProxies;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkUse;
 import dev.ordeal.checkers.internal.facts.RunFacts;
@@ -45,6 +47,7 @@ public final class LinkRule {
             .filter(one -> one.kind() == Kind.LINK)
             .map(Obligation::subject)
             .toList());
+    rule.checkUnused(DisturbedProxies.in(facts.recorded()).unused());
     return Evidence.missing(rule.gaps)
         .and(Evidence.of(measured.isPresent() ? rule.settled : List.of()));
   }
@@ -63,6 +66,7 @@ public final class LinkRule {
     var subjects = new TreeSet<>(declared);
     subjects.addAll(faults.keySet());
     subjects.addAll(uses.keySet());
+    subjects.addAll(wiring.unnamedSubjects());
     for (String name : subjects) {
       var subject =
           new Subject(
@@ -89,6 +93,17 @@ public final class LinkRule {
         .filter(agenda::tests)
         .forEach(name -> undeclared(name).ifPresent(gaps::add));
     links.silenced().stream().filter(one -> one.hung() > 0).map(this::hung).forEach(gaps::add);
+  }
+
+  /** The probe of a custom fault confirms it even on a link that the system does not use. */
+  private void checkUnused(List<Link> ofCustomFaults) {
+    String why = "a custom fault disturbed %s, on which the backend reported no Traffic";
+    for (Link link : ofCustomFaults) {
+      String subject = links.subject(link.from(), link.to());
+      if (gaps.stream().noneMatch(gap -> gap.subject().equals(subject))) {
+        gaps.add(BypassSigns.unverified(subject, why.formatted(link.name())));
+      }
+    }
   }
 
   /** The links that share one obligation, with their faults and their traffic. */

@@ -39,6 +39,11 @@ record LinkWiring(LinkFacts links, List<LinkProof> proofs, Set<Link> unnamed, lo
     return new LinkWiring(links, LinkProof.in(facts.recorded()), unnamed, successes);
   }
 
+  /** Returns the subjects of the links that only custom faults have disturbed. */
+  List<String> unnamedSubjects() {
+    return unnamed.stream().map(link -> links.subject(link.from(), link.to())).toList();
+  }
+
   private Optional<LinkProof> proof(String subject) {
     return proofs.stream().filter(one -> one.subject().equals(subject)).findFirst();
   }
@@ -141,7 +146,7 @@ record LinkWiring(LinkFacts links, List<LinkProof> proofs, Set<Link> unnamed, lo
     }
     boolean isBlind =
         !subject.equals(LinkFacts.CLIENTS)
-            && !faults.isEmpty()
+            && (!faults.isEmpty() || unnamedSubjects().contains(subject))
             && (links.mayMissBypass()
                 || faults.stream().anyMatch(one -> one.has(Caveat.BYPASS_UNVERIFIED)));
     return callers.stream()

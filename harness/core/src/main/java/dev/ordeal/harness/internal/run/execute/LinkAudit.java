@@ -16,6 +16,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.Addressing;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
@@ -25,8 +26,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,11 +68,23 @@ final class LinkAudit implements AutoCloseable {
     boolean hasDependencies = !LinkFacts.declaredBy(services).isEmpty();
     boolean hasCustomFaults = !FaultTraits.kinds().containsAll(settings.faults().kinds().keySet());
     this.isSampled = proxies.isPresent() && (isNeeded || hasDependencies || hasCustomFaults);
+    cluster.capability(CustomLinks.class).ifPresent(CustomLinks::take);
+    var sampledAt = new HashSet<>(linkFaults);
+    settings
+        .faults()
+        .kinds()
+        .forEach(
+            (kind, heal) ->
+                sampledAt.addAll(
+                    FaultTraits.kinds().contains(kind) ? List.of() : List.of(kind, heal)));
     this.monitor =
         isSampled
             ? proxies.orElseThrow().monitor(linkFaults)
             : new ReportedTraffic(
-                isNeeded ? cluster.capability(Traffic.class) : Optional.empty(), linkFaults);
+                cluster
+                    .capability(Traffic.class)
+                    .filter(one -> isNeeded || (hasCustomFaults && one.isAvoidable())),
+                sampledAt);
   }
 
   /** Returns what the run must show about its links. */
@@ -91,10 +106,16 @@ final class LinkAudit implements AutoCloseable {
 
   /** Returns the facts with the measurements of a run that has reached its end. */
   RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
-    if (!isNeeded && !isSampled) {
+    var traffic = cluster.capability(Traffic.class);
+    List<Link> custom =
+        cluster
+            .capability(CustomLinks.class)
+            .map(CustomLinks::take)
+            .filter(any -> traffic.map(Traffic::isAvoidable).orElse(true))
+            .orElse(List.of());
+    if (!isNeeded && !isSampled && custom.isEmpty()) {
       return facts;
     }
-    var traffic = cluster.capability(Traffic.class);
     var undetectable =
         new UndetectableSilences(
             traffic.stream()
@@ -106,11 +127,20 @@ final class LinkAudit implements AutoCloseable {
         monitor.finish(services).with(traffic.isPresent() ? silenced(traffic.get()) : List.of());
     var disturbed =
         new DisturbedProxies(
-            monitor.disturbed().stream()
-                .map(link -> new FaultTargets.Link(link.from(), link.to()))
-                .toList());
+            named(Stream.concat(monitor.disturbed().stream(), custom.stream())),
+            named(custom.stream().filter(any -> !hadTraffic(custom, traffic))));
     return LinkProof.addedTo(
         links.addedTo(undetectable.addedTo(disturbed.addedTo(facts))), proofs(links));
+  }
+
+  private static List<FaultTargets.Link> named(Stream<Link> links) {
+    return links.distinct().map(link -> new FaultTargets.Link(link.from(), link.to())).toList();
+  }
+
+  private static boolean hadTraffic(List<Link> links, Optional<Traffic> traffic) {
+    Set<Link> used = traffic.map(Traffic::ever).orElse(Set.of());
+    return links.stream()
+        .anyMatch(one -> used.contains(one) || used.contains(new Link(one.to(), one.from())));
   }
 
   /** Returns the weakest proof among the unmeasured links of each subject that has any. */
