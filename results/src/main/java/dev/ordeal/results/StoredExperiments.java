@@ -4,6 +4,7 @@ import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.SessionFolders;
@@ -18,6 +19,7 @@ import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +93,19 @@ public final class StoredExperiments {
     return new ExperimentJudge(log, verdicts);
   }
 
+  /** Returns the facts of the sessions, as far as they can be read. */
+  public List<RecordedFacts> facts() {
+    var all = new ArrayList<RecordedFacts>();
+    for (Session one : log.sessions()) {
+      try {
+        session(one.number()).flatMap(StoredFacts::recorded).ifPresent(all::add);
+      } catch (NoSuchRunException | CorruptRunException unreadable) {
+        // A recheck reports the damage.
+      }
+    }
+    return all;
+  }
+
   /** Returns the distinct problems that the sessions had besides their verdicts. */
   Stream<String> problems() {
     return log.sessions().stream()
@@ -136,13 +151,19 @@ public final class StoredExperiments {
   ExperimentRun view() {
     RunInfo info = StoredRun.open(directory).info();
     return new ExperimentRun(
-        info, judge(), conclusion(directory), missing(), directory, number -> read(number, info));
+        info,
+        judge(),
+        conclusion(directory),
+        missing(),
+        directory,
+        number -> read(number, info),
+        this::facts);
   }
 
   /** Returns this run with other results than the stored ones. */
   public ExperimentRun view(RunInfo info, ExperimentJudge judge, Optional<Conclusion> end) {
     return new ExperimentRun(
-        info, judge, end, Optional.empty(), directory, number -> read(number, info));
+        info, judge, end, Optional.empty(), directory, number -> read(number, info), this::facts);
   }
 
   /** A verdict has its witnesses, so it can be shown without the files of its session. */

@@ -13,8 +13,11 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.facts.Inventory;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.history.History;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +93,14 @@ public final class ExperimentSample {
                 new Attempt(name, 4, half, half, ending, detail, List.of(notes))),
             ""));
     return list(name, Optional.empty());
+  }
+
+  /** Gives the latest session an inventory. */
+  public ExperimentSample measured(Inventory.Item... items) {
+    StoredFacts.write(
+        SessionFolders.of(directory(), sessions.size()),
+        Inventory.withItems(RecordedFacts.NONE, List.of(items)));
+    return this;
   }
 
   public ExperimentSample omitted(String name, Reason reason) {

@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
@@ -63,6 +66,23 @@ class ActionsTest {
   private final List<Long> charges = new CopyOnWriteArrayList<>();
   @TempDir private Path store;
   private Connection database;
+
+  private record Direct(String name) implements Node {
+    @Override
+    public HostPort direct(String service, String port) {
+      return new HostPort(service + port, 5432);
+    }
+
+    @Override
+    public InetSocketAddress address() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Rpc rpc() {
+      throw new UnsupportedOperationException();
+    }
+  }
 
   @BeforeEach
   void createTables() throws SQLException {
@@ -214,6 +234,19 @@ class ActionsTest {
   }
 
   @Test
+  void the_words_of_a_query_are_known_without_its_strings() throws Exception {
+    var query = sql.ids("select id from public.Shipments where id <> 'stock'");
+    var actions = orders().eventually(exactlyOnce("rows", query)).workload();
+    var run = (RunConnector) ((RunConnector) actions.connector()).forRun();
+
+    try (var client = run.connect(new Direct("n1"))) {
+      client.invoke(new Declaration("rows", Rule.EXACTLY_ONCE, "order").invocation());
+    }
+
+    assertThat(run.queriedWords().orElseThrow()).contains("shipments").doesNotContain("stock");
+  }
+
+  @Test
   void an_error_names_a_missing_driver_but_no_password() {
     String secret = "jdbc:absent://shop:hunter2@db/shop?password=hunter2";
     assertEndsAtOnce(Sql.at(secret).ids("select 1"), "add the driver", "jdbc:absent:...");
@@ -351,22 +384,6 @@ class ActionsTest {
 
   @Test
   void placeholders_become_direct_addresses() throws Exception {
-    record Direct(String name) implements Node {
-      @Override
-      public HostPort direct(String service, String port) {
-        return new HostPort(service + port, 5432);
-      }
-
-      @Override
-      public InetSocketAddress address() {
-        throw new UnsupportedOperationException();
-      }
-
-      @Override
-      public Rpc rpc() {
-        throw new UnsupportedOperationException();
-      }
-    }
     Observer name =
         Sql.at("jdbc:h2:mem:${db.host}_${db.port}_${db.admin.host}").ids("select database()");
 

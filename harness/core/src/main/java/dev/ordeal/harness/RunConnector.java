@@ -1,6 +1,8 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.harness.client.Client;
+import java.util.Optional;
+import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
@@ -11,6 +13,14 @@ public interface RunConnector extends Client.Connector {
 
   /** Returns a connector that opens the clients of one run. */
   Client.Connector forRun();
+
+  /**
+   * Returns the lower-case words of the SQL queries of this run's observers, if it has observers.
+   */
+  @API(status = API.Status.INTERNAL)
+  default Optional<Set<String>> queriedWords() {
+    return Optional.empty();
+  }
 
   /**
    * Returns whether a run is checked correctly on a system that has the data of earlier runs. An

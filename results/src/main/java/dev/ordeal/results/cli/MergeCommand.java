@@ -63,6 +63,7 @@ final class MergeCommand implements Callable<Integer> {
     }
     for (ShardAudit audit : ShardAudit.of(merged, store)) {
       command.getOut().println(ValueText.escape(audit.summary(), WIDTH));
+      audit.untested().lines().forEach(command.getOut()::println);
       for (String problem : audit.problems()) {
         command.getErr().println("  " + ValueText.escape(problem, WIDTH));
         code = Math.max(code, ExitCode.UNKNOWN);

@@ -5,11 +5,14 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.results.NoSuchRunException;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.internal.text.RowText;
+import dev.ordeal.results.report.internal.text.Screen;
+import dev.ordeal.results.report.internal.text.UntestedText;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
@@ -30,7 +33,17 @@ import java.util.stream.Stream;
 /** Checks that the shards of one trial have together run its whole list of experiments. */
 final class ShardAudit {
   private record Share(
-      Path directory, RunInfo info, Shard shard, ExperimentJudge judge, boolean isFinished) {}
+      Path directory,
+      RunInfo info,
+      Shard shard,
+      ExperimentJudge judge,
+      boolean isFinished,
+      StoredExperiments stored) {
+    Untested.Share measured() {
+      return new Untested.Share(
+          judge.log(), judge.rows(), judge.verdict().evidence(), stored.facts());
+    }
+  }
 
   private final List<Share> shares;
 
@@ -91,7 +104,8 @@ final class ShardAudit {
                                 run.info(),
                                 shard,
                                 all.judge(),
-                                run.interruption().or(run::missing).isEmpty());
+                                run.interruption().or(run::missing).isEmpty(),
+                                all);
                           }));
     } catch (CorruptRunException | NoSuchRunException unreadable) {
       // The other shards report this one as missing.
@@ -120,6 +134,14 @@ final class ShardAudit {
             shares.stream().map(Share::shard).distinct().count(),
             shares.get(0).shard().count(),
             RowText.counts(rows));
+  }
+
+  /** Returns what no shard has tested, as escaped lines. */
+  String untested() {
+    var all = shares.stream().map(Share::measured).toList();
+    var screen = new Screen();
+    UntestedText.addTo(screen, Untested.in(all), true);
+    return screen.text();
   }
 
   /** Returns why the shards do not add up to one run of the list. */

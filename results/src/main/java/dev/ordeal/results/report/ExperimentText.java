@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -23,6 +24,7 @@ import dev.ordeal.results.report.internal.text.OpLines;
 import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;
 import dev.ordeal.results.report.internal.text.Suspect;
+import dev.ordeal.results.report.internal.text.UntestedText;
 import dev.ordeal.results.report.internal.text.ValidText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
@@ -208,7 +210,12 @@ public final class ExperimentText {
       screen.paragraph("checked:     ", ValidText.checked(evidence, run.info().checker()), most);
       screen.paragraph("tested:      ", ValidText.tested(evidence, summary), most);
     }
-    var remarks = ValidText.remarks(evidence);
+    // A run without a list has tested nothing, which its headline says.
+    List<Untested.Entry> untested = run.judge().rows().size() > 1 ? run.untested() : List.of();
+    UntestedText.addTo(screen, untested, most == ALL);
+    var links =
+        untested.stream().filter(one -> one.kind() == Untested.Kind.LINK).map(Untested.Entry::name);
+    var remarks = ValidText.remarks(evidence, links.toList());
     // These take the place of a witness.
     int shown = Math.max(most, LEAST_PROOF);
     remarks.stream().limit(shown).forEach(one -> screen.paragraph(one.label(), one.text(), most));

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
+import dev.ordeal.checkers.internal.facts.Inventory.Item;
+import dev.ordeal.checkers.internal.facts.Inventory.Kind;
+import dev.ordeal.checkers.internal.facts.Inventory.Sent;
 import dev.ordeal.history.History;
 import dev.ordeal.results.ExperimentSample;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.StoredRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,6 +140,30 @@ class ExperimentCommandsTest extends StoreCommands {
     shard("next-build", "1/2", "a", "b").conclude();
     assertThat(merge("next-build")).isEqualTo(2);
     assertThat(err.toString()).contains("shard 2/2 is missing");
+  }
+
+  @Test
+  void a_merge_lists_only_what_no_shard_has_tested() {
+    Item[] items = {
+      new Item(Kind.REQUEST, "app->db", "INSERT a", Sent.REGULARLY, List.of("a")),
+      new Item(Kind.REQUEST, "app->db", "INSERT b", Sent.REGULARLY, List.of("b")),
+      new Item(Kind.REQUEST, "app->db", "INSERT c", Sent.AFTER_FAULT, List.of()),
+      new Item(Kind.UNREADABLE, "app->old", "mysql", Sent.REGULARLY, List.of()),
+      new Item(Kind.UNREADABLE, "app->docs", "mongodb", Sent.REGULARLY, List.of())
+    };
+    var first = shard("one", "1/2", "a", "b").measured(items);
+    String text = first.conclude();
+    shard("two", "2/2", "b", "a").measured(items).conclude();
+
+    assertThat(text).isEqualTo(StoredRun.open(first.directory()).text());
+    assertThat(text.replaceAll("\\s+", " "))
+        .contains("1 write (because of OTHER_SHARD): INSERT b on app->db", "INSERT c")
+        .containsPattern("app->old: .*sslMode=DISABLED.*app->docs: .*remove compressors")
+        .doesNotContain("INSERT a");
+    assertThat(merge("")).isZero();
+    assertThat(out.toString())
+        .contains("INSERT c", "app->old")
+        .doesNotContain("INSERT a", "INSERT b");
   }
 
   @ParameterizedTest

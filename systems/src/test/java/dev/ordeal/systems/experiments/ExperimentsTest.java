@@ -104,7 +104,8 @@ class ExperimentsTest {
     run.assertValid();
     assertThat(names(run, Status.ACCEPTED)).containsExactlyInAnyOrder(RETRY, DEATH, STOP);
     assertThat(run.text().replaceAll("\\s+", " "))
-        .contains("ticket 1", "ticket 4", "no longer occurs", "it would prolong");
+        .contains("ticket 1", "ticket 4", "no longer occurs", "it would prolong")
+        .contains("1 write (excluded: it would prolong this test): POST /offsets/N on app->books");
   }
 
   @Test

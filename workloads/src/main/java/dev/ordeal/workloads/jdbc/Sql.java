@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.internal.DirectAddresses;
 import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +44,11 @@ public final class Sql {
   private static final Pattern DISTINCT =
       Pattern.compile("(?i)\\s*select\\s+distinct\\b(?!\\s+on\\b)");
   private static final Pattern TABLE = Pattern.compile("(?i)\\bfrom\\s+[\"`]?([\\w.]+)");
+
+  private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\w$]*");
+
+  /** These name no table, and the words of a query are stored with the run. */
+  private static final Pattern LITERAL = Pattern.compile("'[^']*'|--.*");
 
   /** Frees the connection of an observation that was abandoned, as when a lock blocks it. */
   private static final int QUERY_TIMEOUT_SECONDS = 60;
@@ -171,6 +178,10 @@ public final class Sql {
 
     @Override
     public Collection<?> observe(Node node) throws SQLException {
+      var queried = ObserverContext.current().queried();
+      WORD.matcher(LITERAL.matcher(text).replaceAll(" "))
+          .results()
+          .forEach(word -> queried.add(word.group().toLowerCase(Locale.ROOT)));
       try (Connection connection = sql.opener.open(node);
           Statement statement = connection.createStatement()) {
         statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);

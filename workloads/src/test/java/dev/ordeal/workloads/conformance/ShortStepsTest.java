@@ -8,13 +8,18 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.cluster.ForwardingCluster;
+import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.history.History;
 import dev.ordeal.workloads.Effect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +103,9 @@ class ShortStepsTest extends ShortSteps {
     private final Queue<Long> queue = new ArrayDeque<>();
     private boolean isAwake;
 
+    /** Runs before the poll that would find the queue empty, and is given that poll. */
+    private Consumer<Runnable> beforeLastPoll = Runnable::run;
+
     void add(long id, boolean notifies) {
       queue.add(id);
       if (notifies && !isAwake) {
@@ -112,7 +120,11 @@ class ShortStepsTest extends ShortSteps {
             ofMillis(100).toNanos(),
             () -> {
               mails.add(queue.remove());
-              take();
+              if (queue.isEmpty()) {
+                beforeLastPoll.accept(this::take);
+              } else {
+                take();
+              }
             });
       }
     }
@@ -131,8 +143,61 @@ class ShortStepsTest extends ShortSteps {
     assertEnd(trial(orders, 3, recovery).run(), step, "stalled-effect in mails");
   }
 
+  /** Its last poll waits 2 s on a silent connection, and then takes the second round too. */
   @Test
-  void so_it_has_in_a_plan_without_checks() {
+  void a_silent_subscription_is_not_reset_before_its_consumer_was_idle() {
+    var silent = new AtomicInteger();
+    var subscriber = new Subscriber();
+    atKill(1, () -> silent.set(2));
+    subscriber.beforeLastPoll =
+        poll -> {
+          if (silent.get() < 2) {
+            poll.run();
+          } else {
+            testbed.after(
+                ofSeconds(2).toNanos(),
+                () -> {
+                  silent.set(1);
+                  poll.run();
+                });
+          }
+        };
+    var connections =
+        new LeftoverConnections() {
+          @Override
+          public State state() {
+            return new State(silent.get(), List.of());
+          }
+
+          @Override
+          public void hangUp(Collection<Pending> calls) {}
+
+          @Override
+          public void reset(Collection<Pending> calls) {}
+
+          @Override
+          public void resetIdle() {
+            silent.set(0);
+          }
+        };
+    var cluster =
+        new ForwardingCluster(testbed.cluster) {
+          @Override
+          public <C> Optional<C> capability(Class<C> kind) {
+            return kind == LeftoverConnections.class
+                ? Optional.of(kind.cast(connections))
+                : super.capability(kind);
+          }
+        };
+    var later = new AtomicInteger();
+    var orders =
+        orders((node, id) -> subscriber.add(id, silent.get() == 0 || later.incrementAndGet() == 1));
+
+    assertEnd(trial(orders, 1, 10).on(cluster).run(), 1, "stalled-effect in mails");
+  }
+
+  @Test
+  void such_a_subscriber_has_stalled_in_a_plan_without_checks_too() {
     var subscriber = new Subscriber();
     var orders = orders((node, id) -> subscriber.add(id, kills == 0));
 

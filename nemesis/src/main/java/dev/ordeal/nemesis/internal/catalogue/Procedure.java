@@ -131,6 +131,11 @@ public record Procedure(
     return instructions.stream().flatMap(one -> fault(one).stream()).distinct().toList();
   }
 
+  /** Returns the kinds of all its faults. */
+  public List<String> kinds() {
+    return faults().stream().map(Fault::inject).distinct().toList();
+  }
+
   /** Returns the faults of which one must take effect. */
   public List<Fault> mainFaults() {
     return instructions.stream()

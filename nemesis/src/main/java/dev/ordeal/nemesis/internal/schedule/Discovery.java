@@ -55,6 +55,11 @@ final class Discovery {
     this.before = counts();
   }
 
+  /** Begins the inventory of what this run could test. */
+  Survey survey() {
+    return new Survey(this::seen, this::service, this::isTested);
+  }
+
   private List<LinkRequests.Request> seen() {
     return cluster.capability(LinkRequests.class).map(LinkRequests::seen).orElse(List.of());
   }

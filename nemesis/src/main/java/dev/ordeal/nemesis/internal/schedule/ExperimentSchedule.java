@@ -54,6 +54,7 @@ final class ExperimentSchedule {
   private final Scope scope;
   private final ExperimentQueue queue;
   private final Discovery discovery;
+  private final Survey survey;
   private final boolean ownsList;
   private final boolean mayOverrun;
   private final long start;
@@ -70,6 +71,8 @@ final class ExperimentSchedule {
     this.scope = scope;
     this.queue = shared.orElseGet(() -> new LocalQueue(scope));
     this.discovery = new Discovery(plan.cluster(), plan, now);
+    this.survey = discovery.survey();
+    queue.takeInventory(survey::items);
     this.ownsList = queue.needsList();
     this.mayOverrun = shared.isPresent() || scope.mayOverrun();
     this.start = now;
@@ -170,6 +173,7 @@ final class ExperimentSchedule {
 
   private Generator following(long now) {
     var known = list(now);
+    survey.list(known);
     queue.offer(known.stream().filter(one -> ownsList || one.isDiscovered()).toList());
     var next = queue.take(Duration.ofNanos(now - countedUntil), mayHide).map(Procedure.class::cast);
     countedUntil = now;

@@ -1,13 +1,17 @@
 package dev.ordeal.results.internal.experiments;
 
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * A run of experiments, as its texts and reports need it.
@@ -15,6 +19,7 @@ import java.util.function.IntFunction;
  * @param conclusion empty if the run was killed or is still running
  * @param damage what has become of a file on which the conclusion rests
  * @param sessions reads a session by its number, anew at each call
+ * @param facts reads those of all sessions
  */
 public record ExperimentRun(
     RunInfo info,
@@ -22,7 +27,15 @@ public record ExperimentRun(
     Optional<Conclusion> conclusion,
     Optional<String> damage,
     Path directory,
-    IntFunction<SessionRun> sessions) {
+    IntFunction<SessionRun> sessions,
+    Supplier<List<RecordedFacts>> facts) {
+
+  /** Returns what the list has not tested. */
+  public List<Untested.Entry> untested() {
+    return Untested.in(
+        List.of(new Untested.Share(judge.log(), judge.rows(), verdict().evidence(), facts.get())));
+  }
+
   /** Returns the stored verdict, or else that of the sessions that have ended. */
   public Verdict verdict() {
     return conclusion.flatMap(Conclusion::verdict).orElseGet(judge::verdict);

@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -99,6 +100,14 @@ public final class ActionConnector implements RunConnector {
   @Override
   public void onFault() {
     contexts.values().forEach(ObserverContext::onFault);
+  }
+
+  @Override
+  public Optional<Set<String>> queriedWords() {
+    return Optional.of(
+        contexts.values().stream()
+            .flatMap(one -> one.queried().stream())
+            .collect(Collectors.toSet()));
   }
 
   @Override

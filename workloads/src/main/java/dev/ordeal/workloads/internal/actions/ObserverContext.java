@@ -174,4 +174,13 @@ public final class ObserverContext {
   long responses() {
     return responses.get();
   }
+
+  /** Returns the words of the SQL queries that this observer has run. Its source adds them. */
+  public Set<String> queried() {
+    return remembered(
+            Queried.class, Queried.class, () -> new Queried(ConcurrentHashMap.newKeySet()))
+        .words;
+  }
+
+  private record Queried(Set<String> words) {}
 }

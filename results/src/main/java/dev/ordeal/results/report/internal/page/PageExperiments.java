@@ -17,6 +17,7 @@ import dev.ordeal.results.report.internal.text.ListLimits;
 import dev.ordeal.results.report.internal.text.OpLines;
 import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;
+import dev.ordeal.results.report.internal.text.UntestedText;
 import dev.ordeal.results.run.Conclusion;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,6 +90,7 @@ public final class PageExperiments {
       VerdictPolicy.findings(run.verdict())
           .forEach(gap -> remarks.add(List.of("missing", gap.text())));
       remarks.addAll(ListLimits.exceptions(run.judge(), run.verdict().evidence()));
+      UntestedText.of(run.untested()).forEach(text -> remarks.add(List.of("not tested", text)));
     }
     var data = new LinkedHashMap<String, Object>();
     data.put("outcome", run.outcome());

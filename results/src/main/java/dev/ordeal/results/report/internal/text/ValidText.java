@@ -88,10 +88,16 @@ public final class ValidText {
 
   /** Returns the notes that limit a verdict and what was not tested, the most important first. */
   public static List<Limit> remarks(Evidence evidence) {
+    return remarks(evidence, List.of());
+  }
+
+  /** Returns the same remarks without those about some links, which are listed elsewhere. */
+  public static List<Limit> remarks(Evidence evidence, List<String> links) {
     var limits = new ArrayList<Limit>();
     notes(evidence, NoteKind.CRASH).forEach(note -> limits.add(new Limit("note:        ", note)));
     var untested = new ArrayList<>(notes(evidence, NoteKind.UNTESTED));
     with(evidence, Status.NOT_APPLICABLE)
+        .filter(one -> one.kind() != Kind.LINK || !links.contains(one.subject()))
         .filter(one -> evidence.notes().stream().noneMatch(one.detail()::contains))
         .forEach(one -> untested.add(name(one) + ": " + one.detail()));
     untested.forEach(text -> limits.add(new Limit("not tested:  ", text)));

@@ -1,12 +1,14 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
 import dev.ordeal.checkers.internal.events.BackgroundRows;
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Supplies the experiments that the default plan runs on one cluster. */
 public interface ExperimentQueue {
@@ -66,6 +68,9 @@ public interface ExperimentQueue {
   default List<Experiment> omitted() {
     return List.of();
   }
+
+  /** Receives the source of the run's inventory, which is read when the run has ended. */
+  default void takeInventory(Supplier<List<Inventory.Item>> items) {}
 
   /** Returns the facts of a run that has ended, with those that follow from its experiments. */
   default RecordedFacts addedTo(RecordedFacts facts) {

@@ -10,6 +10,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
+import dev.ordeal.checkers.internal.facts.Inventory;
+import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.RunConnector;
@@ -71,6 +73,7 @@ final class Driver {
   private volatile NodeReport lateReport = NodeReport.EMPTY;
   private Optional<FirstStartReport> firstStart = Optional.empty();
   private boolean areCrashesRecorded;
+  private Client.@Nullable Connector clients;
   private @Nullable Journal journal;
   private @Nullable Interpreter used;
   private @Nullable HangGuard guard;
@@ -242,7 +245,7 @@ final class Driver {
   private Interpreter interpreter(@Nullable Journal journal, Consumer<Op> listener) {
     machines.begin();
     cluster.capability(Tracing.class).ifPresent(tracing -> tracing.begin(history::size));
-    var connector = connector();
+    var connector = clients = connector();
     var setup =
         Setup.of(
                 connector,
@@ -259,6 +262,13 @@ final class Driver {
         .capability(VirtualTime.class)
         .map(time -> Interpreter.inVirtualTime(setup, time))
         .orElseGet(() -> Interpreter.inRealTime(setup));
+  }
+
+  /** Returns some facts with the words of the observers' SQL queries, if there are observers. */
+  RecordedFacts withQueries(RecordedFacts facts) {
+    return clients instanceof RunConnector run
+        ? run.queriedWords().map(words -> Inventory.withQueried(facts, words)).orElse(facts)
+        : facts;
   }
 
   private Client.Connector connector() {

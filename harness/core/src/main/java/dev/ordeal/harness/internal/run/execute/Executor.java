@@ -68,7 +68,7 @@ public final class Executor {
             queue.ifPresent(one -> one.record(event));
           });
       facts = measured(facts, links);
-      facts = queue.isPresent() ? queue.get().addedTo(facts) : facts;
+      facts = queue.isPresent() ? queue.get().addedTo(driver.withQueries(facts)) : facts;
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);
     }

@@ -11,6 +11,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Waivers;
@@ -53,6 +54,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
   private Duration reportedTime = Duration.ZERO;
+  private Supplier<List<Inventory.Item>> inventory = List::of;
   private Optional<TrialRun.Result> result = Optional.empty();
   private Optional<RuntimeException> error = Optional.empty();
 
@@ -186,7 +188,12 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   @Override
   public RecordedFacts addedTo(RecordedFacts facts) {
-    return facts.waiving(shared.dispatcher.waivers(taken));
+    return Inventory.withItems(facts.waiving(shared.dispatcher.waivers(taken)), inventory.get());
+  }
+
+  @Override
+  public void takeInventory(Supplier<List<Inventory.Item>> items) {
+    inventory = items;
   }
 
   @Override
