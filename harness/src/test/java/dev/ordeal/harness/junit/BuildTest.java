@@ -238,6 +238,9 @@ class BuildTest {
   @CsvSource({
     "db.password, s3cr3t, ***",
     "db.pass, s3cr3t and more, ***",
+    "dbPass, s3cr3t, ***",
+    "DB_PW, s3cr3t, ***",
+    "password.admin, s3cr3t, ***",
     "githubToken, s3cr3t, ***",
     "stripe.key, s3cr3t, ***",
     "db.url, postgres://me:s3cr3t@db/shop, postgres://me:***@db/shop",

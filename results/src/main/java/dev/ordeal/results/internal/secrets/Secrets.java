@@ -84,8 +84,11 @@ public final class Secrets {
 
   private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
 
-  private static final Pattern OPTION =
-      Pattern.compile("(?:" + NAME + "|(?i:token|key|authorization|cookie|\\b(?:pass|pw|auth)))$");
+  /** Wider than {@link #VARIABLE}: the user can fill in a property that was masked needlessly. */
+  private static final Pattern PROPERTY =
+      Pattern.compile(
+          NAME
+              + "|(?:(?i:token|key|authorization|cookie|(?<![a-z])(?:pass|pw|auth))|Pass|Pw|Auth)$");
 
   private static final Pattern HEADER =
       Pattern.compile(NAME + "|(?i:token|authorization|cookie|(?<!idempotency)-key)");
@@ -202,7 +205,7 @@ public final class Secrets {
 
   /** Returns the value of a system property without credentials. */
   public static String property(String name, String value) {
-    return !value.isEmpty() && OPTION.matcher(name).find() ? MASK : redactLine(value);
+    return !value.isEmpty() && PROPERTY.matcher(name).find() ? MASK : redactLine(value);
   }
 
   /** An argument that is no option may be a script, whose own quotes delimit its values. */
