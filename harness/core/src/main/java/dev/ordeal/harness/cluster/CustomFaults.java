@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cluster;
 
-import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,22 +1,23 @@
-package dev.ordeal.harness.cluster.internal.capabilities;
+package dev.ordeal.harness.cluster;
 
-import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.ForwardingCluster;
-import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
-import dev.ordeal.harness.cluster.Network;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import org.apiguardian.api.API;
 
-/** Records the links that custom faults disturb, on any backend. Thread-safe. */
+/**
+ * Records the links that custom faults disturb, on any backend. Thread-safe.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class CustomLinks {
   private final Set<Link> disturbed = new CopyOnWriteArraySet<>();
 
-  /** Creates an empty record. */
-  public CustomLinks() {}
+  CustomLinks() {}
 
   /** Returns the links that were disturbed since the previous call. */
   public List<Link> take() {
