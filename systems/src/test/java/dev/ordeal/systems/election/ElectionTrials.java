@@ -76,24 +76,33 @@ public final class ElectionTrials {
   /**
    * Applies back-to-back partitions, each about as long as an election, together with slow syncs
    * and power loss.
+   *
+   * <p>Those faults stop nearly every leader before a partition can depose it, and prolong an
+   * election beyond one partition. Each node is therefore first isolated in turn, which shows that
+   * a running leader steps down.
    */
   public static Trial shifts(Trial trial) {
     return trial
         .workload(Elections.exclusiveTerms(Clusters.CLIENT, WITHIN))
         .faults(
-            Plan.together(
-                Mix.of(2, partition(Shape.RANDOM_HALVES))
-                    .or(1, partition(Shape.ONE_WAY))
-                    .or(1, partition(Shape.BRIDGE))
-                    .every(ofMillis(1300))
-                    .lasting(ofMillis(1290)),
-                slow(Shape.MAJORITIES_RING, ofMillis(100))
-                    .every(ofMillis(4300))
-                    .lasting(ofMillis(1000)),
-                slowSync(all(), ofMillis(20)).every(ofMillis(5000)).lasting(ofMillis(3500)),
-                kill(leader()).every(ofMillis(3100)).lasting(ofMillis(700)),
-                pause(leader()).every(ofMillis(2300)).lasting(ofMillis(800)),
-                powerLoss(majority()).every(ofMillis(700)).lasting(ofMillis(20))))
-        .time(ofSeconds(90));
+            Plan.rolling(partition(Shape.ISOLATE_ONE))
+                .every(ofMillis(3100))
+                .lasting(ofMillis(3000))
+                .during(ofMillis(15_500))
+                .then(
+                    Plan.together(
+                        Mix.of(2, partition(Shape.RANDOM_HALVES))
+                            .or(1, partition(Shape.ONE_WAY))
+                            .or(1, partition(Shape.BRIDGE))
+                            .every(ofMillis(1300))
+                            .lasting(ofMillis(1290)),
+                        slow(Shape.MAJORITIES_RING, ofMillis(100))
+                            .every(ofMillis(4300))
+                            .lasting(ofMillis(1000)),
+                        slowSync(all(), ofMillis(20)).every(ofMillis(5000)).lasting(ofMillis(3500)),
+                        kill(leader()).every(ofMillis(3100)).lasting(ofMillis(700)),
+                        pause(leader()).every(ofMillis(2300)).lasting(ofMillis(800)),
+                        powerLoss(majority()).every(ofMillis(700)).lasting(ofMillis(20)))))
+        .time(ofSeconds(105));
   }
 }
