@@ -101,6 +101,39 @@ public final class DecidingReads {
         : current;
   }
 
+  /**
+   * Returns whether a final read of a history without faults is too early to show a loss. The test
+   * then paused for longer than the system had had to catch up, and its last read did not succeed.
+   */
+  public boolean isEarly(Operation read, List<Operation> updates) {
+    long lastUpdate =
+        updates.stream()
+            .filter(one -> one.outcome() == Op.Type.OK)
+            .mapToLong(DecidingReads::end)
+            .max()
+            .orElse(0);
+    var later =
+        history
+            .operations()
+            .filter(one -> one.invoke().index() > read.completion().orElseThrow().index())
+            .toList();
+    return heal < 0
+        && later.stream()
+            .filter(one -> one.f().equals(read.f()))
+            .reduce((first, second) -> second)
+            .filter(last -> last.outcome() != Op.Type.OK)
+            .filter(
+                last ->
+                    later.stream()
+                        .filter(one -> one.invoke().index() <= last.invoke().index())
+                        .anyMatch(one -> pauseBefore(one) > end(read) - lastUpdate))
+            .isPresent();
+  }
+
+  private long pauseBefore(Operation one) {
+    return begin(one) - history.time(one.invoke().index() - 1);
+  }
+
   private boolean isAfterHeal(Operation one) {
     return one.invoke().index() > heal;
   }

@@ -26,6 +26,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the checkers of logs, sets, job queues, rate limits and caches with naive
@@ -126,8 +128,10 @@ class GuaranteesDifferentialTest {
     var oracle = new DecidingReads(history);
     var added = oks(history, "append").stream().map(add -> add.invoke().value()).toList();
     Predicate<Operation> isComplete = read -> items(read).containsAll(added);
+    var appends = all(history, "append");
     boolean allThere =
-        oracle.among(oracle.finals(reads, all(history, "append")), isComplete).stream()
+        oracle.among(oracle.finals(reads, appends), isComplete).stream()
+            .filter(read -> !oracle.isEarly(read, appends))
             .allMatch(isComplete);
     boolean allAttempted =
         reads.stream()
@@ -193,6 +197,26 @@ class GuaranteesDifferentialTest {
     agree(set, Elements::new, history -> isKept(history, false));
   }
 
+  /** Few random histories have a pause before a last read that does not succeed. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', INVALID",
+    "'3.5s p0 invoke read', INVALID",
+    "'9s p0 invoke read', UNKNOWN",
+    "'9s p1 invoke read;9s p1 fail read', UNKNOWN",
+    "'9s p0 invoke read;9s p0 ok read []', INVALID",
+    "'9s p0 invoke read;9s p0 ok read [1]', VALID"
+  })
+  void an_early_read_does_not_stand_in_for_a_last_one_that_did_not_succeed(
+      String end, Validity expected) {
+    String start = "0s p0 invoke append 1;1s p0 ok append;2s p0 invoke read;3s p0 ok read [];";
+    History history = History.parse((start + end).replace(';', '\n'));
+    assertThat(ServiceCheckers.durableLog().check(history).validity()).isEqualTo(expected);
+    assertThat(ServiceCheckers.durableSet().renaming("append", "add").check(history).validity())
+        .isEqualTo(expected);
+    assertThat(isKept(history, true)).isEqualTo(expected != Validity.INVALID);
+  }
+
   /** A buggy queue that occasionally redelivers or loses a job. */
   private static final class Queue implements SmallHistory.SimulatedSystem {
     private final ArrayDeque<Object> jobs = new ArrayDeque<>();
@@ -245,6 +269,12 @@ class GuaranteesDifferentialTest {
       return true;
     }
     long empty = begin(empties.get(empties.size() - 1));
+    // The queue was not drained if a later dequeue still got a new job.
+    var earlierJobs =
+        takes.stream().filter(take -> begin(take) <= empty).map(take -> result(take)).toList();
+    if (!takes.stream().allMatch(take -> earlierJobs.contains(result(take)))) {
+      return true;
+    }
     long missing =
         oks(history, "enqueue").stream()
             .filter(put -> isMissing(history, put.invoke().value(), takes, again, empty))

@@ -39,6 +39,9 @@ import java.util.stream.IntStream;
  * a closing round in which each process reads once, as in Jepsen. If another process's last read is
  * incomplete, its node may never have caught up. Complete reads then decide only if the test paused
  * before them.
+ *
+ * <p>Without a final heal, an incomplete read is <em>early</em>, and decides nothing, if the test
+ * then paused for longer than the system had had to catch up, and its last read did not succeed.
  */
 public final class FinalReads {
   private final History history;
