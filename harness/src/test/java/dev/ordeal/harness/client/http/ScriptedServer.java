@@ -67,6 +67,13 @@ final class ScriptedServer implements AutoCloseable {
             .formatted(status, location));
   }
 
+  /** Returns an action that sets cookies. */
+  static Reaction cookies(String... cookies) {
+    return sendRaw(
+        "HTTP/1.1 200 Said\r\nSet-Cookie: %s\r\nContent-Length: 0\r\n\r\n"
+            .formatted(String.join("\r\nSet-Cookie: ", cookies)));
+  }
+
   /** Returns an action that sends the headers and only part of the body. */
   static Reaction half(int status) {
     return sendRaw("HTTP/1.1 %d Said\r\nContent-Length: 100\r\n\r\nhalf".formatted(status));

@@ -4,7 +4,6 @@ import dev.ordeal.results.internal.secrets.Secrets;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Credentials {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{login(?:\\.([^}]+))?}");
 
-  private final Map<String, String> cookies = new LinkedHashMap<>();
+  private final Cookies cookies = new Cookies();
   private @Nullable HttpAnswer response;
   private String loginPath = "";
 
@@ -34,19 +33,14 @@ final class Credentials {
   synchronized void grant(String path, HttpAnswer granted) {
     loginPath = path;
     response = granted;
+    cookies.pin();
     cookies.values().forEach(Secrets::rememberValue);
     Secrets.rememberText(granted.text());
   }
 
-  /** Keeps the cookies that a response sets, whatever their path, domain and scheme. */
-  synchronized void update(HttpAnswer latest) {
-    for (String header : latest.headers("Set-Cookie")) {
-      String[] cookie = header.split(";", 2)[0].split("=", 2);
-      // A cleared cookie is kept: the server must reject it, and not serve an anonymous user.
-      if (cookie.length == 2 && !cookie[1].isBlank()) {
-        cookies.put(cookie[0].strip(), cookie[1].strip());
-      }
-    }
+  /** Keeps the cookies that the response to a request for a path sets. */
+  synchronized void update(String path, HttpAnswer latest) {
+    cookies.update(path, latest);
   }
 
   /** Returns whether a response redirects to the page of the login. */
@@ -59,7 +53,8 @@ final class Credentials {
   }
 
   /** Sets the headers of a request. During the login, those that need its response are left out. */
-  synchronized void authorize(HttpRequest.Builder request, Map<String, String> headers) {
+  synchronized void authorize(
+      HttpRequest.Builder request, String path, Map<String, String> headers) {
     var all = new ArrayList<String>();
     headers.forEach(
         (name, template) -> {
@@ -67,14 +62,14 @@ final class Credentials {
             String value =
                 PLACEHOLDER
                     .matcher(template)
-                    .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1))));
+                    .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), path)));
             request.setHeader(name, value);
             if (name.equalsIgnoreCase("Cookie")) {
               all.add(value);
             }
           }
         });
-    cookies.forEach((name, value) -> all.add(name + "=" + value));
+    cookies.sentTo(path).forEach(one -> all.add(one.getKey() + "=" + one.getValue()));
     if (!all.isEmpty()) {
       request.setHeader("Cookie", String.join("; ", all));
     }
@@ -90,11 +85,16 @@ final class Credentials {
     return found;
   }
 
-  private String value(@Nullable String field) {
+  private String value(@Nullable String field, String path) {
     HttpAnswer granted = Objects.requireNonNull(response);
     return fields
         .computeIfAbsent(field, any -> find(granted, field))
-        .or(() -> Optional.ofNullable(cookies.get(field)))
+        .or(
+            () ->
+                cookies.sentTo(path).stream()
+                    .filter(one -> one.getKey().equals(field))
+                    .map(Map.Entry::getValue)
+                    .findFirst())
         .orElseThrow(
             () ->
                 new NoSuchElementException(
@@ -105,7 +105,7 @@ final class Credentials {
                             granted.value() instanceof Map<?, ?> object
                                 ? object.keySet()
                                 : Set.of(),
-                            cookies.keySet())))
+                            cookies.sentTo(path).stream().map(Map.Entry::getKey).toList())))
         .toString()
         .strip();
   }

@@ -101,6 +101,7 @@ public final class Http {
 
   /**
    * Returns a copy that treats the given HTTP statuses as {@code ok}: the operation took effect.
+   * For a status such as 302, see {@link HttpCall#redirectsTo}.
    *
    * @throws IllegalArgumentException if a status is not from 200 to 599
    */

@@ -52,6 +52,7 @@ public final class HttpCall {
   private Statuses statuses;
   private boolean readOnly;
   private boolean hasRandomKey;
+  private List<String> successPages = List.of();
 
   HttpCall(HttpSession session, HttpSettings settings, String method, URI uri) {
     this.session = session;
@@ -146,11 +147,32 @@ public final class HttpCall {
 
   /**
    * Treats the given statuses as {@code ok} for this request: it took effect, or there was nothing
-   * to do.
+   * to do. For a status such as 302, see {@link #redirectsTo}.
    */
   public HttpCall ok(int... codes) {
     statuses = statuses.ok(codes);
     return this;
+  }
+
+  /**
+   * Treats a redirect with the status 302 or 303 as {@code ok} if it leads to one of the given
+   * paths, such as {@code /notes/*}, and as {@code info} otherwise. In a path, {@code *} stands for
+   * any text. The query of a redirect counts only if the path has one.
+   *
+   * <p>With only {@code ok(302)}, the first redirect of an operation's write shows where a success
+   * leads. Later paths may differ from it in segments that have a digit. Any other redirect is
+   * {@code info}, because it may lead to a login or an error page.
+   *
+   * @throws IllegalArgumentException if there is no path, or one starts with neither / nor *
+   */
+  public HttpCall redirectsTo(String... paths) {
+    var all = List.of(paths);
+    if (all.isEmpty() || !all.stream().allMatch(one -> one.matches("[/*].*"))) {
+      throw new IllegalArgumentException(
+          "paths must start with a slash, as in /notes/*, but were " + all);
+    }
+    successPages = all;
+    return ok(302, 303);
   }
 
   /** Treats the given statuses as {@code fail} for this request: it did not take effect. */
@@ -264,21 +286,24 @@ public final class HttpCall {
         break;
       }
       target = target.resolve(elsewhere.get());
-      attempt = exchange.attempt(request.uri(target), method, body).at(target.getAuthority());
+      attempt = exchange.attempt(request.uri(target), method, body);
+      attempt = checked(attempt, target).at(target.getAuthority());
     }
     return attempt;
   }
 
   private Attempt authorized(Exchange exchange) throws InterruptedException {
     if (settings.login().isEmpty()) {
-      return exchange.attempt(request.uri(uri), method, body);
+      return checked(exchange.attempt(request.uri(uri), method, body), uri);
     }
     Login.Sender sender =
         credentials -> {
-          credentials.authorize(request, headers);
+          credentials.authorize(request, path(), headers);
           var attempt = exchange.attempt(request.uri(uri), method, body);
-          attempt.response().ifPresent(credentials::update);
-          return attempt;
+          attempt.response().ifPresent(response -> credentials.update(path(), response));
+          return attempt.response().filter(credentials::isRedirectToLogin).isPresent()
+              ? attempt
+              : checked(attempt, uri);
         };
     var partial = session.partialLogin();
     if (partial.isEmpty()) {
@@ -287,6 +312,19 @@ public final class HttpCall {
     Secrets.rememberText(payload());
     headers.forEach(Secrets::rememberHeader);
     return sender.send(partial.get());
+  }
+
+  /** Checks where a redirect leads, if its status counts as a success. */
+  private Attempt checked(Attempt attempt, URI sentTo) {
+    if (!successPages.isEmpty()) {
+      return Redirects.declared(attempt, sentTo, successPages);
+    }
+    return session
+        .log()
+        .f()
+        .filter(any -> !readOnly)
+        .map(f -> settings.redirects().measured(attempt, f, method, sentTo))
+        .orElse(attempt);
   }
 
   private Optional<String> elsewhere(Attempt attempt) {

@@ -94,7 +94,7 @@ public final class HttpSession {
 
   /** Starts the log of the next operation. */
   OperationLog begin(Op op) {
-    var next = new OperationLog(op.value());
+    var next = new OperationLog(op);
     log = next;
     return next;
   }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param timeout the timeout for the response headers, and again for the body
  * @param client the client that sends the requests; if empty, the {@link SharedHttpClient}
  * @param following whether redirects are followed
+ * @param redirects where successes have led, which all copies of these settings share
  */
 record HttpSettings(
     Duration timeout,
@@ -23,7 +24,8 @@ record HttpSettings(
     String scheme,
     Optional<HttpClient> client,
     boolean following,
-    Optional<Login> login) {
+    Optional<Login> login,
+    Redirects redirects) {
 
   static HttpSettings within(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
@@ -37,39 +39,61 @@ record HttpSettings(
         "http",
         Optional.empty(),
         false,
-        Optional.empty());
+        Optional.empty(),
+        new Redirects());
   }
 
   HttpSettings withStatuses(Statuses changed) {
-    return new HttpSettings(timeout, changed, retries, headers, scheme, client, following, login);
+    return new HttpSettings(
+        timeout, changed, retries, headers, scheme, client, following, login, redirects);
   }
 
   HttpSettings withRetries(Retries changed) {
-    return new HttpSettings(timeout, statuses, changed, headers, scheme, client, following, login);
+    return new HttpSettings(
+        timeout, statuses, changed, headers, scheme, client, following, login, redirects);
   }
 
   HttpSettings withHeader(String name, String value) {
     var more = new LinkedHashMap<>(headers);
     more.put(name, value);
-    return new HttpSettings(timeout, statuses, retries, more, scheme, client, following, login);
+    return new HttpSettings(
+        timeout, statuses, retries, more, scheme, client, following, login, redirects);
   }
 
   HttpSettings withScheme(String changed) {
-    return new HttpSettings(timeout, statuses, retries, headers, changed, client, following, login);
+    return new HttpSettings(
+        timeout, statuses, retries, headers, changed, client, following, login, redirects);
   }
 
   HttpSettings withClient(HttpClient changed) {
     return new HttpSettings(
-        timeout, statuses, retries, headers, scheme, Optional.of(changed), following, login);
+        timeout,
+        statuses,
+        retries,
+        headers,
+        scheme,
+        Optional.of(changed),
+        following,
+        login,
+        redirects);
   }
 
   HttpSettings withFollowing() {
-    return new HttpSettings(timeout, statuses, retries, headers, scheme, client, true, login);
+    return new HttpSettings(
+        timeout, statuses, retries, headers, scheme, client, true, login, redirects);
   }
 
   HttpSettings withLogin(Login changed) {
     return new HttpSettings(
-        timeout, statuses, retries, headers, scheme, client, following, Optional.of(changed));
+        timeout,
+        statuses,
+        retries,
+        headers,
+        scheme,
+        client,
+        following,
+        Optional.of(changed),
+        redirects);
   }
 
   /**
@@ -84,6 +108,7 @@ record HttpSettings(
         scheme,
         client,
         following,
-        login);
+        login,
+        redirects);
   }
 }

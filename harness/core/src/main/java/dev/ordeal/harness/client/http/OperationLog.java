@@ -7,19 +7,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks whether the requests of one operation may have taken effect so far. Thread-safe. */
 final class OperationLog {
-  private final @Nullable Object input;
+  private final @Nullable Op op;
   private boolean earlierMayHaveChanged;
   private boolean earlierIsIndeterminate;
   private @Nullable Attempt lastChange;
   private @Nullable HttpAnswer notFound;
 
-  OperationLog(@Nullable Object input) {
-    this.input = input;
+  /** Creates the log of an operation, or of requests that belong to none. */
+  OperationLog(@Nullable Op op) {
+    this.op = op;
+  }
+
+  /** Returns the function of the operation, if there is one. */
+  Optional<String> f() {
+    return Optional.ofNullable(op).map(Op::f);
   }
 
   /** Returns the input of the operation. */
   @Nullable Object input() {
-    return input;
+    return op == null ? null : op.value();
   }
 
   synchronized void add(Attempt attempt, boolean isReadOnly) {
