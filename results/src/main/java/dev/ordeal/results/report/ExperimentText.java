@@ -8,6 +8,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
+import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.DataArchives;
@@ -167,6 +168,7 @@ public final class ExperimentText {
     SuspiciousEndings.of(session.history()).stream()
         .limit(1)
         .forEach(note -> below.cause("note:        ", note));
+    EmptiedMounts.sentences(timeline).forEach(note -> below.cause("note:        ", note));
     Crash.sentences(Crash.in(timeline)).forEach(note -> below.cause("note:        ", note));
     group.addTo(below, most);
     FailureText.proof(

@@ -9,6 +9,7 @@ import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.Crash;
+import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.contents.DataArchives;
@@ -184,6 +185,7 @@ public final class FailureText {
     below.paragraph("heal failed: ", summary.failedHeal(), 2);
     below.paragraph("points:      ", PointText.coverage(summary.timeline()), 1);
     below.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
+    EmptiedMounts.sentences(summary.timeline()).forEach(one -> below.cause("note:        ", one));
     Crash.sentences(Crash.in(summary.timeline())).forEach(one -> below.cause("note:        ", one));
     // A client that reports wrong completion types can make a correct system look buggy.
     SuspiciousEndings.of(history).stream()

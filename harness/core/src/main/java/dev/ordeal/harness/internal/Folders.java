@@ -35,6 +35,15 @@ public final class Folders {
     }
   }
 
+  /** Syncs a folder with all its files and subfolders, where the platform allows it. */
+  public static void forceAll(Path folder) throws IOException {
+    try (var tree = Files.walk(folder)) {
+      for (Path one : tree.filter(path -> !Files.isSymbolicLink(path)).toList()) {
+        force(one);
+      }
+    }
+  }
+
   /** Deletes a folder recursively. Does nothing if it does not exist. */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {

@@ -37,7 +37,8 @@ class DataInitializerTest {
     var place =
         new NodePlace(node, new HostPort("127.0.0.1", 1), new TreeMap<>(), folder.toString());
     var command = HelperJvm.alone(Program.class).process(List.of(), List.of("" + code)).command();
-    new DataInitializer(place, Map.of(), folder.resolve("log"), mayCopy).create("db", command);
+    new DataInitializer(place, Map.of(), folder.resolve("log"), mayCopy, !mayCopy)
+        .create("db", command);
   }
 
   @Test

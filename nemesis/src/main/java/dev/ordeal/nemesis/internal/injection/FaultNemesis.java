@@ -9,8 +9,11 @@ import dev.ordeal.checkers.internal.events.RunEvent.FaultRequest;
 import dev.ordeal.checkers.internal.events.RunEvent.FaultResult;
 import dev.ordeal.checkers.internal.events.RunEvent.LateProbe;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.internal.capabilities.TmpfsMounts;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.ArrayList;
@@ -97,8 +100,20 @@ public final class FaultNemesis implements Nemesis {
       register(injection);
       Effect effect = mechanism.inject(parameters, cluster, injection.undo);
       injection.done = effect.done();
-      return effect;
+      return new Effect(withEmptiedMounts(effect.done(), cluster), effect.probe());
     }
+  }
+
+  private Impact withEmptiedMounts(Impact done, Cluster cluster) {
+    var mounts = cluster.capability(TmpfsMounts.class);
+    if (mounts.isEmpty() || !FaultTraits.has(kind.name(), FaultTrait.ENDS_PROCESS)) {
+      return done;
+    }
+    return done.emptying(
+        cluster.nodes().stream()
+            .filter(node -> done.targets().nodes().contains(node.name()))
+            .flatMap(node -> mounts.get().of(node).stream().map(path -> node.name() + ":" + path))
+            .toList());
   }
 
   private synchronized void register(Injection injection) {

@@ -67,6 +67,17 @@ class KafkaProcessIT {
 
   @Test
   @Tag("long")
+  void a_broker_starts_with_log_folders_of_the_tests_choice() throws Exception {
+    var kafka =
+        Service.kafka("kafka")
+            .arguments("--override", "log.dirs=k/a,k/b", "--override", "metadata.log.dir=k/m");
+    try (var cluster = Clusters.open(stack(kafka), folder)) {
+      assertThat(Clusters.publish(Clusters.node(cluster, "app"), 1, 120)).isTrue();
+    }
+  }
+
+  @Test
+  @Tag("long")
   void replicas_form_a_cluster_whose_traffic_passes_through_the_links() throws Exception {
     try (var cluster = Clusters.open(stack(Service.kafka("kafka").replicas(3)), folder)) {
       var app = Clusters.node(cluster, "app");

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public record Impact(
   /** The impact of an operation that reports none. */
   public static final Impact NONE = onLinks(Map.of(), Map.of());
 
+  private static final String TMPFS = "tmpfs";
   private static final Pattern NAMED_ENDS =
       Pattern.compile("(?!rest(->|\\|)).+(->|\\|)(?!rest$).+");
   private static final Pattern ANY_ENDS = Pattern.compile("(?!clients$|halves$)[^|>]+");
@@ -85,6 +87,21 @@ public record Impact(
     var all = EnumSet.of(caveat);
     all.addAll(caveats);
     return new Impact(failure, nodes, down, grudges, parameters, all);
+  }
+
+  /** Returns a copy that names the tmpfs mounts which the fault emptied, as in {@code db:/data}. */
+  public Impact emptying(List<String> mounts) {
+    if (mounts.isEmpty()) {
+      return this;
+    }
+    var all = new LinkedHashMap<>(parameters);
+    all.put(TMPFS, String.join(", ", mounts));
+    return new Impact(failure, nodes, down, grudges, all, caveats);
+  }
+
+  /** Returns the tmpfs mounts that the fault emptied, as in {@code db:/data}. */
+  public List<String> emptied() {
+    return parameters.containsKey(TMPFS) ? List.of(parameters.get(TMPFS).split(", ")) : List.of();
   }
 
   /** Returns whether an injection found no node to hit. */

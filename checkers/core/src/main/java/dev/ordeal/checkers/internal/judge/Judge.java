@@ -23,6 +23,7 @@ import dev.ordeal.checkers.internal.rules.RunEvidence;
 import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.checkers.internal.rules.SweepRule;
+import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Mapping;
@@ -70,7 +71,12 @@ public final class Judge {
     if (interruption.isPresent()) {
       verdict = interrupted(verdict, interruption.get());
     }
-    return RecoveryOf.addedTo(Obligations.settled(verdict, waivers), facts);
+    verdict = Obligations.settled(verdict, waivers);
+    if (VerdictPolicy.outcome(verdict) != Validity.VALID) {
+      var mounts = EmptiedMounts.sentences(facts.timeline());
+      verdict = verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, mounts));
+    }
+    return RecoveryOf.addedTo(verdict, facts);
   }
 
   /**

@@ -16,8 +16,14 @@ import java.util.concurrent.TimeUnit;
  * Runs a program such as {@code initdb} before a node starts. It writes to the node's log.
  *
  * @param mayCopy whether a copy of what the program has created earlier in this JVM may replace it
+ * @param mayLosePower whether the data is on a disk that can lose what was not synced
  */
-record DataInitializer(NodePlace place, Map<String, String> environment, Path log, boolean mayCopy)
+record DataInitializer(
+    NodePlace place,
+    Map<String, String> environment,
+    Path log,
+    boolean mayCopy,
+    boolean mayLosePower)
     implements LaunchSteps.Initializer {
   private static final int TIMEOUT_MINUTES = 5;
 
@@ -35,6 +41,9 @@ record DataInitializer(NodePlace place, Map<String, String> environment, Path lo
         DataTemplate.of(inputs(folder, command)).create(data.resolve(folder), () -> run(command));
       } else {
         run(command);
+      }
+      if (mayLosePower) {
+        Folders.forceAll(data.resolve(folder));
       }
       Files.delete(marker);
       // A marker that came back after a power loss would cost the node its data.

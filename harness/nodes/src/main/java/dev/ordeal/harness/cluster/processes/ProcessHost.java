@@ -150,7 +150,8 @@ final class ProcessHost extends StartingHost {
     temporary.addTo(environment, name, program);
     // A copy would differ in what has been synced, or in the time of a skewed clock.
     boolean mayCopy = !has(Option.DISKS) && clocks.isEmpty();
-    var initializer = new DataInitializer(place, environment, parts().logFile(name), mayCopy);
+    var initializer =
+        new DataInitializer(place, environment, parts().logFile(name), mayCopy, has(Option.DISKS));
     Path data = data(name);
     cleanups.put(name, () -> version.launchSteps().ended(data));
     program = version.launchSteps().prepare(data, program, environment, initializer);

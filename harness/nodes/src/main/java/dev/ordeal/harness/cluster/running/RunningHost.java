@@ -95,6 +95,15 @@ final class RunningHost extends ServiceHost {
     return found;
   }
 
+  @Override
+  protected List<String> tmpfsMounts(Node node) {
+    int index = spec().nodeNames().indexOf(node.name());
+    return index < runner.addresses().size()
+            && runner.addresses().get(index) instanceof AddressedServer known
+        ? known.tmpfsMounts()
+        : List.of();
+  }
+
   /** A library has no port to probe, so its readiness check serves as its probe. */
   @Override
   protected Optional<Function<Node, Answer>> portlessProbe() {

@@ -25,6 +25,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.cluster.internal.capabilities.TmpfsMounts;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.debug.Debugging;
@@ -82,6 +83,7 @@ public final class ServiceCluster implements Cluster {
         .with(Supervision.class, () -> supervisor)
         .with(Failovers.class, () -> new ServiceFailovers(parts))
         .with(Addressing.class, parts::addressing)
+        .<TmpfsMounts>with(TmpfsMounts.class, () -> node -> host(node.name()).tmpfsMounts(node))
         .withAny(Network.class, this::network)
         .withSingle(Probes.class, this::probes)
         .withAny(Traffic.class, this::traffic)

@@ -73,6 +73,11 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   /** Completes the setup, after all nodes have become ready. */
   protected void opened() {}
 
+  /** Returns the folders that a node's container keeps in memory. */
+  protected List<String> tmpfsMounts(Node node) {
+    return List.of();
+  }
+
   /** Returns an address at which this JVM reaches a port of a node, past all proxies. */
   public abstract HostPort address(String node, String port);
 

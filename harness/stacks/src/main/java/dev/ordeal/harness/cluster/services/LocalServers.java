@@ -140,7 +140,9 @@ final class LocalServers {
   static Service redis(String name) {
     var service =
         Service.process(name, place -> List.of(InstalledPrograms.local().redis().toString()))
-            .arguments("--bind", "${host}", "--port", "${port}", "--appendonly", "yes");
+            .arguments("--bind", "${host}", "--port", "${port}", "--appendonly", "yes")
+            // By default, Redis postpones its writes for up to 2 s while a slow sync is in flight.
+            .arguments("--appendfsync", "always");
     return known(KnownServer.REDIS, service.port(6379));
   }
 
@@ -159,7 +161,8 @@ final class LocalServers {
                 .toList());
     var broker = new JavaCommand(BROKER_CLASS, classPath, BROKER_FLAGS, place -> List.of(), false);
     var service =
-        Service.process(name, place -> java(classPath, BROKER_CLASS, "server.properties"))
+        Service.process(
+                name, place -> java(classPath, BROKER_CLASS, KafkaLaunchSteps.SETTINGS_FILE))
             .port(9092)
             .port("controller", 9093)
             .startTimeout(SLOW_START);
@@ -170,7 +173,10 @@ final class LocalServers {
             .withFiles(
                 place ->
                     Map.of(
-                        "server.properties", brokerSettings(place), "logback-test.xml", LOGBACK));
+                        KafkaLaunchSteps.SETTINGS_FILE,
+                        brokerSettings(place),
+                        "logback-test.xml",
+                        LOGBACK));
     return known(KnownServer.KAFKA, service.with(ProcessRunner.sharingClasses(spec, broker)));
   }
 
@@ -180,12 +186,8 @@ final class LocalServers {
   }
 
   private static LaunchSteps formatting(String classPath) {
-    return (data, command, environment, initializer) -> {
-      String tool = "kafka.tools.StorageTool";
-      initializer.create(
-          "log", java(classPath, tool, "format", "-t", CLUSTER_ID, "-c", "server.properties"));
-      return command;
-    };
+    String tool = "kafka.tools.StorageTool";
+    return new KafkaLaunchSteps(java(classPath, tool, "format", "-t", CLUSTER_ID, "-c"));
   }
 
   private static List<String> java(String classPath, String... arguments) {

@@ -5,10 +5,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Creates the system tables of MariaDB or MySQL, and runs it without the machine's settings. */
 record MysqlLaunchSteps(InstalledPrograms programs) implements LaunchSteps {
   private static final String FOLDER = "mysql";
+
+  /**
+   * The options that are fixed when the data is created. Others must not apply then: a port would
+   * prevent the reuse of the data, and a binary log would record the system tables.
+   */
+  private static final Pattern FIXED =
+      Pattern.compile(
+          "--(loose-)?(lower-case-table-names|default-authentication-plugin"
+              + "|aria-(block-size|log-dir-path)"
+              + "|innodb-(page-size|data-file-path|data-home-dir|log-group-home-dir"
+              + "|undo-directory|undo-tablespaces))(=.*)?");
 
   @Override
   public List<String> prepare(
@@ -36,9 +48,24 @@ record MysqlLaunchSteps(InstalledPrograms programs) implements LaunchSteps {
       creation.add("--initialize-insecure");
       words.add("--loose-mysqlx=0");
     }
+    creation.addAll(fixedOptions(command));
     initializer.create(FOLDER, creation);
 
     words.addAll(command.subList(1, command.size()));
     return words;
+  }
+
+  /** A name may have underscores, and its value may be the next argument. */
+  private static List<String> fixedOptions(List<String> command) {
+    var options = new ArrayList<String>();
+    for (int i = 1; i < command.size(); i++) {
+      String word = command.get(i);
+      if (FIXED.matcher(word.replace('_', '-')).matches()) {
+        boolean isSplit =
+            !word.contains("=") && i + 1 < command.size() && !command.get(i + 1).startsWith("-");
+        options.addAll(command.subList(i, isSplit ? i + 2 : i + 1));
+      }
+    }
+    return options;
   }
 }

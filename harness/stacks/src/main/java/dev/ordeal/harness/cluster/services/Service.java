@@ -104,7 +104,8 @@ public final class Service {
   /**
    * Returns a service that runs this machine's MySQL or MariaDB, whichever {@code mysqld} is. The
    * user {@code root} has an empty password, and the database {@code test} is empty. {@link
-   * #arguments} go to the server. Windows needs a container instead.
+   * #arguments} go to the server. Those that are fixed in its data, such as {@code
+   * --lower-case-table-names}, also apply when that is created. Windows needs a container instead.
    */
   public static Service mysql(String name) {
     return LocalServers.mysql(name);
@@ -134,8 +135,8 @@ public final class Service {
   }
 
   /**
-   * Returns a service that runs this machine's Redis, which keeps its data when it is killed.
-   * {@link #arguments} go to the server.
+   * Returns a service that runs this machine's Redis, which syncs each write before it acknowledges
+   * it. {@link #arguments} go to the server, and can override that.
    */
   public static Service redis(String name) {
     return LocalServers.redis(name);

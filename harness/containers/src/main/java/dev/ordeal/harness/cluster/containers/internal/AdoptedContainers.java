@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningRunner;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.links.KeptPorts;
+import dev.ordeal.harness.internal.containers.nodes.ContainerMounts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerSockets;
 import dev.ordeal.harness.internal.containers.nodes.RestartWait;
 import dev.ordeal.harness.internal.ports.Listening;
@@ -64,6 +65,11 @@ public record AdoptedContainers(
     public List<InetSocketAddress> addresses() {
       var state = container.get();
       return ContainerSockets.addresses(state.getCurrentContainerInfo(), state.getHost());
+    }
+
+    @Override
+    public List<String> tmpfsMounts() {
+      return ContainerMounts.tmpfs(container.get().getContainerInfo().getHostConfig());
     }
 
     /** Only a restart frees the port that the server advertises. */

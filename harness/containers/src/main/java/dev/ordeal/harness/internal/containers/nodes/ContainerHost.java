@@ -202,6 +202,11 @@ final class ContainerHost extends StartingHost {
     }
   }
 
+  @Override
+  protected List<String> tmpfsMounts(Node node) {
+    return container(node).tmpfsMounts();
+  }
+
   private int mainPort() {
     return spec().number(LinkLayout.FIRST);
   }

@@ -328,6 +328,13 @@ final class NodeContainer {
         });
   }
 
+  /** Returns the tmpfs mounts that the container had when it was created. */
+  List<String> tmpfsMounts() {
+    return Optional.ofNullable(container.getContainerInfo())
+        .map(info -> ContainerMounts.tmpfs(info.getHostConfig()))
+        .orElse(List.of());
+  }
+
   Optional<HostConfig> hostConfig() {
     return inspect().map(InspectContainerResponse::getHostConfig);
   }
