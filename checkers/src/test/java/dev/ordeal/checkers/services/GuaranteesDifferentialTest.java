@@ -234,7 +234,7 @@ class GuaranteesDifferentialTest {
 
     @Override
     public @Nullable Object happen(RandomGenerator random, Op invoke) {
-      boolean isWrong = random.nextInt(9) == 0;
+      boolean isWrong = random.nextInt(3) == 0;
       if (invoke.f().equals("enqueue") && !isWrong) {
         jobs.add(Objects.requireNonNull(invoke.value()));
       }

@@ -73,10 +73,11 @@ final class Redirects {
       return attempt;
     }
     Page page = Page.of(target);
-    URI usual =
-        first.computeIfAbsent(
-            new Request(f, method, Page.of(request)),
-            any -> unexpected.contains(page) ? null : target);
+    var kind = new Request(f, method, Page.of(request));
+    if (!unexpected.contains(page)) {
+      first.putIfAbsent(kind, target);
+    }
+    URI usual = first.get(kind);
     if (usual != null && page.isLike(Page.of(usual))) {
       return attempt;
     }

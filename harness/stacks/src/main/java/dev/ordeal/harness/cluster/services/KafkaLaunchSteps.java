@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record KafkaLaunchSteps(List<String> format) implements LaunchSteps {
   static final String SETTINGS_FILE = "server.properties";
-  static final String FOLDER = "log";
+  private static final String FOLDER = "log";
 
   /** The settings that are fixed when the storage is formatted. */
   private static final List<String> FIXED = List.of("log.dirs", "metadata.log.dir", "node.id");
@@ -45,7 +45,9 @@ record KafkaLaunchSteps(List<String> format) implements LaunchSteps {
   /** The formatter accepts no overrides. The file's name keeps their data apart from other data. */
   private static String merged(Path data, Map<String, String> overrides) {
     String name =
-        "format-%08x.properties".formatted(FIXED.stream().map(overrides::get).toList().hashCode());
+        "format-%08x.properties"
+            .formatted(
+                FIXED.stream().map(key -> overrides.getOrDefault(key, "")).toList().hashCode());
     try (var in = Files.newInputStream(data.resolve(SETTINGS_FILE));
         var out = Files.newOutputStream(data.resolve(name))) {
       var settings = new Properties();
