@@ -1,12 +1,15 @@
 package dev.ordeal.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -90,6 +93,38 @@ class SlowLinkProbeTest extends SimulatedFaults {
     var cluster = new Lacking(testbed.cluster(), Map.of(Probes.class, Optional.of(slow)));
 
     assertThat(Testbed.inject(nemesis(CUT), CUT, "a", cluster)).asString().contains("bit=true");
+  }
+
+  @Test
+  void in_an_experiment_a_node_may_respond_after_a_short_fault_has_ended() throws Exception {
+    var real = testbed.cluster().capability(Probes.class).orElseThrow();
+    var slow =
+        new Probes() {
+          @Override
+          public Map<Link, Reply> links(Collection<Link> links, int bytes, Duration timeout) {
+            return real.links(links, bytes, timeout);
+          }
+
+          @Override
+          public Reply node(Node node) {
+            await().forever().until(() -> testbed.deliveringLinks().contains(new Link("n1", "n2")));
+            return real.node(node);
+          }
+        };
+    var queue =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ExperimentQueue.class}, (a, b, c) -> null);
+    var cluster =
+        new Lacking(
+            testbed.cluster(),
+            Map.of(
+                Probes.class, Optional.of(slow),
+                ExperimentQueue.class, Optional.of(queue),
+                VirtualTime.class, Optional.empty()));
+    var nemesis = nemesis(CUT);
+
+    Testbed.inject(nemesis, CUT, "a", cluster);
+    assertThat(Testbed.takeBack(nemesis, CUT, "a", cluster)).asString().contains("bit=true");
   }
 
   private Cluster hangingAt(int look) {

@@ -133,7 +133,7 @@ public final class LinkObserver {
   }
 
   private synchronized State stateAfterCheck() {
-    long deadline = RunClock.nanoTime() + CHECK_LIMIT.toNanos();
+    long deadline = RunClock.nanoTime() + CHECK_LIMIT.plus(probe.nodeTimeout()).toNanos();
     try {
       for (long left; isChecking && (left = deadline - RunClock.nanoTime()) > 0; ) {
         TimeUnit.NANOSECONDS.timedWait(this, left);

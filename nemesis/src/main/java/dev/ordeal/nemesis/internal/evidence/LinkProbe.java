@@ -214,8 +214,9 @@ public final class LinkProbe {
       return Optional.of(summarize(List.of(), Optional.empty()));
     }
     claim.watch();
-    var ends =
-        responsive(responded.stream().filter(link -> !claim.isShared(link)).map(Link::to).toList());
+    var targets = responded.stream().filter(link -> !claim.isShared(link)).map(Link::to).toList();
+    // In an experiment, the baseline has just shown this, and a slow node would outlast the fault.
+    var ends = isExperiment(cluster) ? targets : responsive(targets);
     if (ends.isEmpty()) {
       return Optional.empty();
     }
@@ -266,7 +267,7 @@ public final class LinkProbe {
   }
 
   /** A node must not count as down because it is as slow as it was before the fault. */
-  private Duration nodeTimeout() {
+  Duration nodeTimeout() {
     return isExperiment(cluster) ? EXPERIMENT_TIMEOUT : maxWait;
   }
 
