@@ -30,8 +30,8 @@ final class RunCopy {
    * equal, or if {@code part} is a copy that was taken before the run ended or was cut short.
    */
   static boolean covers(Path run, Path part) throws IOException {
-    for (Path session : SessionFolders.in(part)) {
-      Path own = SessionFolders.of(run, SessionFolders.number(session));
+    for (Path session : SessionFolders.nestedIn(part)) {
+      Path own = run.resolve(part.relativize(session));
       if (!covers(own, session, RunFolder.VERDICT, false)
           || !covers(own, session, RunFolder.HISTORY, true)) {
         return false;
@@ -83,10 +83,8 @@ final class RunCopy {
    * run covers the directory after every step, so the next merge completes an interrupted copy.
    */
   static void copy(Path run, Path target) throws IOException {
-    for (Path session : SessionFolders.in(run)) {
-      copy(
-          session,
-          Files.createDirectories(SessionFolders.of(target, SessionFolders.number(session))));
+    for (Path nested : SessionFolders.nestedIn(run)) {
+      copy(nested, Files.createDirectories(target.resolve(run.relativize(nested))));
     }
     List<Path> files;
     try (var all = Files.list(run)) {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -214,7 +215,8 @@ public final class RunMerge {
     public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
       Path parent = directory.getParent();
       boolean isPart =
-          (directory.endsWith(RunFolder.DATA) || directory.endsWith(SessionFolders.SESSIONS))
+          Stream.of(RunFolder.DATA, SessionFolders.SESSIONS, SessionFolders.CONTROLS)
+                  .anyMatch(directory::endsWith)
               && !directory.equals(top)
               && parent != null
               && (isTimed(parent) || info(parent).isPresent());

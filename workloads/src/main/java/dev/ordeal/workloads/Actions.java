@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.Flows.Trait;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
@@ -206,7 +207,7 @@ public final class Actions implements Workload.Builder {
   /**
    * Returns a copy in which the server generates the entity's id. Steps receive that id, and the
    * observers of effects return it. If a response is lost, the action is {@linkplain #matchedBy
-   * matched} by a field of its request, or else accounted for by count.
+   * matched} by a field of its request. Without that, such a run is inconclusive.
    *
    * @param field a field of the JSON response, a JSON Pointer, or a header such as {@code
    *     Location}, whose last path segment is the id
@@ -275,12 +276,29 @@ public final class Actions implements Workload.Builder {
   }
 
   /**
-   * Returns a copy that ignores new rows without the id of an action, in the effects of all flows
-   * so far. By default, such a row is an {@code unexplained-effect} if the run started every node,
-   * and the application writes no such rows without faults.
+   * Returns a copy that ignores all rows without the id of an action, in the effects of all flows
+   * so far. By default, such a row must not appear or vanish after the first fault, unless it does
+   * so in a fault-free control too. Prefer {@link #otherWriters(String, String...)}, which keeps
+   * all other rows checked.
    */
   public Actions otherWriters() {
     return withEach(action -> action.with(Trait.OTHER_WRITERS));
+  }
+
+  /**
+   * Returns a copy that ignores the rows of other writers, in the effects of all flows so far. A
+   * pattern matches a whole id, or the second column of {@link #matchedBy}. In a pattern, {@code *}
+   * stands for any text, as in {@code heartbeat-*}. The rows of actions are never ignored.
+   *
+   * @throws IllegalArgumentException if a pattern is blank
+   */
+  public Actions otherWriters(String pattern, String... more) {
+    var texts = joined(List.of(pattern), List.of(more));
+    if (texts.stream().anyMatch(String::isBlank)) {
+      throw new IllegalArgumentException(
+          "a pattern must not be blank: call otherWriters() to ignore rows with an empty id");
+    }
+    return withEach(action -> action.withOtherRows(texts.stream().map(NamePattern::new).toList()));
   }
 
   /**
@@ -601,11 +619,11 @@ public final class Actions implements Workload.Builder {
    *
    * <ul>
    *   <li>For the second half: {@code lost-effect}, {@code partial-effect}, {@code stalled-effect},
-   *       {@code lost-delete}, {@code wrong-content}, {@code unexplained-effect}, {@code
-   *       excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and {@code
-   *       no-progress}, from which a standby is exempt. {@code stalled-job} also needs two periods,
-   *       and an invariant one and the same item. An action of the final phase gets as much time as
-   *       those of the load, if need be beyond the deadline.
+   *       {@code lost-delete}, {@code wrong-content}, {@code unexplained-effect}, {@code lost-row},
+   *       {@code excess-compensation}, {@code divergent-views}, {@code invariant-not-restored} and
+   *       {@code no-progress}, from which a standby is exempt. {@code stalled-job} also needs two
+   *       periods, and an invariant one and the same item. An action of the final phase gets as
+   *       much time as those of the load, if need be beyond the deadline.
    *   <li>For the stability period, or with a compensation for the second half: {@code
    *       repeated-effect}, {@code aborted-effect}, {@code unrequested-effect}, {@code
    *       surplus-effect} and {@code conflicting-steps}. Two ids for one action are a {@code
@@ -634,8 +652,15 @@ public final class Actions implements Workload.Builder {
    *       has reached its {@code LIMIT}, new rows displace those of this run, a view or a log
    *       stopped changing long before the load ended, or an {@code atMostOnce} observer shows only
    *       early or only late actions, or fewer than two.
-   *   <li>An observer returns only new ids that no action issued, or the observer of an effect
-   *       never returned the id of any action. A compensation that never occurs is fine.
+   *   <li>An effect is missing from an observer that has not shown both the first and the latest
+   *       action without faults, or from an HTTP list that may be cut off ({@code
+   *       observer-failed}).
+   *   <li>The observer of an effect never returned the id of any action. A compensation that never
+   *       occurs is fine.
+   *   <li>Rows of no action appeared or vanished, and a fault-free control can neither excuse them
+   *       nor rule out {@link #otherWriters other writers} ({@code observer-mismatch}).
+   *   <li>An entity has a generated id that no response had, and the flow lacks {@link #matchedBy}
+   *       ({@code unmatched-ids}).
    *   <li>The server generated an id that an observer had before the first action, as when the
    *       database was reset but not the topic.
    *   <li>Two views never had a new row in common, a job never finished a new run, a state never

@@ -88,7 +88,7 @@ final class Guarantees {
               + " permanent()");
       require(
           !flows.isCounted(name, all.keySet())
-              || !kind.traits().contains(Flows.Trait.OTHER_WRITERS),
+              || (kind.otherRows().isEmpty() && !kind.traits().contains(Flows.Trait.OTHER_WRITERS)),
           "the entities of "
               + name
               + " cannot be told from those of other writers: add matchedBy(...)");

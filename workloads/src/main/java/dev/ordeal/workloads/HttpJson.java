@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * finds no exact match.
  *
  * <p>An observer follows a {@code Link} header, or a URL in a common field such as {@code next}.
- * For other lists, declare their {@link #pages}. An observation fails if the response announces
- * items that were not read, if pages keep shifting, or if the list stops growing at a round size,
- * or before any fault, while actions are missing from it.
+ * For other lists, declare their {@link #pages}. A list that stays at its largest size while it
+ * lacks acknowledged actions may be cut off by a limit. An absence in it then proves nothing,
+ * unless the list is declared {@link #complete}, or holds more actions in the fault-free control.
  */
 public final class HttpJson {
   private final ListSource source;
@@ -50,7 +50,9 @@ public final class HttpJson {
 
   private HttpJson with(Endpoint endpoint, String array, Optional<PageQuery> pages) {
     return new HttpJson(
-        new ListSource(source.url(), endpoint, array, pages), isReversed, selection);
+        new ListSource(source.url(), endpoint, array, pages, source.isComplete()),
+        isReversed,
+        selection);
   }
 
   private HttpJson with(Endpoint endpoint) {
@@ -75,7 +77,7 @@ public final class HttpJson {
           "url must begin with http:// or https://, as in http://${pay.address}/charges");
     }
     return new HttpJson(
-        new ListSource(url, Endpoint.PLAIN, "", Optional.empty()), false, JsonFields.ALL);
+        new ListSource(url, Endpoint.PLAIN, "", Optional.empty(), false), false, JsonFields.ALL);
   }
 
   /**
@@ -127,6 +129,18 @@ public final class HttpJson {
    */
   public HttpJson pages(String query) {
     return with(source.endpoint(), source.array(), Optional.of(new PageQuery(query)));
+  }
+
+  /**
+   * Returns a copy that declares that the response, with its further pages, always has all items. A
+   * list needs this if it does not have an item for every action, such as one of products or of
+   * refunds. By default, such a list may be cut off by a limit, and the run is inconclusive.
+   */
+  public HttpJson complete() {
+    return new HttpJson(
+        new ListSource(source.url(), source.endpoint(), source.array(), source.pages(), true),
+        isReversed,
+        selection);
   }
 
   /**

@@ -204,7 +204,9 @@ class ActionsTest {
                 orders()
                     .eventually(
                         exactlyOnce(this::charges),
-                        exactlyOnce(() -> charges.stream().skip(3).toList())))
+                        exactlyOnce(
+                            () ->
+                                charges.stream().filter(id -> charges.indexOf(id) != 3).toList())))
             .run()
             .assertAnomaly("lost-effect");
 

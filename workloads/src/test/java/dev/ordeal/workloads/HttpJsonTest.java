@@ -16,7 +16,6 @@ import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.workloads.internal.RowList;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,41 +88,11 @@ class HttpJsonTest {
     SERVER.stubFor(get("/orders?all=true").willReturn(okJson(json.replace('\'', '"'))));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "'last': false                    | true",
-        "'last': true, 'totalPages': 1    | false",
-        "'page': {'totalPages': 2}        | true",
-        "'has_more': true                 | true",
-        "'_links': {'next': {'href': ''}} | true",
-        "'next': null                     | false"
-      })
-  void a_body_that_announces_another_page_is_partial(String fields, boolean isPartial)
-      throws Exception {
-    orders("{'content': [{'id': 1}], " + fields + "}");
-
-    assertThat(whyPartial(ORDERS.items("content")).isPresent()).isEqualTo(isPartial);
-  }
-
-  @Test
-  void a_total_above_the_number_of_items_is_named() throws Exception {
-    SERVER.stubFor(
-        get("/orders?all=true").willReturn(okJson("[]").withHeader("X-Total-Count", "3")));
-    assertThat(whyPartial(ORDERS).orElseThrow()).contains("only 0 of 3 items", "pages(...)");
-  }
-
   @Test
   void a_constant_parameter_of_the_pages_also_applies_to_the_first() throws Exception {
     SERVER.stubFor(get("/orders?all=true&limit=1").willReturn(okJson("[7]")));
     SERVER.stubFor(get("/orders?all=true&limit=1&skip=1").willReturn(okJson("[]")));
     assertThat(read(ORDERS.pages("limit=1&skip=${offset}").fields(""))).containsExactly(7L);
-  }
-
-  private static Optional<String> whyPartial(HttpJson source) throws Exception {
-    return ((RowList) source.fields("id").observe(new At(SERVER.port()))).whyPartial();
   }
 
   @Test
@@ -224,16 +192,6 @@ class HttpJsonTest {
 
     assertThat(read(HttpJson.at("http://${pay.address}/v1/shop/orders").items("data").fields("")))
         .containsExactly(1L, 2L);
-  }
-
-  @Test
-  void an_empty_page_that_announces_another_is_partial() throws Exception {
-    orders("{'data':[],'has_more':true}");
-
-    assertThat(
-            ((RowList) ORDERS.items("data").fields("id").observe(new At(SERVER.port())))
-                .whyPartial())
-        .isPresent();
   }
 
   @Test

@@ -145,13 +145,32 @@ abstract class NotesFixture {
     }
 
     @Override
+    public boolean mayBeCutOff(String observer) {
+      return actions.mayBeCutOff(observer);
+    }
+
+    @Override
     public void onFault() {
       actions.onFault();
     }
   }
 
+  /** Returns a hook after which a control finds the server as the run found it. */
+  private Runnable reset() {
+    var notes = Map.copyOf(server.notes);
+    int pageSize = server.pageSize;
+    LongConsumer first = clock;
+    return () -> {
+      server.notes.keySet().retainAll(notes.keySet());
+      server.notes.putAll(notes);
+      server.pageSize = pageSize;
+      clock = first;
+    };
+  }
+
   Trial trial(Actions actions) {
     Workload plain = actions.workload();
+    Runnable reset = reset();
     return Trial.named("notes")
         .on(SimulatedBackend.of(1, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(
@@ -162,6 +181,7 @@ abstract class NotesFixture {
                 plain.finalGenerator(),
                 plain.checkerName(),
                 plain.checker()))
+        .setup(nodes -> reset.run())
         .faults(new OneFault())
         .time(beforeFault.plusSeconds(2))
         .seed(1)

@@ -32,6 +32,7 @@ final class NotesServer implements AutoCloseable {
   volatile int pageSize = Integer.MAX_VALUE;
   volatile int firstPage;
   volatile boolean hasLinks;
+  volatile boolean hasMoreAfterEmptyPage;
   volatile boolean isNewestFirst;
   volatile boolean reusesIds;
 
@@ -177,6 +178,9 @@ final class NotesServer implements AutoCloseable {
                     + (skip + pageSize)
                     + ">; rel=\"next\"");
       }
+    }
+    if (page.isEmpty() && hasMoreAfterEmptyPage) {
+      body.putAll(Map.of("notes", page, "has_more", true));
     }
     afterPage.run();
     return new Response(page.isEmpty() && query[0].equals("strict") ? 400 : 200, body);

@@ -89,14 +89,14 @@ class PagesTest extends NotesFixture {
   @ValueSource(strings = {"after=${makrer}", "pgae=${page}"})
   void a_misspelt_query_shows_no_loss(String query) {
     server.pageSize = 12;
-    assertInconclusive(matched(LIST.pages(query)), "pages(...)");
+    assertInconclusive(matched(LIST.pages(query)), "correct its pages");
   }
 
   @Test
   void a_round_limit_shows_no_loss_of_any_effect() {
     server.pageSize = 20;
     assertInconclusive(
-        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "stays at 20 items");
+        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "It may be cut off");
   }
 
   @Test
@@ -105,7 +105,7 @@ class PagesTest extends NotesFixture {
     server.pageSize = 7;
 
     assertInconclusive(
-        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "stays at 7 items");
+        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "It may be cut off");
   }
 
   @Test
@@ -114,6 +114,55 @@ class PagesTest extends NotesFixture {
 
     run(create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))))
         .assertAnomaly("stalled-effect");
+  }
+
+  @Test
+  void a_limit_that_is_reached_after_the_fault_shows_no_stall() {
+    server.pageSize = 41;
+
+    assertInconclusive(
+        create(HTTP).eventually(Effect.exactlyOnce(LIST.fields("id"))), "also in the fault-free");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_filtered_list_is_calibrated_before_the_filter(boolean isInLambda) {
+    server.pageSize = 20;
+    server.add(Map.of("price", 1));
+    Observer free = LIST.where("price", 0).fields("id");
+    Observer filtered =
+        node ->
+            LIST.fields("price").observe(node).stream().filter(Long.valueOf(0)::equals).toList();
+    Actions actions = Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(note(n)));
+
+    assertInconclusive(
+        actions
+            .rate(15)
+            .observerTimeout(Duration.ofSeconds(60))
+            .eventually("free", isInLambda ? filtered : free),
+        "stays at 20 items");
+  }
+
+  @Test
+  void a_filtered_list_without_actions_must_be_declared_complete() {
+    server.add(Map.of("title", "welcome", "price", 1));
+    server.pageSize = 1;
+    Actions actions =
+        Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(note(n)))
+            .rate(15)
+            .observerTimeout(Duration.ofSeconds(60));
+
+    assertInconclusive(
+        actions.eventually("free", LIST.where("price", 0).fields("id")), ".complete()");
+    run(actions.eventually("free", LIST.complete().where("price", 0).fields("id"))).assertValid();
+  }
+
+  @Test
+  void an_empty_page_that_announces_another_proves_no_invariant() {
+    server.hasMoreAfterEmptyPage = true;
+    var empty = HttpJson.at("http://${app.address}/notes?skip=1000").items("notes");
+
+    assertInconclusive(matched(LIST).eventually("free", empty.fields("id")), "It may be cut off");
   }
 
   @Test

@@ -107,10 +107,18 @@ class StoredRowsTest extends NotesFixture {
   }
 
   @Test
-  void seed_data_that_coincides_with_an_early_fault_is_no_anomaly() {
-    fault = () -> server.add(Map.of("title", "welcome"));
+  void seed_data_that_coincides_with_an_early_fault_is_valid() {
+    every(1_000, 3);
 
-    assertInconclusive(matched(LIST), "seed data");
+    run(matched(LIST)).assertValid();
+  }
+
+  @Test
+  void seed_data_must_not_vanish() {
+    server.add(Map.of("title", "welcome"));
+    fault = () -> server.notes.remove(1L);
+
+    assertThat(because(run(matched(LIST)), "lost-row")).contains("welcome", "kill n1");
   }
 
   @Test
@@ -129,14 +137,12 @@ class StoredRowsTest extends NotesFixture {
   }
 
   @Test
-  void rows_that_every_start_writes_are_valid() {
-    fault =
-        () -> {
-          server.add(Map.of());
-          server.add(Map.of("title", "started as " + UUID.randomUUID()));
-        };
+  void rows_that_every_start_writes_are_valid_with_the_suggested_line() {
+    fault = () -> server.add(Map.of("title", "started as " + UUID.randomUUID()));
     fault.run();
-    run(matched(LIST)).assertValid();
+
+    assertInconclusive(matched(LIST), ".otherWriters(\"started as *\")");
+    run(matched(LIST).otherWriters("started as *")).assertValid();
   }
 
   @Test
@@ -150,6 +156,10 @@ class StoredRowsTest extends NotesFixture {
     var next = new AtomicLong(first);
     clock =
         seconds -> {
+          // A control begins at 0 again.
+          if (seconds == 0 && next.get() > (first > 0 ? first : period)) {
+            next.set(first);
+          }
           if (seconds >= next.get()) {
             next.addAndGet(period);
             server.add(Map.of("title", "heartbeat"));
@@ -160,7 +170,7 @@ class StoredRowsTest extends NotesFixture {
   @Test
   void rows_that_keep_coming_since_the_fault_do_not_pass() {
     fault = () -> clock = seconds -> server.add(Map.of());
-    assertInconclusive(matched(LIST), "no action explains");
+    because(run(matched(LIST)), "unexplained-effect");
   }
 
   @Test

@@ -77,6 +77,7 @@ class ActionCheckersTest {
 
         Verdict verdict =
             order(outcome)
+                .afterKill()
                 .effect("charges", first, round -> times(charges))
                 .observer(REFUNDS, List.of(), round -> times(refunds))
                 .effect("shipments", second, round -> times(shipments))
@@ -108,6 +109,7 @@ class ActionCheckersTest {
   void anomalies_are_named(Op.Type outcome, int charges, int refunds, int shipments, String name) {
     var script =
         order(outcome)
+            .afterKill()
             .effect("charges", EXACTLY_ONCE, round -> times(charges))
             .observer(REFUNDS, List.of(), round -> times(refunds))
             .effect("shipments", EXACTLY_ONCE, round -> times(shipments));
@@ -218,11 +220,10 @@ class ActionCheckersTest {
   }
 
   @Test
-  void ids_that_no_action_issued_are_ignored() {
+  void ids_that_no_action_issued_are_valid_in_a_run_without_faults() {
     Verdict verdict = order(OK).effect("charges", EXACTLY_ONCE, r -> List.of(7, 3, 3)).verdict();
 
     assertThat(verdict.validity()).isEqualTo(Verdict.Validity.VALID);
-    assertThat(verdict.evidence().notes()).singleElement().asString().contains("charges", "[3]");
   }
 
   @Test
@@ -248,7 +249,8 @@ class ActionCheckersTest {
 
   @Test
   void an_effect_that_no_later_action_has_is_stalled_and_not_lost() {
-    var hung = order(OK).order(2_100, 8, OK).effect("mails", EXACTLY_ONCE, round -> List.of());
+    var hung =
+        order(OK).afterKill().order(2_100, 8, OK).effect("mails", EXACTLY_ONCE, round -> List.of());
     var lossy = order(OK).order(2_100, 8, OK).effect("mails", EXACTLY_ONCE, round -> List.of(8));
 
     assertThat(hung.result()).isEqualTo("stalled-effect");

@@ -62,7 +62,8 @@ class CoverageTest {
     var early = LongStream.range(1_000, 1_008).boxed().toList();
     IntFunction<List<?>> newest = size -> LongStream.range(5_040 - size, 5_040).boxed().toList();
 
-    assertThat(run(effect, List.of(), early, newest.apply(40)).result()).isEqualTo("lost-effect");
+    assertThat(run(effect, List.of(), early, newest.apply(40)).afterKill().result())
+        .isEqualTo("lost-effect");
     assertThat(run(effect, List.of(), early, newest.apply(8)).verdict().reason())
         .contains("rows keeps returning 8 rows");
   }

@@ -90,7 +90,7 @@ class FlowCheckTest {
 
   @Test
   void ids_are_not_counted_without_knowing_the_old_ones() {
-    assertThat(booked(BOOK).observer(ROWS, List.of(), round -> List.of(1, 7)).result())
+    assertThat(booked(BOOK).afterKill().observer(ROWS, List.of(), round -> List.of(1, 7)).result())
         .isEqualTo("surplus-effect");
     assertThat(booked(BOOK).observer(ROWS, List.of(7), round -> List.of(1, 7)).result())
         .isEqualTo("unknown");
@@ -179,7 +179,8 @@ class FlowCheckTest {
 
   @Test
   void an_effect_that_a_step_always_removes_is_not_lost() {
-    assertThat(twoCancelled().observer(ROWS, List.of(), round -> List.of(1, 2)).result())
+    assertThat(
+            twoCancelled().afterKill().observer(ROWS, List.of(), round -> List.of(1, 2)).result())
         .isEqualTo("lost-effect");
 
     var deleted = twoCancelled().observer(ROWS, List.of(), round -> List.of(1));
@@ -195,7 +196,7 @@ class FlowCheckTest {
 
     assertThat(script.result()).isEqualTo("unknown");
     assertThat(part(script, "effects").reason())
-        .contains("the state NEW occurs, but after no acknowledged cancel");
+        .contains("never showed the state NEW after an acknowledged cancel");
   }
 
   @Test
@@ -211,7 +212,7 @@ class FlowCheckTest {
                     List.of(),
                     round -> List.of(List.of(id, 501), List.of(8, 502), List.of(9, 503)));
 
-    assertThat(firstRow.apply(1).result()).isEqualTo("lost-effect");
+    assertThat(firstRow.apply(1).afterKill().result()).isEqualTo("lost-effect");
     assertThat(part(firstRow.apply(7), "effects").reason())
         .contains("Make it return the generated id");
   }

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.actions.RandomFlow.Ids;
@@ -42,7 +43,14 @@ class FlowDifferentialTest {
           "seed %d, %s: %s %s".formatted(seed, flow.ids, verdict.counts(), verdict.reason());
 
       if (isExplained(flow, 0, new HashSet<>())) {
-        assertThat(found).as(description).isEqualTo(Validity.VALID);
+        // A count cannot tell the entity of an indeterminate action from a duplicate.
+        boolean isOnlyCounted =
+            verdict.parts().get("effects").evidence().causes().stream()
+                .anyMatch(gap -> gap.cause() == Gap.Cause.UNMATCHED_IDS);
+        assertThat(isOnlyCounted).as(description).isEqualTo(hasUnknownEntity(flow));
+        assertThat(found)
+            .as(description)
+            .isEqualTo(isOnlyCounted ? Validity.UNKNOWN : Validity.VALID);
       } else if (flow.ids == Ids.COUNTED
           && flow.requests.stream().anyMatch(FlowDifferentialTest::lacksId)) {
         assertThat(found).as(description).isNotEqualTo(Validity.VALID);
@@ -65,6 +73,13 @@ class FlowDifferentialTest {
       assertThat(List.of(seen.get(ids + " VALID"), seen.get(ids + " INVALID")))
           .allMatch(count -> count > SEEDS / 20);
     }
+  }
+
+  private static boolean hasUnknownEntity(RandomFlow flow) {
+    var known = flow.requests.stream().flatMap(one -> one.knownId().stream()).toList();
+    return flow.ids == Ids.COUNTED
+        && flow.rows.entrySet().stream()
+            .anyMatch(row -> !known.contains(row.getKey()) && !fits(flow, row.getValue(), ""));
   }
 
   /** A count cannot prove that the entity of such an action was lost. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the settings of the final heal that run formats before 13 or 14 lack. */
+/** Tests the settings of the final heal that differ between run formats. */
 class HealSettingsTest {
   private static Script rows(long extra) {
     return new Script()
@@ -21,21 +21,17 @@ class HealSettingsTest {
   }
 
   @Test
-  void a_foreign_row_is_an_anomaly_only_if_the_system_is_isolated() {
-    assertThat(rows(7).result()).isEqualTo("valid");
-    assertThat(controlled("mails: number")).isEqualTo("unexplained-effect");
-  }
-
-  @Test
-  void an_early_row_may_be_seed_data_unless_a_control_decides() {
+  void a_foreign_row_of_an_older_run_is_undecided_unless_its_control_sessions_lacked_it() {
+    assertThat(rows(7).result()).isEqualTo("unknown");
     assertThat(rows(7).healedWith("isolated", true).result()).isEqualTo("unknown");
-    assertThat(controlled("rows: number")).isEqualTo("valid");
+    assertThat(withBackground("rows: number")).isEqualTo("unknown");
+    assertThat(withBackground("mails: number")).isEqualTo("unexplained-effect");
   }
 
-  private static String controlled(String background) {
+  private static String withBackground(String kind) {
     return rows(7)
         .healedWith("isolated", true)
-        .healedWith("background", Map.of(background, Map.of("total", 1L, "batch", 1L)))
+        .healedWith("background", Map.of(kind, Map.of("total", 1L, "batch", 1L)))
         .result();
   }
 

@@ -179,7 +179,7 @@ final class RandomFlow {
                         ? kind.with(Flows.Trait.GENERATES_ID)
                         : kind);
     var flows = new Flows(kinds.toList());
-    var script = new Script().declaring(flows);
+    var script = new Script().afterKill().declaring(flows);
     int millis = 200;
     for (Requests entity : requests) {
       for (var action : entity.attempts.entrySet()) {

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -96,6 +97,21 @@ final class Script {
     nemesis(0, "agenda", agenda, agenda);
     nemesis(from, "kill", null, Map.of("nodes", List.of(node), "bit", true));
     nemesis(to, "restart", null, Map.of("nodes", List.of(node)));
+    return this;
+  }
+
+  /** Adds a kill before the load, so that no part of the run is a calibration without faults. */
+  Script afterKill() {
+    return kill(20, 30, "n1");
+  }
+
+  /** Ends the history with a control in which observers showed these summaries. */
+  Script controlled(List<String> openLists, Map<String, ?> summary) {
+    nemesis(
+        12_000,
+        "control-run",
+        new RunEvent.RunControl(openLists).value(),
+        new RunEvent.Control("controls/1", summary, "").value());
     return this;
   }
 

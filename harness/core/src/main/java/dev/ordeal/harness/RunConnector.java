@@ -34,7 +34,7 @@ public interface RunConnector extends Client.Connector {
   @API(status = API.Status.INTERNAL)
   default void onFault() {}
 
-  /** Returns whether an observer of any run has read a list whose end was not announced. */
+  /** Returns whether a limit may have cut off an observer's latest result in this run. */
   @API(status = API.Status.INTERNAL)
   default boolean mayBeCutOff(String observer) {
     return false;

@@ -91,6 +91,7 @@ public final class ExperimentJson {
     var json = new LinkedHashMap<String, Object>();
     json.put("number", session.number());
     json.put("error", Secrets.redact(session.error()));
+    session.failedControl().ifPresent(folder -> json.put("failed_control", folder));
     json.put("attempts", session.attempts().stream().map(ExperimentJson::plain).toList());
     return json;
   }
@@ -145,7 +146,8 @@ public final class ExperimentJson {
     return new Session(
         fields.count("number"),
         fields.objects("attempts", ExperimentJson::attempt),
-        fields.text("error"));
+        fields.text("error"),
+        fields.maybe("failed_control", PlainFields::text));
   }
 
   private static Attempt attempt(PlainFields fields) {

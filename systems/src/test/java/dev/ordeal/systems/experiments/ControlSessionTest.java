@@ -14,7 +14,6 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;
-import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,14 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests the control session, which shows what also happens without faults. */
+/** Tests the control on real processes. Generated applications cover its rules in virtual time. */
 @ExtendWith(OrdealExtension.class)
 @Execution(CONCURRENT)
 @Tag("ci")
 class ControlSessionTest {
   private final AtomicInteger stacks = new AtomicInteger();
   private final AtomicBoolean hadFault = new AtomicBoolean();
-  private final AtomicInteger rowsBeforeFault = new AtomicInteger();
 
   /** Changes the observed rows after a custom fault, and perhaps also on the second stack. */
   private Trial changing(Trial trial, boolean isInControl, Consumer<List<Object>> change) {
@@ -51,8 +49,6 @@ class ControlSessionTest {
           var all = new ArrayList<Object>(Warehouses.list("orders").observe(node));
           if (hadFault.get() || (isInControl && stacks.get() == 2 && !all.isEmpty())) {
             change.accept(all);
-          } else {
-            rowsBeforeFault.set(all.size());
           }
           return all;
         };
@@ -78,7 +74,7 @@ class ControlSessionTest {
   }
 
   @Test
-  void an_observer_that_also_fails_without_faults_ends_the_list(Trial trial) {
+  void an_observer_that_fails_on_two_stacks_ends_the_list(Trial trial) {
     Run run =
         changing(
                 trial,
@@ -92,44 +88,27 @@ class ControlSessionTest {
 
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("an observer also fails without faults");
+        .hasMessageContaining("the same observer has failed on two stacks");
     assertThat(stacks).hasValue(2);
-  }
-
-  @Test
-  void a_stall_at_the_limit_of_a_list_is_no_anomaly(Trial trial) {
-
-    Consumer<List<Object>> cut =
-        rows -> {
-          if (!hadFault.get()) {
-            throw new IllegalStateException("it may be cut off");
-          }
-          ObserverContext.current().noteOpenEnd();
-
-          rows.subList(rowsBeforeFault.get(), rows.size()).clear();
-        };
-
-    Run run = changing(trial, true, cut).exclude("app*", "one fault suffices").run();
-
-    assertThatThrownBy(run::assertValid)
-        .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("session 1 does not count");
   }
 
   @Test
   void a_row_that_also_appears_without_faults_is_valid(Trial trial) {
     Run run = run(trial, true).assertValid();
 
-    assertThat(stacks).hasValue(3);
+    assertThat(stacks).hasValue(2);
+    assertThat(run.directory().resolve("controls/1/history.jsonl")).isNotEmptyFile();
     assertThat(run.experiments())
         .anyMatch(one -> one.name().startsWith("custom") && one.status() == Status.PASSED);
   }
 
   @Test
   void a_row_that_needs_the_fault_is_an_anomaly(Trial trial) {
-    run(trial, false).assertAnomaly("unexplained-effect");
+    Run run = run(trial, false).assertAnomaly("unexplained-effect");
 
     assertThat(stacks).hasValue(2);
+    assertThat(run.experiments())
+        .anyMatch(one -> one.name().startsWith("custom") && one.status() == Status.FAILED);
   }
 
   @Test
@@ -140,6 +119,6 @@ class ControlSessionTest {
 
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("may be damage");
+        .hasMessageContaining(".otherWriters()");
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.judge.ControlledChecker;
 import dev.ordeal.checkers.internal.judge.IncrementalChecker;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
@@ -23,19 +24,35 @@ public final class ActionCheckers {
    * the checker has no parameters.
    */
   public static Checker actions() {
-    return new IncrementalChecker() {
-      @Override
-      public Verdict check(History history) {
-        return ActionCheckers.check(history);
-      }
+    return new ActionChecker();
+  }
 
-      @Override
-      public boolean hasCertainViolation(History history, int checked) {
-        // Only all results together show whether an observer can be trusted.
-        return isViolated(ActionHistory.soFar(history, checked))
-            && isViolated(ActionHistory.soFar(history, 0));
+  private static final class ActionChecker implements IncrementalChecker, ControlledChecker {
+    @Override
+    public Verdict check(History history) {
+      return ActionCheckers.check(history);
+    }
+
+    @Override
+    public boolean hasCertainViolation(History history, int checked) {
+      // Only all results together show whether an observer can be trusted.
+      return isViolated(ActionHistory.soFar(history, checked))
+          && isViolated(ActionHistory.soFar(history, 0));
+    }
+
+    @Override
+    public Optional<Need> need(History history) {
+      var run = new ActionHistory(history);
+      if (run.objection().isEmpty()) {
+        new EffectCheck(run).verdict();
       }
-    };
+      return run.control().need();
+    }
+
+    @Override
+    public Map<String, Object> summary(History control) {
+      return RecordedControl.summary(new ActionHistory(control));
+    }
   }
 
   private static boolean isViolated(ActionHistory run) {

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
+import dev.ordeal.checkers.actions.internal.RowChanges;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
@@ -39,6 +40,8 @@ final class ActionHistory {
   private final List<String> objections = new ArrayList<>();
   private final Optional<FinalWindow> end;
   private @Nullable FaultContext faults;
+  private @Nullable RecordedControl control;
+  private @Nullable Long firstFault;
   private final Flows flows;
   private final Entities entities;
 
@@ -262,6 +265,21 @@ final class ActionHistory {
       faults = new FaultContext(history);
     }
     return faults;
+  }
+
+  /** Returns the time of the first fault, or {@link Long#MAX_VALUE}. */
+  long firstFault() {
+    if (firstFault == null) {
+      firstFault = RowChanges.firstFault(history);
+    }
+    return firstFault;
+  }
+
+  RecordedControl control() {
+    if (control == null) {
+      control = new RecordedControl(history);
+    }
+    return control;
   }
 
   /** Returns ops in history order, without duplicates. */

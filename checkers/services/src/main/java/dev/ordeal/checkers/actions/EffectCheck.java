@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.EffectRules;
 import dev.ordeal.checkers.actions.internal.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.EffectRules.Violation;
 import dev.ordeal.checkers.actions.internal.Entity;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An action of the final phase must have had as much time as those of the load. A {@linkplain
  * Violation#isCertain duplicate} need not last until the end. An effect that was observed and then
- * vanished waits in no backlog, unless its own observer is being refilled.
+ * vanished waits in no backlog, unless its own observer is being refilled. A missing effect counts
+ * only if its observer passes the {@link Calibration}.
  */
 final class EffectCheck {
   private final ActionHistory run;
@@ -60,6 +63,8 @@ final class EffectCheck {
   private final Set<Declaration> catchingUp = new HashSet<>();
 
   private final Set<Declaration> refilling = new HashSet<>();
+  private final Map<Declaration, Boolean> calibrated = new HashMap<>();
+  private final Map<String, Boolean> withoutOtherWriters = new HashMap<>();
 
   /** The description of each effect that has stalled. */
   private final Map<Declaration, String> stalls = new HashMap<>();
@@ -82,11 +87,10 @@ final class EffectCheck {
     }
     var observers =
         run.observers().stream().filter(one -> !one.declared().rule().isInvariant()).toList();
-    var trust = new ObserverTrust(run, end, doubts);
+    var usable = new ObserverTrust(run, end, doubts).usable();
     observers.stream()
         .filter(one -> !one.after(end.heal()).isEmpty())
         .forEach(one -> prepare(one, end));
-    var usable = trust.usable();
     var observed =
         usable.stream().map(run::observer).flatMap(one -> one.counts(one.last()).keySet().stream());
     var entities = run.entities().including(observed);
@@ -102,15 +106,19 @@ final class EffectCheck {
             count(flow, anonymous.toList(), ofFlow, end);
           }
         });
-    var unexplained = new UnexplainedCheck(run, end, findings, doubts);
+    // Each witness shows which experiment changed foreign rows, so all are kept.
+    var ofRows = new Findings(Integer.MAX_VALUE);
     var notes = new ArrayList<String>();
-    for (Declaration observer : usable) {
-      if (!unexplained.check(run.observer(observer))) {
-        trust.note(observer).ifPresent(notes::add);
+    for (Declaration declared : usable) {
+      Observed observer = run.observer(declared);
+      if (!run.baseline(observer).isEmpty() && !end.isCutShort()) {
+        new ForeignRowCheck(run, observer, end).check(ofRows, doubts).ifPresent(notes::add);
       }
     }
-    Verdict verdict = doubts.verdict(findings).withEvidence(Evidence.missing(untested));
-    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
+    return doubts
+        .verdict(findings, ofRows)
+        .withEvidence(Evidence.missing(untested))
+        .withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
   }
 
   /**
@@ -200,6 +208,9 @@ final class EffectCheck {
     rules.violations(entity, counts(entity, secondHalf::get)).stream()
         .filter(one -> hadAllTime && !mayBeBacklog(entity, one))
         .forEach(proved::add);
+    var unproved = proved.stream().filter(one -> !hasEvidence(entity, one, rules, end)).toList();
+    reported.addAll(unproved);
+    proved.removeAll(unproved);
     for (Violation violation : proved) {
       var witness = new EffectWitness(run, entity, rules, violation, stall(entity, violation));
       findings.add(
@@ -218,6 +229,36 @@ final class EffectCheck {
             one, any -> new EffectWitness(run, entity, rules, one, Optional.empty()).summary());
       }
     }
+  }
+
+  /**
+   * Returns whether a violation rests on calibrated observers and on an entity of this run, and
+   * otherwise records the doubt. An absence can also make an indeterminate delete look partial.
+   */
+  private boolean hasEvidence(
+      Entity entity, Violation violation, FlowRules rules, FinalWindow end) {
+    Declaration observer = violation.effect().observer();
+    Stream<Declaration> absences =
+        violation.kind() == EffectRules.Kind.UNDELETED
+                && !run.entities().isDeleted(observer, entity.id())
+            ? run.flows().from(entity.flow()).stream()
+                .flatMap(kind -> rules.effects(kind).stream())
+                .map(EffectRules.Effect::observer)
+                .filter(one -> one.rule().isRequired())
+            : Stream.of(observer).filter(any -> violation.isMissing());
+    return (!entity.actions().isEmpty() || isOfActions(entity.flow(), end))
+        && absences.allMatch(one -> isCalibrated(one, end));
+  }
+
+  private boolean isCalibrated(Declaration observer, FinalWindow end) {
+    return calibrated.computeIfAbsent(
+        observer,
+        any -> doubts.isFreeOf(new Calibration(run, run.observer(observer), end).problem()));
+  }
+
+  private boolean isOfActions(String flow, FinalWindow end) {
+    return withoutOtherWriters.computeIfAbsent(
+        flow, any -> doubts.isFreeOf(new UnknownIds(run, end, flow).otherWriter()));
   }
 
   private void unsettled(String detail) {
@@ -263,22 +304,29 @@ final class EffectCheck {
     return ids;
   }
 
-  /** Checks that there are as many entities with unknown ids as the actions can have created. */
+  /**
+   * Checks the entities whose ids no client has learnt. A count can show that there are too many,
+   * but not that each belongs to another action.
+   */
   private void count(String flow, List<Entity> anonymous, FlowRules rules, FinalWindow end) {
     var tally = run.entities().unidentified(flow);
-    long created =
+    var created =
         anonymous.stream()
             .filter(one -> rules.evidence(counts(one, this::last)).isPresent())
-            .count();
+            .toList();
     var proved = anonymous.stream().filter(one -> isCreatedForGood(one, rules, end)).toList();
-    if (rules.allows(created, tally) || mayBeOld(flow)) {
+    if (rules.allows(created.size(), tally)) {
+      if (!created.isEmpty()) {
+        doubts.add(new UnknownIds(run, end, flow).unmatched(created));
+      }
+    } else if (mayBeOld(flow) || (created.size() > tally.most() && !isOfActions(flow, end))) {
       return;
     } else if (proved.size() > tally.most()) {
       findings.add(flow, EffectWitness.surplus(run, flow, proved, rules));
     } else {
       unsettled(
           "%s has %d entities with unknown ids, instead of %d to %d"
-              .formatted(flow, created, tally.least(), tally.most()));
+              .formatted(flow, created.size(), tally.least(), tally.most()));
     }
   }
 

@@ -117,13 +117,6 @@ final class FlowCheck {
           kind,
           "no response to " + kind + " had an id: check the argument of generatesId");
     }
-    int slack = run.entities().unidentified(kind).most();
-    if (slack > 0) {
-      obligations.add(
-          obligation("for duplicates of " + kind)
-              .notApplicable(
-                  "only counted, so up to %d may be missed; add matchedBy(...)".formatted(slack)));
-    }
   }
 
   private void repeats(Flows.Kind kind, List<Action> actions) {

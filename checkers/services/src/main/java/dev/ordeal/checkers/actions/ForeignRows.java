@@ -1,28 +1,30 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.ForeignRow;
+import dev.ordeal.checkers.actions.internal.RowChanges;
 import dev.ordeal.checkers.actions.internal.RowKind;
-import dev.ordeal.checkers.actions.internal.UnexplainedRows;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
- * The rows of a run that belong to no action. Public only so that a list of experiments can compare
- * its sessions.
+ * The rows of a run that belong to no action.
  *
  * @param seed how many of each kind existed before the first action
  * @param last how many existed at the end
  * @param recurring the general kinds whose rows kept coming
- * @param unexplained how many this run does not show to be the application's own
- * @param latest when the last of those appeared
+ * @param unexplained how many appeared after the first fault
+ * @param latest when the last of those was seen
+ * @deprecated Ordeal no longer uses this type: the checker compares a run with its control
  * @hidden
  */
+@Deprecated
 @API(status = API.Status.INTERNAL)
 public record ForeignRows(
     Map<RowKind, Long> seed,
@@ -31,7 +33,7 @@ public record ForeignRows(
     Map<RowKind, Long> unexplained,
     Duration latest) {
   /** The name of the anomaly. */
-  public static final String ANOMALY = "unexplained-effect";
+  public static final String ANOMALY = ForeignRowCheck.UNEXPLAINED;
 
   /** Reads a history. One without observers or a final phase has no rows. */
   public static ForeignRows in(History history) {
@@ -43,26 +45,25 @@ public record ForeignRows(
     var unexplained = new HashMap<RowKind, Long>();
     long latest = 0;
     for (Observed observer : run.observers()) {
-      if (end.isEmpty()
-          || observer.declared().rule().isInvariant()
-          || run.baseline(observer).isEmpty()) {
+      Declaration declared = observer.declared();
+      if (end.isEmpty() || declared.rule().isInvariant() || run.baseline(observer).isEmpty()) {
         continue;
       }
-      Op first = run.baseline(observer).get(0);
-      var rows = new UnexplainedRows(observer.declared(), run.entities(), first, end.get());
-      seed.putAll(rows.kinds(ObservedIds.items(first.value())));
-      last.putAll(rows.kinds(ObservedIds.items(observer.last().value())));
-      last.keySet().stream()
-          .map(RowKind::general)
-          .distinct()
-          .filter(type -> rows.keepComing(type, observer.results()))
-          .forEach(recurring::add);
-      for (var found : rows.in(observer.results(), history)) {
-        unexplained.putAll(rows.kinds(found.rows()));
-        latest = Math.max(latest, found.last().result().time());
-      }
+      var changes = new RowChanges(declared, run.entities(), observer.results(), run.firstFault());
+      var added = RowChanges.without(changes.rows(observer.last()), changes.kept());
+      count(changes.rows(observer.results().get(0)), seed);
+      count(changes.rows(observer.last()), last);
+      count(added, unexplained);
+      ControlRows.of(run, observer, end.get())
+          .recurring()
+          .forEach(id -> recurring.add(RowKind.of(declared.name(), id).general()));
+      latest = Math.max(latest, added.isEmpty() ? 0 : observer.last().time());
     }
     return new ForeignRows(seed, last, recurring, unexplained, Duration.ofNanos(latest));
+  }
+
+  private static void count(List<ForeignRow> rows, Map<RowKind, Long> counts) {
+    rows.forEach(row -> counts.merge(row.form(), 1L, Long::sum));
   }
 
   /** Returns the rows of one observer and type that this run ends with, beyond some others. */

@@ -3,7 +3,6 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
-import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
@@ -11,12 +10,12 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +27,6 @@ final class ObserverTrust {
   private final Doubts doubts;
   private final List<Declaration> all;
   private final Set<Declaration> untrusted = new HashSet<>();
-  private final Map<Declaration, String> notes = new HashMap<>();
 
   ObserverTrust(ActionHistory run, FinalWindow end, Doubts doubts) {
     this.run = run;
@@ -39,11 +37,6 @@ final class ObserverTrust {
             .filter(one -> !one.rule().isInvariant())
             .toList();
     all.forEach(one -> examine(run.observer(one), end));
-  }
-
-  /** Returns a note on the foreign ids of an observer, if it has any. */
-  Optional<String> note(Declaration observer) {
-    return Optional.ofNullable(notes.get(observer));
   }
 
   /** Returns the observers whose counts are known. */
@@ -84,14 +77,8 @@ final class ObserverTrust {
         last.stream()
             .filter(id -> run.action(id) == null && !run.entities().isPreexisting(id))
             .toList();
-    var foreign = unknown.stream().filter(id -> run.entities().anonymous(id).isEmpty()).toList();
-    if (!hasPassedCheck(observer)
-        && ((!unknown.isEmpty() && last.stream().noneMatch(id -> isOfAction(declared, id)))
-            || contradictsResponses(observer))) {
-      mismatch(
-          declared,
-          "the observer %s returned no id of any action, but %s. Make it return %s"
-              .formatted(name, ObservedIds.excerpt(shown(observer, unknown)), wanted(declared)));
+    if (isBlind(observer, unknown) && !(unknown.isEmpty() && isRareInSession(observer))) {
+      mismatch(declared, blindness(observer, unknown));
     } else if (declared.rule() == Rule.IDENTITY && omitsRows(observer)) {
       mismatch(
           declared,
@@ -110,19 +97,6 @@ final class ObserverTrust {
           Gap.Cause.NOTHING_TO_CHECK,
           name,
           name + " showed fewer than two actions: check its observer and its consumer");
-    } else if (isBlind(observer)) {
-      mismatch(
-          declared,
-          ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
-                  + " reads. If it is right, the effect never occurred: check its consumer, or"
-                  + " raise the recovery time")
-              .formatted(name));
-    } else if (declared.rule() == Rule.STATE && isStateOfOthers(observer)) {
-      mismatch(
-          declared,
-          ("the state %s occurs, but after no acknowledged %s. List the states in the order of"
-                  + " their actions. If they are, check what sets that state")
-              .formatted(declared.parameters().get(0), declared.subject()));
     } else if (deletes.isPresent()) {
       mismatch(declared, deletes.get());
     } else if (removal.isPresent()) {
@@ -146,24 +120,7 @@ final class ObserverTrust {
       if (declared.rule() != Rule.AT_MOST_ONCE) {
         untrusted.add(declared);
       }
-    } else if (!foreign.isEmpty()) {
-      notes.put(
-          declared,
-          "Ids that no action of this run issued appeared in %s, and were ignored: %s."
-              .formatted(name, ObservedIds.excerpt(rowsOf(observer, foreign))));
     }
-  }
-
-  /** Returns whether an identity has rows, but none with an id that a client received. */
-  private boolean contradictsResponses(Observed observer) {
-    var identified =
-        run.acknowledged(observer).stream().filter(one -> !one.generatedIds().isEmpty()).toList();
-    return observer.declared().rule() == Rule.IDENTITY
-        && !identified.isEmpty()
-        && !ObservedIds.items(observer.last().value()).isEmpty()
-        && identified.stream()
-            .map(Action::id)
-            .noneMatch(observer.counts(observer.last())::containsKey);
   }
 
   /** An id without an identity row is a partial effect only if some request can have caused it. */
@@ -199,25 +156,46 @@ final class ObserverTrust {
                             .anyMatch(result -> effect.counts(result).containsKey(id))));
   }
 
-  /** A generated id alone does not show what wrote its row. */
-  private static List<?> rowsOf(Observed observer, List<Object> ids) {
-    var wanted = Set.copyOf(ids);
-    return observer.declared().rule() != Rule.IDENTITY
-        ? ids
-        : ObservedIds.items(observer.last().value()).stream()
-            .filter(
-                row ->
-                    wanted.contains(
-                        new Entities.Unmatched(
-                            observer.declared().subject(),
-                            ObservedIds.normalized(ObservedRows.cell(row, 0)))))
-            .toList();
+  /**
+   * An observer that has never shown an action proves neither a loss nor a lack of duplicates. A
+   * compensation need not occur.
+   */
+  private boolean isBlind(Observed observer, List<Object> unknown) {
+    Declaration declared = observer.declared();
+    boolean isDue = declared.rule() != Rule.COMPENSATION && !run.acknowledged(observer).isEmpty();
+    var acknowledged =
+        run.acknowledged(observer).stream().map(Action::id).collect(Collectors.toSet());
+    Predicate<Object> isShown =
+        isDue && declared.rule().isRequired()
+            ? acknowledged::contains
+            : id -> isOfAction(declared, id);
+    return (isDue || !unknown.isEmpty())
+        && observer.results().stream()
+            .flatMap(result -> observer.counts(result).keySet().stream())
+            .noneMatch(id -> isShown.test(id) && !run.entities().isPreexisting(id));
   }
 
-  private static List<?> shown(Observed observer, List<Object> unknown) {
-    return observer.declared().rule() == Rule.IDENTITY
-        ? ObservedIds.items(observer.last().value())
-        : unknown;
+  private String blindness(Observed observer, List<Object> unknown) {
+    Declaration declared = observer.declared();
+    List<?> rows = ObservedIds.items(observer.last().value());
+    if (declared.rule() == Rule.STATE && unknown.isEmpty() && !rows.isEmpty()) {
+      return ("the observer %s never showed the state %s after an acknowledged %s, but %s. Check"
+              + " the spelling and the order of the states. If they are right, check what sets"
+              + " that state")
+          .formatted(
+              declared.name(),
+              declared.parameters().get(0),
+              declared.subject(),
+              ObservedIds.excerpt(cells(observer.last()).distinct().toList()));
+    }
+    List<?> others = declared.rule() == Rule.IDENTITY ? rows : unknown;
+    return others.isEmpty()
+        ? ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
+                + " reads. If it is right, the effect never occurred: check its consumer, or raise"
+                + " the recovery time")
+            .formatted(declared.name())
+        : "the observer %s returned no id of any action, but %s. Make it return %s"
+            .formatted(declared.name(), ObservedIds.excerpt(others), wanted(declared));
   }
 
   private String wanted(Declaration observer) {
@@ -227,16 +205,6 @@ final class ObserverTrust {
     return run.flows().kind(run.entities().flow(observer)).generatesId()
         ? "the id that the server generated"
         : "the id that the action received";
-  }
-
-  /**
-   * Returns whether the observer has shown the effects of all actions, so that it reads the right
-   * rows.
-   */
-  private boolean hasPassedCheck(Observed observer) {
-    long passed = run.lastPassedCheck();
-    return observer.declared().rule().isRequired()
-        && run.acknowledged(observer).stream().anyMatch(one -> one.last().time() <= passed);
   }
 
   /**
@@ -267,12 +235,6 @@ final class ObserverTrust {
             .noneMatch(state -> observer.declared().rank(state) == 0);
   }
 
-  private boolean isStateOfOthers(Observed observer) {
-    return !hasPassedCheck(observer)
-        && !observer.counts(observer.last()).isEmpty()
-        && lacksAll(observer, run.acknowledged(observer));
-  }
-
   /** Returns a later step after which the effect is always missing, although it occurs. */
   private Optional<String> removingStep(Observed observer) {
     Declaration declared = observer.declared();
@@ -295,14 +257,5 @@ final class ObserverTrust {
   private static Stream<String> cells(Op states) {
     return ObservedIds.items(states.value()).stream()
         .map(row -> String.valueOf(ObservedRows.cell(row, 1)));
-  }
-
-  /** An observer that has never seen its effect proves neither a loss nor a lack of duplicates. */
-  private boolean isBlind(Observed observer) {
-    return observer.declared().rule() != Rule.COMPENSATION
-        && !run.acknowledged(observer).isEmpty()
-        && observer.results().stream()
-            .flatMap(result -> observer.counts(result).keySet().stream())
-            .allMatch(id -> run.action(id) == null || run.entities().isPreexisting(id));
   }
 }

@@ -53,7 +53,9 @@ class EventCodecTest {
           FirstStart.class,
           "first-start",
           NodeReport.class,
-          "node-report");
+          "node-report",
+          RunEvent.Control.class,
+          "control-run");
 
   private static Op op(RunEvent event) {
     return event instanceof Request request

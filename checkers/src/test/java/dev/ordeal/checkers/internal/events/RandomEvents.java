@@ -83,6 +83,8 @@ record RandomEvents(SplittableRandom random) {
             some(() -> new FoundPoint(text(), text(), flag(), texts()))),
         new ReportFirstStart(),
         new FirstStart(firstStart()),
+        new RunEvent.RunControl(texts()),
+        new RunEvent.Control(text(), Map.of(text(), texts()), text()),
         new ReportNodes(),
         nodeReport());
   }
@@ -124,15 +126,7 @@ record RandomEvents(SplittableRandom random) {
     Duration recovery = time();
     return flag()
         ? new FinalHeal(texts(), recovery)
-        : new FinalHeal(
-            texts(),
-            recovery,
-            recovery.plus(time()),
-            time(),
-            maybe(texts()),
-            flag(),
-            texts(),
-            maybe(Map.of(text(), new BackgroundRows(random.nextInt(9), random.nextInt(9)))));
+        : new FinalHeal(texts(), recovery, recovery.plus(time()), time(), maybe(texts()), texts());
   }
 
   private FirstStartReport firstStart() {

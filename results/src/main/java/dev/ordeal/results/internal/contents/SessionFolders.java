@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The layout of a run of experiments, which has one ordinary run for each start of its stack. */
 public final class SessionFolders {
@@ -17,6 +18,9 @@ public final class SessionFolders {
 
   /** The directory that holds the sessions. */
   public static final String SESSIONS = "sessions";
+
+  /** The directory that holds the controls, which any run may have. */
+  public static final String CONTROLS = "controls";
 
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
 
@@ -34,15 +38,24 @@ public final class SessionFolders {
 
   /** Returns the sessions of a run in order, except for those behind a symbolic link. */
   public static List<Path> in(Path run) {
-    if (!Files.isDirectory(run.resolve(SESSIONS), LinkOption.NOFOLLOW_LINKS)) {
+    return numbered(run.resolve(SESSIONS));
+  }
+
+  /** Returns the runs within a run: its sessions, and then its controls. */
+  public static List<Path> nestedIn(Path run) {
+    return Stream.concat(in(run).stream(), numbered(run.resolve(CONTROLS)).stream()).toList();
+  }
+
+  private static List<Path> numbered(Path parent) {
+    if (!Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
       return List.of();
     }
-    try (var all = Files.list(run.resolve(SESSIONS))) {
+    try (var all = Files.list(parent)) {
       return all.filter(one -> isNumbered(one) && Files.isDirectory(one, LinkOption.NOFOLLOW_LINKS))
           .sorted(Comparator.comparingInt(SessionFolders::number))
           .toList();
     } catch (IOException e) {
-      throw new UncheckedIOException("the sessions of " + run + " cannot be listed: " + e, e);
+      throw new UncheckedIOException(parent + " cannot be listed: " + e, e);
     }
   }
 

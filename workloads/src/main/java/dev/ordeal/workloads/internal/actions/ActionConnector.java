@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,21 +49,9 @@ public final class ActionConnector implements RunConnector {
   private final IssuedIds issued;
   private final Map<Declaration, ObserverContext> contexts = new HashMap<>();
 
-  /** The observers whose lists may have a limit. All runs share this set. */
-  private final Set<String> openEnded;
-
   /** Creates a connector, given the timeout of an observation if the user has set one. */
   public ActionConnector(
       List<ActionKind> kinds, Map<Declaration, Source> observers, Optional<Duration> timeout) {
-    this(kinds, observers, timeout, ConcurrentHashMap.newKeySet());
-  }
-
-  private ActionConnector(
-      List<ActionKind> kinds,
-      Map<Declaration, Source> observers,
-      Optional<Duration> timeout,
-      Set<String> openEnded) {
-    this.openEnded = openEnded;
     this.kinds = kinds;
     this.observers = observers;
     this.timeout = timeout;
@@ -76,7 +63,7 @@ public final class ActionConnector implements RunConnector {
               source instanceof Contents contents
                   ? contents.flow()
                   : flows.flow(one, observers.keySet());
-          contexts.put(one, new ObserverContext(one, flow, issued, openEnded));
+          contexts.put(one, new ObserverContext(one, flow, issued));
         });
   }
 
@@ -89,12 +76,13 @@ public final class ActionConnector implements RunConnector {
                     kind.connector() instanceof RunConnector shared
                         ? kind.through(shared.forRun())
                         : kind);
-    return new ActionConnector(fresh.toList(), observers, timeout, openEnded);
+    return new ActionConnector(fresh.toList(), observers, timeout);
   }
 
   @Override
   public boolean mayBeCutOff(String observer) {
-    return openEnded.contains(observer);
+    return contexts.entrySet().stream()
+        .anyMatch(one -> one.getKey().name().equals(observer) && one.getValue().mayBeCutOff());
   }
 
   @Override
@@ -124,7 +112,7 @@ public final class ActionConnector implements RunConnector {
   private Op observe(Op op, Node node) throws InterruptedException {
     Declaration declared = Declaration.in(op).orElseThrow();
     ObserverContext context = Objects.requireNonNull(contexts.get(declared));
-    var task = new FutureTask<>(() -> op.ok(context.run(op.time(), () -> read(declared, node))));
+    var task = new FutureTask<>(() -> op.ok(context.run(() -> read(declared, node))));
     Daemons.start("ordeal-observer", task);
     var limit = ObserverTimeout.of(timeout);
     try {

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Flows;
+import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.harness.client.Client;
 import java.util.List;
 
@@ -36,6 +37,11 @@ public record ActionKind(
   /** Returns a copy that is a step after another kind. */
   public ActionKind after(String kind) {
     return new ActionKind(role.following(kind), connector, rate, isAdaptive);
+  }
+
+  /** Returns a copy in which other writers have further ids. */
+  public ActionKind withOtherRows(List<NamePattern> patterns) {
+    return new ActionKind(role.withOtherRows(patterns), connector, rate, isAdaptive);
   }
 
   /** Returns a copy with a further trait. */

@@ -16,9 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,20 +163,24 @@ final class IssuedIds {
         .toList();
   }
 
-  /** Returns how many requests of a kind were acknowledged. */
-  synchronized int acknowledged(String kind) {
-    return acknowledged.getOrDefault(kind, List.of()).size();
+  /**
+   * Returns the actions of some kinds that are acknowledged by now, in order. The supplier leaves
+   * out the entities whose delete has been requested when it is called.
+   */
+  synchronized Supplier<List<List<Acknowledged>>> acknowledged(Predicate<String> isOfKind) {
+    var sizes = new LinkedHashMap<String, Integer>();
+    acknowledged.forEach((kind, all) -> sizes.put(kind, all.size()));
+    sizes.keySet().removeIf(isOfKind.negate());
+    return () ->
+        sizes.entrySet().stream().map(one -> undeleted(one.getKey(), one.getValue())).toList();
   }
 
-  /**
-   * Returns whether some ids lack an undeleted entity whose request was acknowledged after the
-   * first so many.
-   */
-  synchronized boolean isAnyMissing(String kind, int skipped, Set<Object> ids) {
+  private synchronized List<Acknowledged> undeleted(String kind, int count) {
     return acknowledged.getOrDefault(kind, List.of()).stream()
-        .skip(skipped)
-        .anyMatch(
-            one -> !one.mayBeDeleted && !ids.contains(one.id) && !ids.contains(one.generated));
+        .limit(count)
+        .filter(one -> !one.mayBeDeleted)
+        .map(one -> new Acknowledged(kind, one.id, Optional.ofNullable(one.generated)))
+        .toList();
   }
 
   /** Returns whether a client has requested the delete of an entity, given either of its ids. */

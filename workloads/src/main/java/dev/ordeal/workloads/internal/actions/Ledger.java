@@ -12,8 +12,8 @@ import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.actions.internal.RowChanges;
 import dev.ordeal.checkers.actions.internal.Rule;
-import dev.ordeal.checkers.actions.internal.UnexplainedRows;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
@@ -43,6 +43,7 @@ final class Ledger {
       List<Declaration> observers,
       Map<Declaration, Op> baseline,
       boolean followsCheck,
+      long firstFault,
       History history,
       FinalWindow window) {}
 
@@ -54,11 +55,9 @@ final class Ledger {
 
   private final Map<Declaration, Op> latest;
 
-  /** All results of this phase, in order. */
-  private final List<Op> results;
-
   private final Map<Declaration, Map<Object, Integer>> states = new HashMap<>();
   private final Map<Declaration, Lag> lags = new HashMap<>();
+  private final Map<Declaration, Boolean> awaitedRows = new HashMap<>();
   private @Nullable Entities entities;
   private @Nullable Mismatches mismatches;
 
@@ -77,21 +76,12 @@ final class Ledger {
    * @param hasOthers whether anything but certain duplicates is wrong
    * @param waitingSince for each way in which an effect is wrong, when the first such entity had
    *     its last action
-   * @param unexplainedUntil when the unexplained rows are decided; 0 if there are none
    */
   private record Mismatches(
-      boolean hasDuplicates,
-      boolean hasOthers,
-      Map<List<Object>, Long> waitingSince,
-      long unexplainedUntil) {}
+      boolean hasDuplicates, boolean hasOthers, Map<List<Object>, Long> waitingSince) {}
 
   private Ledger(
-      Start start,
-      List<Attempt> attempts,
-      Set<Integer> preparations,
-      Map<Declaration, Op> latest,
-      List<Op> results) {
-    this.results = results;
+      Start start, List<Attempt> attempts, Set<Integer> preparations, Map<Declaration, Op> latest) {
     this.start = start;
     this.attempts = attempts;
     this.preparations = preparations;
@@ -115,11 +105,17 @@ final class Ledger {
           .ifPresent(op -> baseline.put(observer, op));
     }
     return new Ledger(
-        new Start(flows, observers, baseline, !PassedCheck.in(history).isEmpty(), history, window),
+        new Start(
+            flows,
+            observers,
+            baseline,
+            !PassedCheck.in(history).isEmpty(),
+            RowChanges.firstFault(history),
+            history,
+            window),
         attempts,
         Set.of(),
-        Map.of(),
-        List.of());
+        Map.of());
   }
 
   List<Declaration> observers() {
@@ -142,11 +138,7 @@ final class Ledger {
     }
     var next =
         new Ledger(
-            start,
-            Stream.concat(attempts.stream(), Stream.of(attempt)).toList(),
-            more,
-            latest,
-            results);
+            start, Stream.concat(attempts.stream(), Stream.of(attempt)).toList(), more, latest);
     next.lags.putAll(lags);
     return next;
   }
@@ -155,17 +147,13 @@ final class Ledger {
   Ledger with(Declaration observer, Op result) {
     var more = new HashMap<>(latest);
     more.put(observer, result);
-    var next =
-        new Ledger(
-            start,
-            attempts,
-            preparations,
-            more,
-            Stream.concat(results.stream(), Stream.of(result)).toList());
+    var next = new Ledger(start, attempts, preparations, more);
     next.lags.putAll(lags);
     next.lags.remove(observer);
     boolean isSame = next.hasSameResult(observer, this);
     next.mismatches = isSame ? mismatches : null;
+    next.awaitedRows.putAll(awaitedRows);
+    next.awaitedRows.keySet().removeIf(any -> !isSame);
     if (isSame || observer.rule() != Rule.IDENTITY) {
       next.entities = entities;
       next.states.putAll(states);
@@ -247,46 +235,47 @@ final class Ledger {
         }
       }
     }
-    long unexplained = observers().stream().mapToLong(this::unexplainedUntil).max().orElse(0);
     boolean hasOthers =
         !waiting.isEmpty()
-            || unexplained > 0
             || observers().stream()
                 .anyMatch(one -> one.rule().isEventual() && !state(one).isEmpty())
             || !start.flows.kinds().stream()
                 .map(Flows.Kind::name)
                 .filter(entities()::isCounted)
                 .allMatch(this::addsUp);
-    mismatches = new Mismatches(hasDuplicates, hasOthers, waiting, unexplained);
+    mismatches = new Mismatches(hasDuplicates, hasOthers, waiting);
     return mismatches;
   }
 
   /**
-   * Returns until when the phase must wait to tell unexplained rows from those of a periodic job,
-   * or 0.
+   * Returns whether the phase must wait, because foreign rows have appeared or vanished that the
+   * system may yet repair. They fail no check: only the control can tell whether they are damage.
    */
-  long unexplainedUntil() {
-    return mismatches().unexplainedUntil;
+  boolean awaitsForeignRows() {
+    return start.firstFault != Long.MAX_VALUE && observers().stream().anyMatch(this::awaitsRowsOf);
   }
 
-  private long unexplainedUntil(Declaration observer) {
-    Op baseline = start.baseline.get(observer);
+  private boolean awaitsRowsOf(Declaration observer) {
     Op last = latest.get(observer);
-    if (baseline == null || last == null || observer.rule().isInvariant()) {
-      return 0;
+    FinalWindow window = start.window;
+    if (last == null
+        || observer.rule().isInvariant()
+        || !start.baseline.containsKey(observer)
+        || RowChanges.hasWaited(last, window.start(), window)) {
+      return false;
     }
-    var rows = new UnexplainedRows(observer, entities(), baseline, start.window);
-    if (rows.candidates(last).isEmpty()) {
-      return 0;
-    }
-    var all =
-        Stream.concat(
-            start.history.oks(observer.f()),
-            results.stream().filter(one -> one.f().equals(observer.f())));
-    return rows.in(all.toList(), start.history).stream()
-        .mapToLong(UnexplainedRows.Finding::decidedAt)
-        .findFirst()
-        .orElse(0);
+    return awaitedRows.computeIfAbsent(observer, any -> hasNewChange(observer, last));
+  }
+
+  /** A change needs no further wait once it has lasted, or if such rows occur without faults. */
+  private boolean hasNewChange(Declaration observer, Op last) {
+    var earlier = start.history.oks(observer.f()).toList();
+    var changes = new RowChanges(observer, entities(), earlier, start.firstFault);
+    var open = new HashSet<>(changes.in(last).keySet());
+    open.removeIf(
+        one -> one.direction() == RowChanges.Direction.ADDED && changes.isFaultFree(one.form()));
+    return !open.isEmpty()
+        && !changes.lastingInChecks(start.history, start.window).keySet().containsAll(open);
   }
 
   private List<Entity> observedEntities() {

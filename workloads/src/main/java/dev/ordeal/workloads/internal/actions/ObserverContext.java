@@ -2,20 +2,16 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Flows;
-import dev.ordeal.checkers.actions.internal.ObservedIds;
-import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What one observer knows about its run. It is bound to the observer's thread, so that it passes
@@ -30,14 +26,16 @@ public final class ObserverContext {
   private final String flow;
 
   private final IssuedIds issued;
-  private final Set<String> openEnded;
   private final Map<Object, Object> memory = new ConcurrentHashMap<>();
   private final AtomicLong responses = new AtomicLong();
-  private volatile boolean followsFault;
-  private volatile long time;
 
-  ObserverContext(Declaration observer, String flow, IssuedIds issued, Set<String> openEnded) {
-    this.openEnded = openEnded;
+  /** Why an absence in the running observation proves nothing. It is empty if it does. */
+  private final ThreadLocal<Optional<String>> doubt = ThreadLocal.withInitial(Optional::empty);
+
+  private volatile boolean mayBeCutOff;
+  private volatile boolean followsFault;
+
+  ObserverContext(Declaration observer, String flow, IssuedIds issued) {
     this.observer = observer;
     this.flow = flow;
     this.issued = issued;
@@ -52,20 +50,45 @@ public final class ObserverContext {
         CURRENT.get(),
         () ->
             new ObserverContext(
-                new Declaration("", Rule.EVENTUALLY, ""),
-                "",
-                new IssuedIds(Flows.NONE),
-                new HashSet<>()));
+                new Declaration("", Rule.EVENTUALLY, ""), "", new IssuedIds(Flows.NONE)));
   }
 
-  <T> T run(long now, Callable<T> read) throws Exception {
-    time = now;
+  /**
+   * Runs an observation. If one of its lists may be cut off, the checker decides about a required
+   * effect, because that may have stalled. An offending item counts in any case, and an optional
+   * effect and a job are calibrated by their rows.
+   *
+   * @throws IllegalStateException if any other result depends on such a list
+   */
+  List<?> run(Callable<List<?>> read) throws Exception {
     CURRENT.set(this);
     try {
-      return read.call();
+      List<?> rows = read.call();
+      Rule rule = observer.rule();
+      mayBeCutOff = doubt.get().isPresent() && rule.isRequired();
+      boolean isUsable =
+          rule.isRequired()
+              || rule == Rule.AT_MOST_ONCE
+              || rule == Rule.RECURRENCE
+              || (observesOffences() && !rows.isEmpty());
+      if (doubt.get().isPresent() && !isUsable) {
+        throw new IllegalStateException(doubt.get().get());
+      }
+      return rows;
     } finally {
+      doubt.remove();
       CURRENT.remove();
     }
+  }
+
+  /** Records why an absence in the running observation proves nothing, and how to fix that. */
+  public void doubt(String why) {
+    doubt.set(Optional.of(why));
+  }
+
+  /** Returns whether a limit may have cut off the latest result of a required effect. */
+  boolean mayBeCutOff() {
+    return mayBeCutOff;
   }
 
   IssuedIds issued() {
@@ -92,24 +115,6 @@ public final class ObserverContext {
     return !observesOffences() && observer.rule() != Rule.COMPENSATION;
   }
 
-  /**
-   * Returns whether this observes the entities whose ids the responses have, so that no consumer
-   * can have stalled.
-   */
-  public boolean observesIdentities() {
-    return observer.rule() == Rule.IDENTITY;
-  }
-
-  /** Returns when the observation began, in nanoseconds of the run. */
-  public long time() {
-    return time;
-  }
-
-  /** Records that a list does not announce its end. */
-  public void noteOpenEnd() {
-    openEnded.add(observer.name());
-  }
-
   void onFault() {
     followsFault = true;
   }
@@ -124,31 +129,16 @@ public final class ObserverContext {
     return observer.rule() == Rule.ALWAYS || observer.rule() == Rule.EVENTUALLY;
   }
 
-  /** Returns how many acknowledged requests may have this observer's rows. */
-  public int acknowledged() {
-    return issued.acknowledged(kind());
-  }
-
-  private String kind() {
-    return observer.rule() == Rule.CONTENT
-        ? flow
-        : observer.rule().isRequired() ? observer.subject() : "";
-  }
-
   /**
-   * Returns whether rows lack the entity of a request after the first so many {@link #acknowledged}
-   * ones.
+   * Returns, for each kind, the actions that are acknowledged by now and may have this observer's
+   * rows. The supplier leaves out the entities whose delete has been requested when it is called.
    */
-  public boolean lacksLaterThan(int acknowledged, List<?> rows) {
-    var ids =
-        rows.stream()
-            .flatMap(
-                row ->
-                    Stream.concat(
-                        Stream.of(ObservedIds.normalized(ObservedRows.cell(row, 0))),
-                        ObservedIds.numbersIn(row)))
-            .collect(Collectors.toSet());
-    return issued.isAnyMissing(kind(), acknowledged, ids);
+  public Supplier<List<List<Acknowledged>>> acknowledged() {
+    return issued.acknowledged(
+        kind ->
+            observer.rule() == Rule.CONTENT
+                ? kind.equals(flow)
+                : !observer.rule().isRequired() || kind.equals(observer.subject()));
   }
 
   /**

@@ -140,7 +140,8 @@ public record Settling(
     FinalWindow window = schedule.window();
     return idle.owed().isEmpty()
         && isSettled(context.time(), window, quiet(window))
-        && polls.stream().noneMatch(ObserverPoll::awaitsJob);
+        && polls.stream().noneMatch(ObserverPoll::awaitsJob)
+        && !ledger.awaitsForeignRows();
   }
 
   private boolean isSettled(long now, FinalWindow window, long quiet) {
@@ -195,9 +196,7 @@ public record Settling(
   public long stuckAt(FinalWindow window) {
     long half = window.recovery() / 2;
     long least = isConsistent(ledger) || mode == Mode.IN_FULL ? quiet(window) + half : half;
-    long stuck =
-        Math.max(
-            ledger.lastAcknowledged() + least, actions.isDone() ? ledger.unexplainedUntil() : 0);
+    long stuck = ledger.lastAcknowledged() + least;
     if (mode == Mode.IN_FULL && consistentSince != NEVER) {
       // A late duplicate restarts the quiet period, but endless ones must not.
       stuck =

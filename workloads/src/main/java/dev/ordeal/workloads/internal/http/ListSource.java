@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.internal.http;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
+import dev.ordeal.checkers.actions.internal.OpenList;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.internal.DirectAddresses;
 import dev.ordeal.workloads.internal.RowList;
+import dev.ordeal.workloads.internal.actions.Acknowledged;
 import dev.ordeal.workloads.internal.actions.JsonFields;
 import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.io.IOException;
@@ -20,15 +22,16 @@ import org.jspecify.annotations.Nullable;
  * duplicate.
  *
  * @param array the field that has the items; empty for the whole body
+ * @param isComplete whether the user has declared that no limit cuts the list off
  */
-public record ListSource(String url, Endpoint endpoint, String array, Optional<PageQuery> pages) {
-  static final String ADVICE = "Declare or correct its pages(...), or raise the page size";
+public record ListSource(
+    String url, Endpoint endpoint, String array, Optional<PageQuery> pages, boolean isComplete) {
   private static final String ID = "${id}";
   private static final int MOST_PASSES = 3;
 
   /** What the earlier passes of a run have shown. */
   private static final class Memory {
-    final ListGrowth growth = new ListGrowth();
+    final ListCalibration calibration = new ListCalibration();
     volatile @Nullable Set<Object> keys;
   }
 
@@ -68,12 +71,13 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
     URI uri = pages.map(query -> query.first(plain)).orElse(plain);
     boolean isRenewed = false;
     for (int pass = 1; pass <= MOST_PASSES; pass++) {
+      var due = context.acknowledged();
       Listing listing =
           url.contains(ID)
               ? Listing.ofLookups(
                   this, context.ids().stream().map(id -> uri(node, id)).toList(), context)
               : new PageWalk(this)
-                  .read(uri, context.mustShowRows() || memory.growth.hasHadItems(), context);
+                  .read(uri, context.mustShowRows() || memory.calibration.hasHadItems(), context);
       Set<Object> before = memory.keys;
       Set<Object> keys =
           listing.items().stream()
@@ -92,21 +96,47 @@ public record ListSource(String url, Endpoint endpoint, String array, Optional<P
       isRenewed |= mayBeHidden;
       memory.keys = listing.overlaps() || mayBeHidden ? before : keys;
       if (!mayHaveShifted && !mayBeHidden) {
-        RowList rows = select.apply(listing.items());
-        return rows.partial(
-            listing
-                .whyPartial()
-                .or(
-                    () ->
-                        memory
-                            .growth
-                            .doubt(listing, rows, context)
-                            .map(why -> Page.call(uri) + why)));
+        calibrate(memory.calibration, listing, keys, due.get(), uri);
+        return select.apply(listing.items());
       }
     }
     throw new IOException(
         ("the pages of %s overlapped or shifted in %d passes. Sort the list by a"
                 + " unique field, oldest first, and check the parameter in pages(...)")
             .formatted(Page.call(uri), MOST_PASSES));
+  }
+
+  /** Reports to the observer's context if an absence in a pass proves nothing. */
+  private void calibrate(
+      ListCalibration calibration,
+      Listing listing,
+      Set<Object> keys,
+      List<List<Acknowledged>> due,
+      URI uri) {
+    var context = ObserverContext.current();
+    if (url.contains(ID)) {
+      if (!calibration.hasFoundAny(listing)
+          && context.observesOffences()
+          && !context.ids().isEmpty()) {
+        context.doubt(
+            Page.call(uri)
+                + " found no entity of this run, so the invariant is unchecked. Check the URL");
+      }
+      return;
+    }
+    // An item may have the action's id in another field than its key.
+    Set<Object> numbers =
+        listing.items().stream().flatMap(ObservedIds::numbersIn).collect(Collectors.toSet());
+    boolean mayBeCutOff =
+        calibration.mayBeCutOff(
+            listing.items().size(),
+            due,
+            one ->
+                numbers.contains(one.id()) || one.generated().filter(keys::contains).isPresent());
+    if (!isComplete && (mayBeCutOff || listing.continuesAfterEmptyPage())) {
+      context.doubt(
+          "%s stays at %d items, and lacks some actions. %s"
+              .formatted(Page.call(uri), listing.items().size(), OpenList.ADVICE));
+    }
   }
 }

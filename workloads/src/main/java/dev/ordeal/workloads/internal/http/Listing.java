@@ -7,7 +7,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +14,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pages how many pages had items
  * @param overlaps whether an item was on two pages
- * @param whyPartial why the server has more items, if it says so
+ * @param isAnyFound whether the server had anything at the requested URLs
+ * @param continuesAfterEmptyPage whether the last page was empty, but announced another
  */
 record Listing(
     List<?> items,
     int pages,
     boolean overlaps,
-    Optional<String> whyPartial,
-    Completeness completeness) {
+    boolean isAnyFound,
+    boolean continuesAfterEmptyPage) {
   /**
    * Requests each of some URLs. A response is an item, an array of items, or the status 404 or 410.
    */
@@ -42,11 +42,6 @@ record Listing(
                 : List.of(value));
       }
     }
-    return new Listing(
-        all,
-        1,
-        false,
-        Optional.empty(),
-        isAnyFound ? Completeness.SHOWN : Completeness.NOTHING_FOUND);
+    return new Listing(all, 1, false, isAnyFound, false);
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.internal.http;
 
 import dev.ordeal.checkers.actions.internal.ObservedIds;
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.client.http.HttpAnswer;
 import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.workloads.internal.actions.JsonFields;
@@ -10,12 +9,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One response to an observer, with the common conventions by which it announces further items. */
+/** One response to an observer, with the common conventions by which it links to further items. */
 record Page(URI uri, HttpAnswer response, @Nullable Object body) {
   private static final Pattern NEXT_LINK =
       Pattern.compile("(?i)<([^>]*)>[^<]*?rel=\"?(?:\\w+ )*next\\b");
@@ -30,33 +28,7 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
           "/paging/next",
           "nextLink",
           "@odata.nextLink");
-  private static final List<String> TOTALS =
-      List.of(
-          "totalElements",
-          "/page/totalElements",
-          "totalItems",
-          "totalCount",
-          "total_count",
-          "/meta/total");
-
-  private record Convention(Predicate<Object> meansMore, List<String> fields) {}
-
-  private static final List<Convention> CONVENTIONS =
-      List.of(
-          new Convention(Boolean.FALSE::equals, List.of("last")),
-          new Convention(Boolean.TRUE::equals, List.of("has_more", "hasMore", "hasNext")),
-          new Convention(
-              value -> value instanceof Long pages && pages > 1,
-              List.of("totalPages", "/page/totalPages")),
-          new Convention(
-              value -> value instanceof Map || (value instanceof String text && !text.isEmpty()),
-              List.of(
-                  "next",
-                  "nextPageToken",
-                  "nextCursor",
-                  "next_cursor",
-                  "/links/next",
-                  "/_links/next")));
+  private static final Pattern MORE = Pattern.compile("(?i).*(more|next).*");
 
   /** Names a request without its query, which may hold a credential. */
   static String call(URI uri) {
@@ -96,7 +68,7 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
       return (mayBeOmitted
               || fields.isEmpty()
               || fields.containsKey(array)
-              || total().equals(Optional.of(0L)))
+              || fields.containsValue(0L))
           && !hasItemsOrError(fields);
     }
     return body == null && (mayBeOmitted || response.status() == 204 || !response.text().isBlank());
@@ -143,45 +115,18 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
     return uri.resolve(isSamePath ? uri.getRawPath() + link.substring(path.length()) : link);
   }
 
-  /** Returns the announced size of the whole list. */
-  Optional<Long> total() {
-    var inHeaders =
-        Stream.of("X-Total-Count", "Content-Range")
-            .flatMap(name -> response.header(name).stream())
-            .map(text -> text.replaceFirst(".*/", ""));
-    return Stream.concat(
-            inHeaders, TOTALS.stream().map(field -> String.valueOf(JsonFields.value(body, field))))
-        .filter(text -> text.matches("\\d{1,18}"))
-        .map(Long::valueOf)
-        .findFirst();
-  }
-
-  /** Returns the field by which a first page announces a second one, if there is one. */
-  Optional<String> announcement() {
-    return CONVENTIONS.stream()
-        .flatMap(
-            one ->
-                one.fields.stream()
-                    .filter(
-                        field ->
-                            Optional.ofNullable(JsonFields.value(body, field))
-                                .filter(one.meansMore)
-                                .isPresent()))
-        .findFirst();
-  }
-
   /**
-   * Returns whether a list of this size may be cut off: servers default to round limits, and a
-   * query or a field may name another.
+   * Returns whether a field seems to announce a further page. A server that filters may return an
+   * empty one first, which no calibration can tell from an empty list.
    */
-  boolean mayBeCutAt(int size) {
-    boolean isRound =
-        Thresholds.LIMIT_STEPS.stream().anyMatch(step -> size % step == 0)
-            || Thresholds.OTHER_LIMITS.contains(size);
-    boolean isNamed =
-        ObservedIds.numbersIn(uri.getQuery()).anyMatch(Long.valueOf(size)::equals)
-            || Stream.of("total", "count")
-                .anyMatch(field -> JsonFields.value(body, field) instanceof Long all && all > size);
-    return isRound || isNamed;
+  boolean announcesMore() {
+    return body instanceof Map<?, ?> fields
+        && fields.entrySet().stream()
+            .filter(field -> MORE.matcher(String.valueOf(field.getKey())).matches())
+            .map(Map.Entry::getValue)
+            .anyMatch(
+                value ->
+                    Boolean.TRUE.equals(value)
+                        || (value instanceof String text && !text.isEmpty()));
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.internal.http;
 
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.io.IOException;
 import java.net.URI;
@@ -24,9 +23,6 @@ final class PageWalk {
   private final Set<URI> visited = new HashSet<>();
   private boolean overlaps;
 
-  /** Whether the list ended as it would with a wrong or missing query. */
-  private boolean hasUnclearEnd;
-
   PageWalk(ListSource source) {
     this.source = source;
   }
@@ -36,7 +32,6 @@ final class PageWalk {
     Page first = source.endpoint().get(uri);
     visited.add(uri);
     var next = source.next(first, add(first.items(source.array(), mayBeOmitted)));
-    hasUnclearEnd = next.isEmpty() && (source.pages().isPresent() || context.observesIdentities());
     while (next.isPresent() && !overlaps && visited.add(next.get())) {
       if (visited.size() > MOST_PAGES) {
         throw new IOException(
@@ -45,10 +40,12 @@ final class PageWalk {
       context.progress();
       Page page =
           source.endpoint().get(next.get(), source.pages().isPresent() ? OUT_OF_RANGE : new int[0]);
-      hasUnclearEnd = !page.response().isFound();
       next = source.next(page, add(withoutRepetition(page.items(source.array(), true))));
     }
-    return listing(first, context);
+    var all = new ArrayList<@Nullable Object>();
+    pages.forEach(all::addAll);
+    boolean isEarlyEnd = all.isEmpty() && visited.size() == 1 && first.announcesMore();
+    return new Listing(all, pages.size(), overlaps, true, isEarlyEnd);
   }
 
   /**
@@ -68,7 +65,6 @@ final class PageWalk {
       pages.clear();
       distinct.clear();
     } else if (query.hasPageNumber() && items.equals(previous)) {
-      hasUnclearEnd = true;
       return List.of();
     } else if (query.hasKey() && Objects.equals(items.get(0), previous.get(previous.size() - 1))) {
       return items.subList(1, items.size());
@@ -83,43 +79,5 @@ final class PageWalk {
       distinct.addAll(items);
     }
     return items;
-  }
-
-  private Listing listing(Page first, ObserverContext context) {
-    var all = new ArrayList<@Nullable Object>();
-    pages.forEach(all::addAll);
-    int size = all.size();
-    var sign =
-        first
-            .announcement()
-            .filter(any -> visited.size() == 1 && (size > 0 || context.observesOffences()))
-            .map(field -> "one page (see its field '" + field + "')")
-            .or(
-                () ->
-                    first
-                        .total()
-                        .filter(total -> total > size)
-                        .map(total -> size + " of " + total + " items"));
-    return new Listing(
-        all,
-        pages.size(),
-        overlaps,
-        sign.map(
-            what -> Page.call(first.uri()) + " returned only " + what + ". " + ListSource.ADVICE),
-        completeness(first, size));
-  }
-
-  private Completeness completeness(Page first, int size) {
-    if (size == 0 || first.total().isPresent()) {
-      return Completeness.SHOWN;
-    }
-    boolean endsWithFullPage = size % pages.get(0).size() == 0;
-    // A server may also limit how deep its pages go.
-    boolean isAtLimit =
-        first.mayBeCutAt(size) && (pages.size() == 1 || size % Thresholds.LARGE_LIMIT == 0);
-    if ((hasUnclearEnd && endsWithFullPage) || isAtLimit) {
-      return Completeness.DOUBTFUL;
-    }
-    return visited.size() == 1 ? Completeness.UNKNOWN : Completeness.SHOWN;
   }
 }

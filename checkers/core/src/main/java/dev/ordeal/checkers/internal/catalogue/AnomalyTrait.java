@@ -10,6 +10,9 @@ public enum AnomalyTrait {
   UNFINISHED,
   /** An observer shows it for certain, so checks can pass beside it if the baseline has it too. */
   CERTAIN,
+  /** It fails no check, because only the comparison with the control shows it. */
+  CONTROLLED,
+
   /** Other anomalies often cause it. */
   CONSEQUENCE;
 

@@ -30,6 +30,7 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,6 +72,8 @@ public final class EventCodec {
           Map.entry(PointListing.class, "points"),
           Map.entry(ReportFirstStart.class, "first-start"),
           Map.entry(FirstStart.class, "first-start"),
+          Map.entry(RunEvent.RunControl.class, "control-run"),
+          Map.entry(RunEvent.Control.class, "control-run"),
           Map.entry(ReportNodes.class, "node-report"),
           Map.entry(NodeReport.class, "node-report"));
 
@@ -127,6 +130,16 @@ public final class EventCodec {
   /** Returns why the operation that an op completes failed, if it did. A mark can fail too. */
   public static Optional<String> failure(Op op) {
     return PlainFields.lenient(op.value()).maybe("failed", PlainFields::text);
+  }
+
+  /**
+   * Returns the kinds of rows that control sessions had, if an op begins a final phase of run
+   * format 14 in a list of experiments. Later formats record a {@link RunEvent.Control} instead.
+   */
+  public static Optional<List<String>> formerBackground(Op op) {
+    return PlainFields.lenient(op.value())
+        .maybeObject("background")
+        .map(all -> all.map().keySet().stream().map(String::valueOf).toList());
   }
 
   /** Returns the id of an op. A result has one only if its operation ran concurrently. */

@@ -89,6 +89,10 @@ final class EventReader {
       case "points" -> isResult && in.has("found") ? listing(in) : listPoints(in);
       case "first-start" -> in.map().isEmpty() ? new ReportFirstStart() : firstStart(in);
       case "node-report" -> isResult ? nodeReport(in) : new ReportNodes();
+      case "control-run" ->
+          isResult
+              ? new RunEvent.Control(in.text("folder"), in.object("saw").map(), in.text("problem"))
+              : new RunEvent.RunControl(in.texts("open-lists"));
       default -> isResult ? result(in) : request(op.f(), in);
     };
   }
@@ -155,13 +159,7 @@ final class EventReader {
             cap,
             timeout,
             in.maybeTexts("standbys"),
-            in.flag("isolated"),
-            in.texts("known"),
-            in.maybe("background", (all, name) -> all.entries(name, EventReader::backgroundRows))));
-  }
-
-  private static BackgroundRows backgroundRows(PlainFields all, String kind) {
-    return new BackgroundRows(all.object(kind).number("total"), all.object(kind).number("batch"));
+            in.texts("known")));
   }
 
   private static RunEvent agenda(PlainFields in) {

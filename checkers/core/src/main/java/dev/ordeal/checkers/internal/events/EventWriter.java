@@ -35,7 +35,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +93,8 @@ final class EventWriter {
       id(unrecovered.id());
     } else if (event instanceof Release release) {
       release(release);
+    } else if (event instanceof RunEvent.RunControl control) {
+      some("open-lists", control.openLists());
     } else if (event instanceof ListPoints list) {
       putIf(list.isAtStarts(), "at-starts", true).putIf(list.isLast(), "ended", true).id(list.id());
     }
@@ -114,6 +115,10 @@ final class EventWriter {
       listing(listing);
     } else if (event instanceof FirstStart start) {
       firstStart(start.report());
+    } else if (event instanceof RunEvent.Control control) {
+      putIf(!control.folder().isEmpty(), "folder", control.folder())
+          .putIf(!control.summary().isEmpty(), "saw", control.summary())
+          .putIf(!control.problem().isEmpty(), "problem", control.problem());
     } else if (event instanceof NodeReport report) {
       nodeReport(report);
     }
@@ -139,18 +144,7 @@ final class EventWriter {
     put("clients", heal.nodes()).put("recovery-ms", heal.recovery().toMillis());
     putIf(!heal.cap().equals(heal.recovery()), "cap-ms", heal.cap().toMillis());
     putIf(!timeout.equals(Thresholds.LONGEST_TIMEOUT), "timeout-ms", timeout.toMillis());
-    maybe("standbys", heal.standbys())
-        .maybe("background", heal.background().map(EventWriter::background));
-    putIf(heal.isIsolated(), "isolated", true)
-        .putIf(!heal.known().isEmpty(), "known", heal.known());
-  }
-
-  private static Map<String, Object> background(Map<String, BackgroundRows> byKind) {
-    var plain = new TreeMap<String, Object>();
-    byKind.forEach(
-        (kind, rows) ->
-            plain.put(kind, new TreeMap<>(Map.of("total", rows.total(), "batch", rows.batch()))));
-    return plain;
+    maybe("standbys", heal.standbys()).putIf(!heal.known().isEmpty(), "known", heal.known());
   }
 
   private void agenda(Agenda agenda) {

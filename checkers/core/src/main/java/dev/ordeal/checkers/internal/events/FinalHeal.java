@@ -11,7 +11,6 @@ import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -27,11 +26,8 @@ import java.util.OptionalInt;
  *     that for a timed plan
  * @param longestTimeout how long the system may wait in a timeout, without any progress
  * @param standbys the nodes that may reject every request, if the user declared them
- * @param isIsolated whether this run started every node, so that the system has no other clients
  * @param known the symptoms that the system has even without faults. A certain violation with one
  *     of them fails no check.
- * @param background the kinds of rows that the system wrote in sessions without faults; absent if
- *     the plan has no such control sessions
  */
 public record FinalHeal(
     List<String> nodes,
@@ -39,9 +35,7 @@ public record FinalHeal(
     Duration cap,
     Duration longestTimeout,
     Optional<List<String>> standbys,
-    boolean isIsolated,
-    List<String> known,
-    Optional<Map<String, BackgroundRows>> background) {
+    List<String> known) {
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
@@ -49,15 +43,7 @@ public record FinalHeal(
 
   /** Creates the settings of a final phase that is never extended. */
   public FinalHeal(List<String> nodes, Duration recovery) {
-    this(
-        nodes,
-        recovery,
-        recovery,
-        Thresholds.LONGEST_TIMEOUT,
-        Optional.empty(),
-        false,
-        List.of(),
-        Optional.empty());
+    this(nodes, recovery, recovery, Thresholds.LONGEST_TIMEOUT, Optional.empty(), List.of());
   }
 
   /**
@@ -69,6 +55,7 @@ public record FinalHeal(
       // A trigger that fires just before the heal is recorded after it.
       if (history.process(at) == Op.NEMESIS
           && !EventCodec.mayHold(history.f(at), NodeReport.class)
+          && !EventCodec.mayHold(history.f(at), RunEvent.Control.class)
           && !EventCodec.mayHold(history.f(at), Release.class)
           && !EventCodec.mayHold(history.f(at), RunEvent.Hit.class)) {
         boolean heals =

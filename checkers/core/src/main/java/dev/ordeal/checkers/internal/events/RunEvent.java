@@ -251,6 +251,27 @@ public sealed interface RunEvent {
         new NodeReport(List.of(), List.of(), List.of(), List.of(), Optional.empty());
   }
 
+  /**
+   * Ends a history whose verdict depends on a fault-free run. Its result is a {@link Control}.
+   *
+   * @param openLists the observers whose last result may have been cut off by a limit
+   */
+  record RunControl(List<String> openLists) implements Request {}
+
+  /**
+   * What the control showed: a run of the same workload on a fresh cluster, without faults.
+   *
+   * @param folder where it is stored, relative to the run; empty if it is not stored
+   * @param summary the plain data that the checker compares; empty if there is a problem
+   * @param problem why there is no usable control, as a clause; otherwise empty
+   */
+  record Control(String folder, Map<?, ?> summary, String problem) implements RunEvent {
+    /** Returns the result if there is no usable control. */
+    public static Control missing(String problem) {
+      return new Control("", Map.of(), problem);
+    }
+  }
+
   /** The time by which the final phase was extended, and whether only its cap ended it. */
   record Extension(Duration length, boolean isSlow) {}
 }

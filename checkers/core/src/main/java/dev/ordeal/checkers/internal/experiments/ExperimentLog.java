@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.experiments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What a run did with its list of experiments. Together with the verdicts of its sessions, this
@@ -23,6 +24,17 @@ public record ExperimentLog(
 
   /** The name under which a failure is listed that no experiment repeats on a fresh stack. */
   public static final String SEQUENCE = "several experiments in sequence";
+
+  /** Returns a copy with only some sessions. */
+  public ExperimentLog keeping(Predicate<Session> isKept) {
+    return new ExperimentLog(
+        entries,
+        sessions.stream().filter(isKept).toList(),
+        acceptances,
+        exclusions,
+        shard,
+        command);
+  }
 
   /**
    * An experiment of the list.
@@ -55,8 +67,16 @@ public record ExperimentLog(
    *
    * @param number counted from 1
    * @param error why it ended without a verdict; empty if it has one, or has not ended
+   * @param failedControl the folder of a control that followed its failure, and failed too although
+   *     the first stack had worked
    */
-  public record Session(int number, List<Attempt> attempts, String error) {}
+  public record Session(
+      int number, List<Attempt> attempts, String error, Optional<String> failedControl) {
+    /** Creates a session that no failed control followed. */
+    public Session(int number, List<Attempt> attempts, String error) {
+      this(number, attempts, error, Optional.empty());
+    }
+  }
 
   /**
    * One execution of an experiment.

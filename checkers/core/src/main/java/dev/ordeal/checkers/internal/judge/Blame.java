@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,11 +62,26 @@ public record Blame(
                 && known.contains(symptom)
                 && isObserved(alike.get(0))
                 && AnomalyTrait.CERTAIN.isOf(symptom.anomaly()))) {
-              all.add(of(alike, session, log, verdicts));
+              byCause(alike, session).forEach(some -> all.add(of(some, session, log, verdicts)));
             }
           });
     }
     return all;
+  }
+
+  /** An anomaly that ends no session can be that of several of its experiments. */
+  private static Collection<List<Anomaly>> byCause(List<Anomaly> alike, Session session) {
+    return isControlled(alike.get(0))
+        ? alike.stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> at(one.breaks(), session), LinkedHashMap::new, Collectors.toList()))
+            .values()
+        : List.of(alike);
+  }
+
+  private static boolean isControlled(Anomaly anomaly) {
+    return AnomalyTrait.CONTROLLED.isOf(anomaly.name());
   }
 
   /**
@@ -154,7 +170,7 @@ public record Blame(
 
   /** A check can miss a duplicate that comes later, but not an effect that is missing. */
   private static boolean mayBeLate(Anomaly anomaly) {
-    return isObserved(anomaly) && !VerdictPolicy.mayBeDueToHang(anomaly);
+    return isObserved(anomaly) && !VerdictPolicy.mayBeDueToHang(anomaly) && !isControlled(anomaly);
   }
 
   private static String lateness(Anomaly anomaly, Attempt cause) {

@@ -41,7 +41,11 @@ import java.util.stream.Stream;
 public final class ExperimentJudge {
   private static final String ENDED = "the run ended before this experiment did";
 
+  private final ExperimentLog recorded;
+
+  /** The log without the sessions that failed only because of old state. */
   private final ExperimentLog log;
+
   private final Map<Integer, Verdict> verdicts;
   private final SessionEvidence evidence;
   private final List<Blame> blames;
@@ -64,8 +68,9 @@ public final class ExperimentJudge {
    *
    * @param verdicts those of the sessions that have one, by their numbers
    */
-  public ExperimentJudge(ExperimentLog log, Map<Integer, Verdict> verdicts) {
-    this.log = log;
+  public ExperimentJudge(ExperimentLog recorded, Map<Integer, Verdict> verdicts) {
+    this.recorded = recorded;
+    this.log = recorded.keeping(one -> one.failedControl().isEmpty());
     this.verdicts = Map.copyOf(verdicts);
     var complete =
         log.sessions().stream()
@@ -93,7 +98,7 @@ public final class ExperimentJudge {
 
   /** Returns the facts that were judged. */
   public ExperimentLog log() {
-    return log;
+    return recorded;
   }
 
   /** Returns one result for each experiment, in the order of the list. */

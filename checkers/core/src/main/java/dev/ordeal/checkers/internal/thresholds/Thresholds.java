@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.internal.thresholds;
 
 import java.time.Duration;
-import java.util.List;
 
 /**
  * The numbers that separate one outcome from another, each with its reason and the outcome that it
@@ -293,29 +292,11 @@ public final class Thresholds {
   public static final int REGULAR_DIVISOR = 3;
 
   /**
-   * Rows of no action are the application's own once they were seen this often without a fault. Can
-   * cause {@code unexplained-effect}.
-   */
-  public static final int BACKGROUND_WRITES = 2;
-
-  /**
-   * Servers limit a list to a multiple of one of these. Can cause {@code observer-failed} instead
-   * of {@code stalled-effect}.
-   */
-  public static final List<Integer> LIMIT_STEPS = List.of(10, 25, 128);
-
-  /**
-   * The other usual limits of a list. Can cause {@code observer-failed} instead of {@code
+   * A control of a flow with deletes performs this many actions for each row that it must show.
+   * Clients delete half of the entities. Can cause {@code observer-failed} instead of {@code
    * stalled-effect}.
    */
-  public static final List<Integer> OTHER_LIMITS =
-      List.of(12, 15, 16, 24, 32, 36, 48, 64, 99, 255, 999);
-
-  /**
-   * Servers limit all pages together to a multiple of this. Can cause {@code observer-failed}
-   * instead of {@code stalled-effect}.
-   */
-  public static final int LARGE_LIMIT = 100;
+  public static final int ACTIONS_PER_KEPT_ROW = 3;
 
   /**
    * How long after its successor a deposed leader may first respond: ten polling intervals. Can

@@ -290,7 +290,10 @@ public final class Entities {
    * Returns the entity of an observed id that is new, but neither foreign nor of a known action.
    */
   public Optional<Entity> anonymous(Object id) {
-    return id instanceof Unmatched one && !foreign.contains(one) && !preexisting.contains(one)
+    return id instanceof Unmatched one
+            && !foreign.contains(one)
+            && !preexisting.contains(one)
+            && !flows.kind(one.flow).isOfOtherWriter(one.id)
         ? Optional.of(new Entity(one, one.flow, Map.of(), List.of(one.id)))
         : Optional.empty();
   }
@@ -331,23 +334,27 @@ public final class Entities {
     return deletion(effect, id).filter(step -> step.outcome() == Op.Type.OK).isPresent();
   }
 
-  /** Returns whether a row has an id that an action of any flow sent or received. */
-  boolean explains(@Nullable Object row) {
+  /**
+   * Returns whether a row has an id that an action of any flow sent or received. The server may
+   * have given the id of a deleted entity to another row, which only an identity shows.
+   */
+  boolean explains(Declaration observer, @Nullable Object row) {
     Object key = ObservedIds.normalized(ObservedRows.cell(row, 0));
+    boolean isIdentity = observer.rule() == Rule.IDENTITY;
     return entities.containsKey(key)
         || flows.kinds().stream()
-            .map(kind -> owners.get(new Unmatched(kind.name(), key)))
-            .anyMatch(owner -> owner != null && entity(owner).flatMap(flows::deletion).isEmpty())
-        || ObservedIds.numbersIn(row).anyMatch(entities::containsKey);
+            .flatMap(kind -> Stream.ofNullable(owners.get(new Unmatched(kind.name(), key))))
+            .anyMatch(owner -> !isIdentity || entity(owner).flatMap(flows::deletion).isEmpty())
+        || (isIdentity && actionIn(row).isPresent());
   }
 
-  /**
-   * Returns whether every new row of an observer must name an action. Generated ids do so only in
-   * their identity.
-   */
-  boolean mustExplain(Declaration observer) {
-    Flows.Kind root = flows.kind(flow(observer));
-    return !root.traits().contains(Flows.Trait.OTHER_WRITERS)
-        && (!root.generatesId() || observer.rule() == Rule.IDENTITY);
+  /** Returns the action whose id occurs in the text of a value. */
+  Optional<Object> actionIn(@Nullable Object value) {
+    return ObservedIds.numbersIn(value).filter(entities::containsKey).findFirst();
+  }
+
+  /** Returns the first action of an observer's flow, which has the declarations of that flow. */
+  Flows.Kind root(Declaration observer) {
+    return flows.kind(flow(observer));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions.internal;
 
+import dev.ordeal.checkers.internal.experiments.NamePattern;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the kinds of action of a workload relate. A <em>flow</em> is a tree of kinds, and is named
@@ -27,6 +29,7 @@ public record Flows(List<Kind> kinds) {
   private static final String FLOWS = "flows";
   private static final String ACTION = "action";
   private static final String AFTER = "after";
+  private static final String OTHER_ROWS = "other-rows";
 
   /** What the user has declared about a kind. */
   public enum Trait {
@@ -34,7 +37,7 @@ public record Flows(List<Kind> kinds) {
     GENERATES_ID,
     /** It removes the effects of the actions before it. */
     DELETES,
-    /** The observers of its flow may return new rows of no action. */
+    /** Other writers may add and remove any rows in the observers of its flow. */
     OTHER_WRITERS;
 
     private String key() {
@@ -46,8 +49,14 @@ public record Flows(List<Kind> kinds) {
    * One kind of action.
    *
    * @param after the kind that it follows; empty for a root
+   * @param otherRows the ids that other writers add or remove in the observers of its flow
    */
-  public record Kind(String name, String after, Set<Trait> traits) {
+  public record Kind(String name, String after, Set<Trait> traits, List<NamePattern> otherRows) {
+    /** Creates a kind without patterns of other writers. */
+    public Kind(String name, String after, Set<Trait> traits) {
+      this(name, after, traits, List.of());
+    }
+
     /** Returns a root without traits. */
     public static Kind plain(String name) {
       return new Kind(name, "", Set.of());
@@ -55,14 +64,25 @@ public record Flows(List<Kind> kinds) {
 
     /** Returns a copy that is a step after another kind. */
     public Kind following(String kind) {
-      return new Kind(name, kind, traits);
+      return new Kind(name, kind, traits, otherRows);
     }
 
     /** Returns a copy with a further trait. */
     public Kind with(Trait trait) {
       var more = EnumSet.of(trait);
       more.addAll(traits);
-      return new Kind(name, after, more);
+      return new Kind(name, after, more, otherRows);
+    }
+
+    /** Returns a copy in which other writers have further ids. */
+    public Kind withOtherRows(List<NamePattern> more) {
+      return new Kind(
+          name, after, traits, Stream.concat(otherRows.stream(), more.stream()).toList());
+    }
+
+    /** Returns whether an id matches a pattern of other writers. */
+    public boolean isOfOtherWriter(@Nullable Object id) {
+      return otherRows.stream().anyMatch(pattern -> pattern.matches(String.valueOf(id)));
     }
 
     /** Returns whether clients may repeat it. */
@@ -117,7 +137,10 @@ public record Flows(List<Kind> kinds) {
       names.add(name);
       var traits = EnumSet.allOf(Trait.class);
       traits.removeIf(one -> !Boolean.TRUE.equals(fields.get(one.key())));
-      kinds.add(new Kind(name, after, traits));
+      var patterns =
+          ObservedIds.items(fields.get(OTHER_ROWS)).stream()
+              .map(text -> new NamePattern(String.valueOf(text)));
+      kinds.add(new Kind(name, after, traits, patterns.toList()));
     }
     return new Flows(List.copyOf(kinds));
   }
@@ -139,6 +162,9 @@ public record Flows(List<Kind> kinds) {
       fields.put(AFTER, kind.after);
     }
     kind.traits.stream().sorted().forEach(one -> fields.put(one.key(), true));
+    if (!kind.otherRows.isEmpty()) {
+      fields.put(OTHER_ROWS, kind.otherRows.stream().map(NamePattern::text).toList());
+    }
     return fields;
   }
 

@@ -14,9 +14,11 @@ public final class ObservedIds {
   /** The limit for the offending items of one result. More would only enlarge the history. */
   public static final int MOST_ITEMS = 1_000;
 
+  /** How many items a message shows. */
+  public static final int SHOWN = 3;
+
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}(\\.0*)?");
   private static final Pattern DIGITS = Pattern.compile("\\d+");
-  private static final int SHOWN = 3;
   private static final int WIDTH = 160;
 
   private ObservedIds() {}

@@ -70,7 +70,7 @@ public final class AbandonedData implements Cleanup {
     try {
       return Stream.concat(
           Stream.of(data),
-          SessionFolders.in(data.resolveSibling("")).stream().map(RunFolder::dataOf));
+          SessionFolders.nestedIn(data.resolveSibling("")).stream().map(RunFolder::dataOf));
     } catch (UncheckedIOException unreadable) {
       return Stream.of(data);
     }

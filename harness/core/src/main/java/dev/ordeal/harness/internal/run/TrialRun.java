@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one run through its stages: opens the cluster and fits the plan to it, executes the
- * workload and the faults, judges the facts, and stores the result.
+ * workload and the faults, judges the facts, and stores the result. If the verdict depends on a
+ * {@link Control}, the run is judged again with that.
  *
  * <p>Errors are classified as follows. A cluster that cannot start is a setup failure. A violation
  * is still reported if an error aborts the trial afterwards. Any other error is a harness failure.
@@ -63,6 +64,10 @@ public final class TrialRun {
   private Nemesis nemesis;
   private final RunOutput output;
   private final Opener opener;
+
+  /** Absent if this run is itself a control. */
+  private final Optional<Control> control;
+
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
 
@@ -90,16 +95,34 @@ public final class TrialRun {
 
   /** Creates a run whose output is made from the list of the run's problems. */
   public TrialRun(TrialSettings settings, Function<List<String>, RunOutput> output) {
-    this(settings, output, null);
+    this(settings, output, null, own -> Optional.of(new Control(settings, own, null)));
   }
 
-  /** Creates a run whose cluster comes from an opener, unless that is null. */
+  /** Creates a session of a list of experiments. */
   public TrialRun(
-      TrialSettings settings, Function<List<String>, RunOutput> output, @Nullable Opener opener) {
+      TrialSettings settings,
+      Function<List<String>, RunOutput> output,
+      Opener opener,
+      Control shared) {
+    this(settings, output, opener, (RunOutput own) -> Optional.of(shared));
+  }
+
+  private TrialRun(
+      TrialSettings settings,
+      Function<List<String>, RunOutput> output,
+      @Nullable Opener opener,
+      Function<RunOutput, Optional<Control>> control) {
     this.opener = opener == null ? this::start : opener;
     this.settings = settings;
     this.nemesis = settings.faults().nemesis();
     this.output = output.apply(problems);
+    this.control = control.apply(this.output);
+  }
+
+  /** Creates a control, whose cluster comes from an opener unless that is null. */
+  static TrialRun ofControl(
+      TrialSettings settings, Function<List<String>, RunOutput> output, @Nullable Opener opener) {
+    return new TrialRun(settings, output, opener, (RunOutput own) -> Optional.empty());
   }
 
   /**
@@ -115,12 +138,14 @@ public final class TrialRun {
     Execution execution;
     FailureDiagram diagram;
     FutureTask<Verdict> judged;
+    Optional<String> withoutControl;
     try (var diagnostics = Diagnostics.begin(cluster, output.directory())) {
       execution =
           new Executor(settings, cluster, output, problems)
               .execute(nemesis, leftOut, start, diagnostics);
       output.record(execution.facts());
       diagram = new FailureDiagram(cluster);
+      withoutControl = Control.obstacle(settings, cluster);
       // A failure of the checker is held back, so that its message has the problems of closing.
       judged = new FutureTask<>(() -> keepingData(start, judge(execution, cluster, diagnostics)));
       judged.run();
@@ -128,11 +153,17 @@ public final class TrialRun {
       close(cluster);
     }
     try {
-      return store(
-          afterCuts.map(execution::with).orElse(execution),
-          verdict(judged, execution),
-          diagram,
-          observer);
+      Execution whole = afterCuts.map(execution::with).orElse(execution);
+      Verdict verdict = verdict(judged, execution);
+      Execution compared = withControl(whole, verdict, withoutControl);
+      if (compared.history().size() > whole.history().size()) {
+        var again =
+            new FutureTask<>(
+                () -> Checking.judge(settings, compared, clientsAt).apply(compared.facts()));
+        again.run();
+        verdict = verdict(again, compared);
+      }
+      return store(compared, verdict, diagram, observer);
     } finally {
       if (execution.error().orElse(null) instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -261,6 +292,16 @@ public final class TrialRun {
     return afterCuts.map(judge).orElse(verdict);
   }
 
+  /** The control needs a fresh cluster, so it runs only after this one is closed. */
+  private Execution withControl(Execution execution, Verdict verdict, Optional<String> obstacle) {
+    boolean isComplete =
+        execution.facts().interruption().isEmpty() && execution.history().size() > 0;
+    return control
+        .filter(any -> isComplete && verdict.validity() != Validity.VALID)
+        .map(one -> execution.with(one.appendedTo(execution, obstacle, output)))
+        .orElse(execution);
+  }
+
   /** Has the data of an invalid run archived when its cluster closes. */
   private Verdict keepingData(FirstStart start, Verdict verdict) {
     boolean isOwn = settings.cluster().isEmpty() && output.directory().isPresent();
@@ -313,7 +354,7 @@ public final class TrialRun {
         .directory()
         .flatMap(folder -> diagram.store(folder, history, settings.faults().kinds(), verdict))
         .ifPresent(problems::add);
-    Reruns.note(verdict);
+    control.ifPresent(any -> Reruns.note(verdict));
     Function<RunOutput.Report, Result> result =
         report -> new Result(settings.faults(), execution, verdict, report);
     return result.apply(

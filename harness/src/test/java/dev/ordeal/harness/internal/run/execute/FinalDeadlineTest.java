@@ -34,9 +34,7 @@ class FinalDeadlineTest {
             ofSeconds(cap),
             Thresholds.LONGEST_TIMEOUT,
             Optional.empty(),
-            false,
-            List.of(),
-            Optional.empty());
+            List.of());
     var deadline =
         new FinalDeadline(
             History.of(List.of()),

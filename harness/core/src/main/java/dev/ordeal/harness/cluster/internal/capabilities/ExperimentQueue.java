@@ -1,12 +1,10 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
-import dev.ordeal.checkers.internal.events.BackgroundRows;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -24,11 +22,6 @@ public interface ExperimentQueue {
   /** Returns the symptoms that earlier stacks had even without faults. */
   default List<String> knownSymptoms() {
     return List.of();
-  }
-
-  /** Returns the kinds of rows that earlier stacks wrote without an action or a fault. */
-  default Map<String, BackgroundRows> background() {
-    return Map.of();
   }
 
   /** Returns false if the system is known to fail a check even without faults. */

@@ -98,6 +98,37 @@ public record TrialSettings(
         any -> {});
   }
 
+  /**
+   * Returns the settings of a control, which announces nothing. Its load lasts as long as its plan,
+   * up to a limit.
+   */
+  public TrialSettings ofControl(FaultPlan plan, Duration limit, Optional<RunFolder> own) {
+    return new TrialSettings(
+        name,
+        seed,
+        workload,
+        plan,
+        backend,
+        cluster,
+        own,
+        concurrency,
+        load,
+        limit,
+        recovery,
+        hasDeadline,
+        stepTimeout,
+        checkerTime,
+        hooks,
+        fragileNodes,
+        standbys,
+        waivers,
+        accepted,
+        store,
+        true,
+        command,
+        any -> {});
+  }
+
   /** Returns a copy with another plan. */
   public TrialSettings under(FaultPlan plan) {
     return new TrialSettings(

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
+import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.CheckBegun;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
@@ -231,6 +232,21 @@ final class Driver {
   /** Returns whether the history has every crash of a node. */
   boolean areCrashesRecorded() {
     return areCrashesRecorded;
+  }
+
+  /** Returns the observers whose last result may have been cut off by a limit. */
+  List<String> openLists() {
+    History whole = history.build();
+    return clients instanceof RunConnector run
+        ? whole
+            .invocations()
+            .mapToObj(whole::f)
+            .distinct()
+            .filter(Observers::isObservation)
+            .map(f -> f.substring(Observers.PREFIX.length()))
+            .filter(run::mayBeCutOff)
+            .toList()
+        : List.of();
   }
 
   /** Returns the problems that occurred during the run but did not abort it. */

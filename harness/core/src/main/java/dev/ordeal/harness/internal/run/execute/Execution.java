@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.JudgedPart;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,15 +13,22 @@ import java.util.Optional;
  * @param trusted the part of the history that can be checked, if a machine was lost
  * @param error the failure of the test itself that aborted the run, if any
  * @param areCrashesRecorded whether the history has every crash of a node
+ * @param openLists the observers whose last result may have been cut off by a limit
  */
 public record Execution(
     History history,
     RecordedFacts facts,
     Optional<JudgedPart> trusted,
     Optional<Throwable> error,
-    boolean areCrashesRecorded) {
+    boolean areCrashesRecorded,
+    List<String> openLists) {
   /** Returns a copy with other facts. */
   public Execution with(RecordedFacts newFacts) {
-    return new Execution(history, newFacts, trusted, error, areCrashesRecorded);
+    return new Execution(history, newFacts, trusted, error, areCrashesRecorded, openLists);
+  }
+
+  /** Returns a copy with a longer history. */
+  public Execution with(History longer) {
+    return new Execution(longer, facts, trusted, error, areCrashesRecorded, openLists);
   }
 }

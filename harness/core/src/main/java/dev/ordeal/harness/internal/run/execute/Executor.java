@@ -106,7 +106,8 @@ public final class Executor {
           facts.interruptedBy(new Gap(Gap.Cause.INTERRUPTED, "the trial was aborted: " + failure));
       error = Optional.of(failure);
     }
-    return new Execution(history, facts, trusted, error, driver.areCrashesRecorded());
+    return new Execution(
+        history, facts, trusted, error, driver.areCrashesRecorded(), driver.openLists());
   }
 
   /** If the measurement fails, the obligations of the links stay open. */

@@ -37,6 +37,7 @@ final class FailedFirstStart {
         RecordedFacts.NONE.interruptedBy(NO_LOAD),
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        List.of());
   }
 }

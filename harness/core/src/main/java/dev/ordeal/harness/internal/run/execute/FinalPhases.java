@@ -13,7 +13,6 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Runs the final phase, and repeats it after each release that may have changed its result. */
 record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases, Heal heal) {
@@ -56,15 +55,7 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
         cap,
         timeout,
         standbys,
-        settings.cluster().isEmpty() && wasStarted(cluster),
-        queue.map(ExperimentQueue::knownSymptoms).orElse(List.of()),
-        queue.map(ExperimentQueue::background));
-  }
-
-  private static boolean wasStarted(Cluster cluster) {
-    var services = cluster.capability(Services.class).stream().flatMap(all -> all.all().stream());
-    return Stream.concat(Stream.of(cluster.backend()), services.map(Services.Member::kind))
-        .noneMatch("running"::equals);
+        queue.map(ExperimentQueue::knownSymptoms).orElse(List.of()));
   }
 
   /** Runs the phase that follows a final heal, and returns the window of the last one. */

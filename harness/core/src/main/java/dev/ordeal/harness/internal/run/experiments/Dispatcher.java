@@ -54,20 +54,11 @@ final class Dispatcher {
   /**
    * The work of a new session.
    *
-   * @param first absent if the session chooses it, or runs only its baseline
+   * @param first absent if the session chooses it
    * @param isSolitary whether it runs no further experiment
-   * @param load how long the load of a control session continues after its baseline
    */
-  record Assignment(Optional<Experiment> first, boolean isSolitary, Duration load) {
+  record Assignment(Optional<Experiment> first, boolean isSolitary) {
     static final Assignment ANY = new Assignment(Optional.empty(), false);
-
-    Assignment(Optional<Experiment> first, boolean isSolitary) {
-      this(first, isSolitary, Duration.ZERO);
-    }
-
-    static Assignment control(Duration load) {
-      return new Assignment(Optional.empty(), true, load);
-    }
 
     Optional<FirstStartCrash> crash() {
       return first.filter(FirstStartCrash.class::isInstance).map(FirstStartCrash.class::cast);
@@ -144,11 +135,6 @@ final class Dispatcher {
   /** Begins no further experiment, except to find the cause of a failure. */
   synchronized void stop(String why) {
     stop = stop.or(() -> Optional.of(why));
-  }
-
-  /** Returns whether another session would have an experiment to run. */
-  synchronized boolean mayContinue() {
-    return stop.isEmpty() && whyNoFreshStack.isEmpty() && !backlog.due(NEEDS_START).isEmpty();
   }
 
   /** Begins no further session. */

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run.experiments;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
@@ -10,6 +11,7 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -36,8 +39,6 @@ import java.util.stream.Collectors;
  * not pass a check, and the next one continues the list on a fresh stack.
  */
 public final class ExperimentRunner {
-  private static final String BROKEN_OBSERVER = "an observer also fails without faults";
-
   private final TrialSettings settings;
   private final ExperimentOptions options;
   private final Selection selection;
@@ -47,7 +48,8 @@ public final class ExperimentRunner {
   private final Dispatcher dispatcher;
   private final Scoreboard board;
   private final SessionRunner.Shared shared;
-  private final ControlSessions controls;
+  private final OldState oldState;
+  private final Set<String> observerFindings = ConcurrentHashMap.newKeySet();
   private final List<SessionRunner> sessions = new CopyOnWriteArrayList<>();
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private final List<Thread> copies = new CopyOnWriteArrayList<>();
@@ -92,17 +94,11 @@ public final class ExperimentRunner {
                     again),
             folder,
             this::print);
+    var stacks = new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack);
+    var control = new Control(settings, output, site -> stacks.open(site, Optional.empty()));
     shared =
-        new SessionRunner.Shared(
-            settings,
-            new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack),
-            dispatcher,
-            board,
-            new BackgroundSurvey(settings.recovery()),
-            this::startCopies);
-    controls =
-        new ControlSessions(
-            shared, folder, new ControlSessions.Listener(this::print, problems::add, this::count));
+        new SessionRunner.Shared(settings, stacks, dispatcher, board, control, this::startCopies);
+    oldState = new OldState(stacks, control);
   }
 
   /** Returns whether a trial runs the default plan, and nothing else, on a stack. */
@@ -211,33 +207,30 @@ public final class ExperimentRunner {
 
   private void run(Assignment assignment, boolean isCopy) {
     var session = new SessionRunner(shared, assignment, isCopy).run(folder);
-    if (controls.hasOldState(session, sessions)) {
+    Optional<String> failedControl = oldState.failedControl(session, sessions);
+    board.end(session.facts(failedControl), session.result().map(TrialRun.Result::verdict));
+    if (failedControl.isPresent()) {
       String why = "state outlives a stack: reset stubs and running services in Trial.setup";
       problems.add(
-          "session "
-              + session.number()
-              + " does not count, because another failed too without any fault, so "
-              + why);
-      session.discard();
+          "session %d does not count, because the fault-free control %s failed too, so %s"
+              .formatted(session.number(), failedControl.get(), why));
+      session.putBack();
       dispatcher.haveNoFreshStack(why);
-    } else if (controls.hasOnlyBackgroundRows(session)) {
-      session.discard();
-    } else if (controls.hasCutList(session)) {
-      problems.add("session " + session.number() + " does not count, because " + BROKEN_OBSERVER);
-      session.discard();
-      dispatcher.stop(BROKEN_OBSERVER);
     } else {
       count(session);
-      if (controls.hasBrokenObserver(session)) {
-        dispatcher.stop(BROKEN_OBSERVER);
-      }
     }
+  }
+
+  /** Each further session would wait for the same observer in vain. */
+  private boolean repeatsObserverFailure(SessionRunner session) {
+    return !session.isFinished()
+        && !session.hasAnomalies()
+        && !session.findings(Gap.Cause.OBSERVER_FAILED).stream().allMatch(observerFindings::add);
   }
 
   private void count(SessionRunner session) {
     dispatcher.spend(session.unreportedTime());
     sessions.add(session);
-    board.end(session.facts(), session.result().map(TrialRun.Result::verdict));
     session
         .error()
         .or(
@@ -257,6 +250,8 @@ public final class ExperimentRunner {
             && session.error().isEmpty()
             && !(session.hasAnomalies() && session.checksBaseline()))) {
       dispatcher.stop("the system does not pass the check without faults");
+    } else if (repeatsObserverFailure(session)) {
+      dispatcher.stop("the same observer has failed on two stacks");
     } else if (options.failsFast()
         && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)) {
       dispatcher.stop("the trial ended at its first failure");

@@ -67,12 +67,6 @@ final class Scoreboard {
     publish(false);
   }
 
-  /** Forgets a session whose stack was not fresh. */
-  synchronized void discard(int number) {
-    sessions.remove(number);
-    phases.remove(number);
-  }
-
   /**
    * Stores the results, and prints those that are new, unless a repetition may still change them.
    */

@@ -4,10 +4,7 @@ import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.actions.ForeignRows;
-import dev.ordeal.checkers.internal.events.BackgroundRows;
 import dev.ordeal.checkers.internal.events.EventCodec;
-import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
@@ -21,12 +18,12 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.ExperimentFolder;
 import dev.ordeal.results.RunFolder;
@@ -34,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,7 +45,6 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final int number;
   private final boolean checksBaseline;
   private final List<String> knownSymptoms;
-  private final Map<String, BackgroundRows> background;
   private final List<Experiment> taken = new ArrayList<>();
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
@@ -68,7 +63,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
       Stacks stacks,
       Dispatcher dispatcher,
       Scoreboard board,
-      BackgroundSurvey survey,
+      Control control,
       Runnable onList) {}
 
   SessionRunner(Shared shared, Assignment assignment, boolean isCopy) {
@@ -79,7 +74,6 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     ExperimentJudge judge = shared.board.judge();
     this.checksBaseline = judge.mayPassBaseline();
     this.knownSymptoms = judge.baselineSymptoms();
-    this.background = shared.survey.background();
     this.attempts =
         new Attempts(
             assignment.crash().map(Experiment::name).orElse(BASELINE),
@@ -98,7 +92,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
       TrialSettings own = shared.settings.ofSession(folder.session(number));
       result =
           Optional.of(
-              new TrialRun(own, problems -> new StoredOutput(own, Instant.now(), problems), this)
+              new TrialRun(
+                      own,
+                      problems -> new StoredOutput(own, Instant.now(), problems),
+                      this,
+                      shared.control)
                   .run(any -> {}));
     } catch (SetupFailure | HarnessFailure failure) {
       error = Optional.of(failure);
@@ -147,11 +145,6 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   @Override
   public List<String> knownSymptoms() {
     return knownSymptoms;
-  }
-
-  @Override
-  public Map<String, BackgroundRows> background() {
-    return background;
   }
 
   private List<Experiment> withFirstStart(List<? extends Experiment> found) {
@@ -210,7 +203,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   public Duration trailingLoad() {
     return taken.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
         ? shared.settings.recovery()
-        : assignment.load();
+        : Duration.ZERO;
   }
 
   @Override
@@ -252,21 +245,13 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return !anomalies().isEmpty();
   }
 
-  boolean has(Gap.Cause finding) {
+  /** Returns the codes of its findings of a cause. */
+  List<String> findings(Gap.Cause cause) {
     return result.stream()
         .flatMap(one -> one.verdict().evidence().causes().stream())
-        .anyMatch(gap -> gap.cause() == finding);
-  }
-
-  /** Returns when its last check or its final phase began. */
-  Duration lastCheck() {
-    History history = history();
-    return Duration.ofNanos(
-        FinalHeal.position(history).stream().mapToLong(history::time).findFirst().orElse(0));
-  }
-
-  private History history() {
-    return result.map(one -> one.execution().history()).orElse(History.of(List.of()));
+        .filter(gap -> gap.cause() == cause)
+        .map(Gap::code)
+        .toList();
   }
 
   /** Returns whether it ended before its first step, although its start was not crashed. */
@@ -274,18 +259,13 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return hasFailedEarly() && assignment.crash().isEmpty();
   }
 
-  ForeignRows foreignRows() {
-    return ForeignRows.in(history());
-  }
-
   /** Returns the experiments that it was given. */
   List<Experiment> experiments() {
     return Stream.concat(assignment.first().stream(), taken.stream()).distinct().toList();
   }
 
-  /** Forgets this session: its experiments are due again, and get its trial time. */
-  void discard() {
-    shared.board.discard(number);
+  /** Makes its experiments due again, with the trial time that they have used. */
+  void putBack() {
     shared.dispatcher.putBack(experiments());
     shared.dispatcher.spend(reportedTime.negated());
   }
@@ -297,12 +277,14 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
         : attempts.last().duration();
   }
 
-  ExperimentLog.Session facts() {
+  /** Returns the facts, given the control that failed after this session, if any did. */
+  ExperimentLog.Session facts(Optional<String> failedControl) {
     return new ExperimentLog.Session(
         number,
         attempts.all(),
         error
             .map(one -> String.valueOf(one.getMessage()).lines().findFirst().orElse(""))
-            .orElse(""));
+            .orElse(""),
+        failedControl);
   }
 }

@@ -4,7 +4,9 @@ import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
+import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
@@ -77,6 +79,14 @@ public final class NoOutput implements RunOutput {
 
   @Override
   public Optional<Journal> journal() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void append(Op op) {}
+
+  @Override
+  public Optional<RunFolder> controlFolder(int number) {
     return Optional.empty();
   }
 

@@ -4,7 +4,9 @@ import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
+import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import java.nio.file.Path;
@@ -47,6 +49,12 @@ public interface RunOutput {
 
   /** Opens the journal, if this output has one. */
   Optional<Journal> journal();
+
+  /** Appends an op to the history after the journal was closed. */
+  void append(Op op);
+
+  /** Returns the folder for a control of this run, unless nothing is stored. */
+  Optional<RunFolder> controlFolder(int number);
 
   /** Returns whether a progress line is printed. */
   boolean showsProgress();

@@ -7,6 +7,8 @@ import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.results.ControlFolders;
 import dev.ordeal.results.Journal;
 import dev.ordeal.results.NoSuchRunException;
 import dev.ordeal.results.RunFolder;
@@ -153,6 +155,20 @@ public final class StoredOutput implements RunOutput {
   @Override
   public Optional<Journal> journal() {
     return Optional.of(folder.journal());
+  }
+
+  @Override
+  public void append(Op op) {
+    try {
+      ControlFolders.append(folder, op);
+    } catch (UncheckedIOException unwritable) {
+      problems.add("the result of the control was not stored: " + unwritable.getMessage());
+    }
+  }
+
+  @Override
+  public Optional<RunFolder> controlFolder(int number) {
+    return Optional.of(ControlFolders.create(folder, number));
   }
 
   @Override
