@@ -96,8 +96,10 @@ final class BookingService {
             testbed -> new BookingService(testbed, false).overHttp());
     Entry counted =
         Entry.of(
-            "Actions.workload flows counted",
-            testbed -> new BookingService(testbed, true).withClients());
+                "Actions.workload flows counted",
+                testbed -> new BookingService(testbed, true).withClients())
+            // Without matchedBy, the entity of a lost response may be a duplicate.
+            .adjusting((testbed, trial) -> trial.waive("unmatched-ids"));
     for (BookingBug bug : BookingBug.values()) {
       matched = matched.bug(bug, bug.anomalies);
       boolean needsRepeats = bug == BookingBug.FORGETS_KEY || bug == BookingBug.CHARGES_REPEAT;
