@@ -18,6 +18,12 @@ class PagesTest extends NotesFixture {
     return List.copyOf(list.fields("id").observe(server.node()));
   }
 
+  private static Actions unmatched() {
+    return Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(note(n)))
+        .rate(15)
+        .observerTimeout(Duration.ofSeconds(60));
+  }
+
   private void fill(int count) {
     server.pageSize = 4;
     IntStream.range(0, count).forEach(n -> server.add(Map.of()));
@@ -133,24 +139,26 @@ class PagesTest extends NotesFixture {
     Observer filtered =
         node ->
             LIST.fields("price").observe(node).stream().filter(Long.valueOf(0)::equals).toList();
-    Actions actions = Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(note(n)));
+    assertInconclusive(
+        unmatched().eventually("free", isInLambda ? filtered : free), "returned 20 items");
+  }
+
+  @Test
+  void a_window_of_recent_items_proves_no_invariant() {
+    server.isNewestFirst = true;
+    // After its largest page, the list never has the same size twice in a row.
+    server.afterPage = () -> server.pageSize = server.pageSize == 20 ? 19 : 20;
+    IntStream.range(0, 25).forEach(n -> server.add(Map.of("price", 1)));
 
     assertInconclusive(
-        actions
-            .rate(15)
-            .observerTimeout(Duration.ofSeconds(60))
-            .eventually("free", isInLambda ? filtered : free),
-        "stays at 20 items");
+        unmatched().eventually("free", LIST.where("price", 0).fields("id")), "cut off");
   }
 
   @Test
   void a_filtered_list_without_actions_must_be_declared_complete() {
     server.add(Map.of("title", "welcome", "price", 1));
     server.pageSize = 1;
-    Actions actions =
-        Actions.of("create", HTTP, (http, n) -> http.post("/notes").json(note(n)))
-            .rate(15)
-            .observerTimeout(Duration.ofSeconds(60));
+    Actions actions = unmatched();
 
     assertInconclusive(
         actions.eventually("free", LIST.where("price", 0).fields("id")), ".complete()");

@@ -124,6 +124,11 @@ public final class ObserverContext {
     return followsFault;
   }
 
+  /** Returns whether every acknowledged action must have this observer's effect. */
+  public boolean observesRequiredEffect() {
+    return observer.rule().isRequired();
+  }
+
   /** Returns whether no rows mean that an invariant holds. */
   public boolean observesOffences() {
     return observer.rule() == Rule.ALWAYS || observer.rule() == Rule.EVENTUALLY;

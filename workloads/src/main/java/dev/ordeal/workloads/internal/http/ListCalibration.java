@@ -36,6 +36,16 @@ final class ListCalibration {
   }
 
   /**
+   * Returns whether a list has items, but not the first action of any kind. It may then be a window
+   * of recent items, whose size varies.
+   */
+  static boolean lacksFirst(
+      int size, List<List<Acknowledged>> kinds, Predicate<Acknowledged> isShown) {
+    var first = kinds.stream().flatMap(actions -> actions.stream().limit(1)).toList();
+    return size > 0 && !first.isEmpty() && first.stream().noneMatch(isShown);
+  }
+
+  /**
    * Records a pass, and returns whether it may be cut off.
    *
    * @param kinds for each kind of action, those that the list should have, in order

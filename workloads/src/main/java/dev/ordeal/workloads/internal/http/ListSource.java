@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -127,16 +128,18 @@ public record ListSource(
     // An item may have the action's id in another field than its key.
     Set<Object> numbers =
         listing.items().stream().flatMap(ObservedIds::numbersIn).collect(Collectors.toSet());
+    Predicate<Acknowledged> isShown =
+        one -> numbers.contains(one.id()) || one.generated().filter(keys::contains).isPresent();
+    int size = listing.items().size();
+    // If a required effect lacks the first action, that is a loss for the checker to decide.
     boolean mayBeCutOff =
-        calibration.mayBeCutOff(
-            listing.items().size(),
-            due,
-            one ->
-                numbers.contains(one.id()) || one.generated().filter(keys::contains).isPresent());
+        calibration.mayBeCutOff(size, due, isShown)
+            || (!context.observesRequiredEffect()
+                && ListCalibration.lacksFirst(size, due, isShown));
     if (!isComplete && (mayBeCutOff || listing.continuesAfterEmptyPage())) {
       context.doubt(
-          "%s stays at %d items, and lacks some actions. %s"
-              .formatted(Page.call(uri), listing.items().size(), OpenList.ADVICE));
+          "%s returned %d items, and lacks some actions. %s"
+              .formatted(Page.call(uri), size, OpenList.ADVICE));
     }
   }
 }

@@ -91,7 +91,7 @@ public final class ValidText {
     return remarks(evidence, List.of());
   }
 
-  /** Returns the same remarks without those about some links, which are listed elsewhere. */
+  /** Returns the remarks of a verdict, except those about links that are listed elsewhere. */
   public static List<Limit> remarks(Evidence evidence, List<String> links) {
     var limits = new ArrayList<Limit>();
     notes(evidence, NoteKind.CRASH).forEach(note -> limits.add(new Limit("note:        ", note)));
