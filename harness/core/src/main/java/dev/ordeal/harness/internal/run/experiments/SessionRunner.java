@@ -251,6 +251,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
         .flatMap(one -> one.verdict().evidence().causes().stream())
         .filter(gap -> gap.cause() == cause)
         .map(Gap::code)
+        .distinct()
         .toList();
   }
 
