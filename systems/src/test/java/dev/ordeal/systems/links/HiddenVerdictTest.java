@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.ViolationError;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.Experiments;
@@ -35,6 +36,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Tests that the method that calls {@link Experiments#of} fails on an invalid verdict, whatever
@@ -103,6 +105,30 @@ class HiddenVerdictTest {
       assertThat(invalid()).isNotNull();
       return abort("no reason to hide a violation");
     }
+  }
+
+  @ExtendWith(OrdealExtension.class)
+  static class WithoutVerdict {
+    @TestFactory
+    Stream<DynamicTest> cannot_start() {
+      throw new SetupFailure("app did not start");
+    }
+  }
+
+  @Test
+  void a_setup_failure_of_a_factory_fails_its_class() {
+    var listener = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClass(WithoutVerdict.class))
+                .build(),
+            listener);
+
+    assertThat(listener.getSummary().getFailures())
+        .extracting(
+            failure -> failure.getTestIdentifier().getUniqueIdObject().getLastSegment().getType())
+        .containsExactly("test-factory", "class");
   }
 
   @Test

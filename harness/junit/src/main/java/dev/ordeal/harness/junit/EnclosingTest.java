@@ -1,9 +1,11 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
+import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.ViolationError;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +57,22 @@ final class EnclosingTest {
     CURRENT.set(outer);
   }
 
-  /** Returns a run that only the failure of this factory is going to report, if there is one. */
-  Optional<Run> unreported() {
+  /** Returns the failure of a trial that only this factory is going to report, if there is one. */
+  Optional<AssertionError> unreported(Optional<Throwable> thrown) {
+    var withoutVerdict =
+        thrown
+            .filter(one -> one instanceof SetupFailure || one instanceof HarnessFailure)
+            .map(
+                one ->
+                    new AssertionError(
+                        String.valueOf(one.getMessage()).lines().findFirst().orElse("")));
     return runs.stream()
-        .filter(run -> isFactory && run.outcome() != Outcome.VALID && !run.isAsserted())
-        .findFirst();
+        .filter(run -> run.outcome() != Outcome.VALID && !run.isAsserted())
+        .filter(run -> thrown.isEmpty() || run.outcome() == Outcome.INVALID)
+        .findFirst()
+        .map(EnclosingTest::headline)
+        .or(() -> withoutVerdict)
+        .filter(any -> isFactory);
   }
 
   /** Fails unless the method has failed already. A failed assumption does not hide a violation. */
@@ -84,7 +97,7 @@ final class EnclosingTest {
   }
 
   /** Returns a short failure for a verdict that another failure shows in full. */
-  static AssertionError headline(Run run) {
+  private static AssertionError headline(Run run) {
     String text =
         run.text().lines().findFirst().orElse("")
             + "\n  verdict:     "

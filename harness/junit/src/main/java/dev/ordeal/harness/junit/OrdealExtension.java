@@ -1,11 +1,9 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.results.internal.environment.Setting;
-import dev.ordeal.results.run.Outcome;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -168,11 +166,14 @@ public final class OrdealExtension
     var enclosing = Optional.ofNullable(store.remove(this, EnclosingTest.class));
     enclosing.ifPresent(EnclosingTest::end);
     enclosing
-        .flatMap(EnclosingTest::unreported)
-        .filter(
-            run -> context.getExecutionException().isEmpty() || run.outcome() == Outcome.INVALID)
+        .flatMap(test -> test.unreported(context.getExecutionException()))
         .ifPresent(
-            run -> context.getParent().orElseThrow().getStore(NAMESPACE).put(Run.class, run));
+            failure ->
+                context
+                    .getParent()
+                    .orElseThrow()
+                    .getStore(NAMESPACE)
+                    .put(AssertionError.class, failure));
     var session = store.get(context.getUniqueId(), TestSession.class);
     if (session != null) {
       session.afterTest(context.getExecutionException());
@@ -189,14 +190,14 @@ public final class OrdealExtension
   }
 
   /**
-   * Fails the class if no test of a factory has reported its verdict, because Surefire 3.0.0-M4
-   * ignores the failure of a factory.
+   * Fails the class if no test of a factory has reported the outcome of its trial, because Surefire
+   * 3.0.0-M4 ignores the failure of a factory.
    */
   @Override
   public void afterAll(ExtensionContext context) {
-    Run unreported = context.getStore(NAMESPACE).remove(Run.class, Run.class);
+    var unreported = context.getStore(NAMESPACE).remove(AssertionError.class, AssertionError.class);
     if (unreported != null) {
-      throw EnclosingTest.headline(unreported);
+      throw unreported;
     }
   }
 
