@@ -8,9 +8,11 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.history.History;
+import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -196,8 +198,36 @@ class ShortStepsTest extends ShortSteps {
     assertEnd(trial(orders, 1, 10).on(cluster).run(), 1, "stalled-effect in mails");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_backlog_does_not_hide_the_dead_subscriber_of_an_optional_effect(boolean isWoken) {
+    var subscriber = new Subscriber();
+    var later = new AtomicInteger();
+    Client.Connector clients =
+        node ->
+            op -> {
+              subscriber.add(
+                  (Long) op.value(), isWoken || kills < 2 || later.incrementAndGet() == 1);
+              return op.ok();
+            };
+    var orders =
+        Actions.of("order", testbed.inVirtualTime(clients))
+            .eventually(Effect.atMostOnce("news", () -> mails));
+
+    Run run = trial(orders, 2, 20).run();
+
+    if (isWoken) {
+      run.assertValid();
+    } else {
+      assertThat(run.verdict().evidence().causes())
+          .as(run.text())
+          .extracting(Gap::code)
+          .contains("node-not-recovered:news");
+    }
+  }
+
   @Test
-  void such_a_subscriber_has_stalled_in_a_plan_without_checks_too() {
+  void a_subscriber_that_is_never_woken_again_has_stalled_in_a_plan_without_checks() {
     var subscriber = new Subscriber();
     var orders = orders((node, id) -> subscriber.add(id, kills == 0));
 
@@ -238,7 +268,7 @@ class ShortStepsTest extends ShortSteps {
           mails.add(7L);
         });
     assertEnd(
-        trial(orders((node, id) -> mailIf(kills == 0, id)), 3, recovery).run(),
+        trial(orders((node, id) -> mailIf(kills == 0, id)).otherWriters(), 3, recovery).run(),
         1,
         "lost-effect in rows",
         "lost-effect in mails",
@@ -367,11 +397,20 @@ class ShortStepsTest extends ShortSteps {
     assertThat(kills).isEqualTo(isCorrect ? 5 : 3);
   }
 
-  @ParameterizedTest
-  @CsvSource({"0", "2"})
-  void a_worker_that_drops_the_first_tracer_too_has_lost_effects(int step) {
-    var orders = orders((node, id) -> mailIf(kills < step || seconds() > 12, id));
+  @Test
+  void a_worker_that_drops_the_first_tracer_too_has_lost_effects() {
+    var orders = orders((node, id) -> mailIf(kills < 2 || seconds() > 12, id));
 
-    assertEnd(trial(orders, 4, 0).run(), step, "lost-effect in mails");
+    assertEnd(trial(orders, 4, 0).run(), 2, "lost-effect in mails");
+  }
+
+  @Test
+  void an_observer_that_lacks_the_first_actions_without_faults_proves_no_loss() {
+    Run run = trial(orders((node, id) -> mailIf(seconds() > 12, id)), 4, 0).run();
+
+    assertThat(run.verdict().anomalies()).isEmpty();
+    assertThat(run.verdict().evidence().causes())
+        .extracting(Gap::code)
+        .contains("observer-failed:mails");
   }
 }

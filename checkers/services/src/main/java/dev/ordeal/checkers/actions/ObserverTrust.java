@@ -7,6 +7,7 @@ import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
@@ -106,7 +107,8 @@ final class ObserverTrust {
                   + " If it does, declare that the step deletes()")
               .formatted(name, removal.get()));
     } else if (run.lastPassedCheck() > 0
-        && OptionalEffects.hasStopped(declared, run.acknowledged(observer), last, end.heal())) {
+        && OptionalEffects.hasStopped(
+            declared, run.acknowledged(observer), last, lastTries(observer, end))) {
       doubts.add(
           Gap.Cause.NODE_NOT_RECOVERED,
           name,
@@ -121,6 +123,16 @@ final class ObserverTrust {
         untrusted.add(declared);
       }
     }
+  }
+
+  /**
+   * Returns the position from which an optional effect must have occurred again. A consumer may
+   * take the first actions of a phase with its backlog, and then never be woken.
+   */
+  private int lastTries(Observed observer, FinalWindow end) {
+    var all = run.acknowledged(observer);
+    int first = all.size() - 2 * Thresholds.REGULAR_STREAK;
+    return first < 0 ? end.heal() : Math.max(end.heal(), all.get(first).invocation().index());
   }
 
   /** An id without an identity row is a partial effect only if some request can have caused it. */

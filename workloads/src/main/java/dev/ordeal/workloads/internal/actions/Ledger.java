@@ -37,13 +37,18 @@ import org.jspecify.annotations.Nullable;
  * A ledger is immutable, except that it caches what it derives from these.
  */
 final class Ledger {
-  /** What was known when the final phase began. */
+  /**
+   * What was known when the final phase began.
+   *
+   * @param round the position at which its current round of actions began
+   */
   private record Start(
       Flows flows,
       List<Declaration> observers,
       Map<Declaration, Op> baseline,
       boolean followsCheck,
       long firstFault,
+      int round,
       History history,
       FinalWindow window) {}
 
@@ -111,6 +116,7 @@ final class Ledger {
             baseline,
             !PassedCheck.in(history).isEmpty(),
             RowChanges.firstFault(history),
+            history.size(),
             history,
             window),
         attempts,
@@ -205,12 +211,42 @@ final class Ledger {
             .anyMatch(one -> one.rule() == Rule.AT_MOST_ONCE && state(one).isEmpty());
   }
 
-  /** Returns whether a check must wait until an optional effect occurs again. */
+  /** Returns whether a check must wait until an optional effect follows an action of this round. */
   boolean hasStopped(Declaration effect) {
+    return hasStoppedSince(start.round, effect);
+  }
+
+  /**
+   * Returns whether an optional effect lacks the newest action, as in a backlog. After the first
+   * check, that concerns only a frequent effect.
+   */
+  boolean lacksNewest(Declaration effect) {
+    int newest =
+        acknowledged(effect).mapToInt(one -> one.attempts().get(0).last().index()).max().orElse(0);
+    return start.followsCheck ? hasStoppedSince(newest, effect) : isBehind(effect);
+  }
+
+  private boolean hasStoppedSince(int position, Declaration effect) {
     return start.followsCheck
         && effect.rule() == Rule.AT_MOST_ONCE
         && OptionalEffects.hasStopped(
-            effect, acknowledged(effect).toList(), state(effect).keySet(), start.history.size());
+            effect, acknowledged(effect).toList(), state(effect).keySet(), position);
+  }
+
+  /** Returns a copy in which a further round of actions begins. */
+  Ledger inNextRound() {
+    int position = attempts.stream().mapToInt(one -> one.last().index() + 1).max().orElse(0);
+    var next =
+        new Start(
+            start.flows,
+            start.observers,
+            start.baseline,
+            start.followsCheck,
+            start.firstFault,
+            position,
+            start.history,
+            start.window);
+    return new Ledger(next, attempts, preparations, latest);
   }
 
   /** Returns since when every effect that is wrong has had an action to show that, or 0. */

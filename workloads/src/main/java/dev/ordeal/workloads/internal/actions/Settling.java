@@ -123,7 +123,7 @@ public record Settling(
   public Goal at(Context context, Schedule schedule) {
     FinalWindow window = schedule.window();
     long now = context.time();
-    if (idle.owed().isEmpty() || !isSettled(now, window, 0)) {
+    if (idle.owed().isEmpty() || !isSettled(now, window, 0) || mayBeDraining(window)) {
       return this;
     } else if (mode != Mode.CHECK && now >= window.deadline()) {
       return new Settling(
@@ -132,7 +132,20 @@ public record Settling(
     FinalActions round = idle.owed().get().following(actions, now - window.start());
     return round.isDone()
         ? new Settling(mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince)
-        : new Settling(mode, quietPeriod, ledger, polls, round, IdleRound.begunAt(now), NEVER);
+        : new Settling(
+            mode, quietPeriod, ledger.inNextRound(), polls, round, IdleRound.begunAt(now), NEVER);
+  }
+
+  /**
+   * An optional effect may drop the newest action, so it is also idle once it has stopped growing.
+   */
+  private boolean mayBeDraining(FinalWindow window) {
+    return polls.stream()
+        .anyMatch(
+            poll ->
+                poll.observer().rule() == Rule.AT_MOST_ONCE
+                    && poll.confirmed() - poll.work().progress().last() < window.stability()
+                    && ledger.lacksNewest(poll.observer()));
   }
 
   @Override
