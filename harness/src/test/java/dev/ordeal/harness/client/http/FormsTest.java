@@ -98,7 +98,9 @@ class FormsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/notes/*, /notes/abc?saved, ok",
+    "/notes/*, /notes/abc, ok",
+    "/notes/*?saved, /notes/abc?saved, ok",
+    "/notes, /notes?error=1, info",
     "/notes/*, /signin?next=/notes/1, info",
     "/notes, /notes/new, info",
     "/index.php?page=note*, /index.php?page=note&id=1, ok",

@@ -157,7 +157,7 @@ public final class HttpCall {
   /**
    * Treats a redirect with the status 302 or 303 as {@code ok} if it leads to one of the given
    * paths, such as {@code /notes/*}, and as {@code info} otherwise. In a path, {@code *} stands for
-   * any text. The query of a redirect counts only if the path has one.
+   * any text. A redirect with a query needs a path with one, such as {@code /notes?*}.
    *
    * <p>With only {@code ok(302)}, the first redirect of an operation's write shows where a success
    * leads. Later paths may differ from it in segments that have a digit. Any other redirect is

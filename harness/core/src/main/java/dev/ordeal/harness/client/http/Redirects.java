@@ -122,11 +122,12 @@ final class Redirects {
   }
 
   private static boolean matches(String pattern, URI target) {
-    String query = pattern.contains("?") ? "?" + target.getRawQuery() : "";
-    return (path(target) + query)
-        .matches(
-            Stream.of(pattern.split("\\*", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(".*")));
+    String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
+    return pattern.contains("?") == !query.isEmpty()
+        && (path(target) + query)
+            .matches(
+                Stream.of(pattern.split("\\*", -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining(".*")));
   }
 }
