@@ -288,7 +288,8 @@ public final class Actions implements Workload.Builder {
   /**
    * Returns a copy that ignores the rows of other writers, in the effects of all flows so far. A
    * pattern matches a whole id, or the second column of {@link #matchedBy}. In a pattern, {@code *}
-   * stands for any text, as in {@code heartbeat-*}. The rows of actions are never ignored.
+   * stands for any text, as in {@code heartbeat-*}. The pattern {@code null} matches a missing or
+   * empty id. The rows of actions are never ignored.
    *
    * @throws IllegalArgumentException if a pattern is blank
    */
@@ -296,7 +297,7 @@ public final class Actions implements Workload.Builder {
     var texts = joined(List.of(pattern), List.of(more));
     if (texts.stream().anyMatch(String::isBlank)) {
       throw new IllegalArgumentException(
-          "a pattern must not be blank: call otherWriters() to ignore rows with an empty id");
+          "a pattern must not be blank: write \"null\" for an empty id");
     }
     return withEach(action -> action.withOtherRows(texts.stream().map(NamePattern::new).toList()));
   }

@@ -203,7 +203,7 @@ class HttpJsonTest {
         .hasMessageContaining("items(...)");
     HttpJson content = ORDERS.items("content");
     assertThatThrownBy(() -> read(content.fields("di")))
-        .hasMessage("there is no field 'di' in [{id 1}]");
+        .hasMessageStartingWith("there is no field 'di' in [{id 1}]. Check its name");
     assertThatThrownBy(() -> read(content.where("kye", 2).fields("id")))
         .hasMessageContaining("no field 'kye'");
     assertThatThrownBy(() -> ORDERS.fields()).hasMessageContaining("at least one");

@@ -26,7 +26,7 @@ class StoredRowsTest extends NotesFixture {
     every(1, 0);
     fault = () -> server.add(Map.of());
     assertThat(because(run(matched(LIST)), "unexplained-effect"))
-        .contains("nil", "kill n1", "otherWriters()");
+        .contains("nil", "kill n1", ".otherWriters(\"null\")");
   }
 
   @Test

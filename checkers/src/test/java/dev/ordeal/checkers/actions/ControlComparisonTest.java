@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,43 @@ class ControlComparisonTest {
         .isEqualTo("valid");
     assertThat(run(null, "1003-copy 1003-copy").controlled(List.of(), control).result())
         .isNotEqualTo("valid");
+  }
+
+  @Test
+  void a_row_that_names_its_action_must_not_vanish_either() {
+    Script run = run("1003-copy", null);
+
+    assertThat(compared(run, "added", null).result()).isEqualTo("lost-row");
+    assertThat(compared(run("1003-copy", null), "removed", "${id}-copy").result())
+        .isEqualTo("valid");
+  }
+
+  @Test
+  void new_rows_with_the_same_id_do_not_hide_a_loss() {
+    Supplier<Script> refilled =
+        () ->
+            run("tick tick", "tick tick")
+                .sample(300, ROWS, ids("tick tick"))
+                .sample(950, ROWS, List.of());
+
+    assertThat(compared(refilled.get(), "added", "tick").verdict().reason())
+        .contains("rows lost rows");
+    assertThat(compared(refilled.get(), "removed", "tick").result()).isEqualTo("valid");
+  }
+
+  @Test
+  void a_declared_writer_may_replace_its_row() {
+    var flows =
+        new Flows(
+            List.of(Flows.Kind.plain("order").withOtherRows(List.of(new NamePattern("tick-*")))));
+
+    assertThat(
+            new Script()
+                .declaring(flows)
+                .afterKill()
+                .effect("rows", Rule.EXACTLY_ONCE, round -> List.of("tick-" + round))
+                .result())
+        .isEqualTo("valid");
   }
 
   @Test

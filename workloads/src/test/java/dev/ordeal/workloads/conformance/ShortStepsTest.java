@@ -227,6 +227,27 @@ class ShortStepsTest extends ShortSteps {
   }
 
   @Test
+  void an_optional_effect_must_resume_in_a_plan_without_checks() {
+    var news = new ArrayList<Long>();
+    var orders =
+        orders(
+            (node, id) -> {
+              mail(node, id);
+              news.addAll(kills == 0 ? List.of(id) : List.of());
+            });
+
+    Run run =
+        trial(orders.eventually(Effect.atMostOnce("news", () -> news)), 0, 10)
+            .faults(new Outage(testbed, List.of("n2"), ofMillis(1900), ofMillis(50)))
+            .time(ofSeconds(2))
+            .run();
+
+    assertThat(run.verdict().evidence().causes())
+        .extracting(Gap::code)
+        .contains("node-not-recovered:news");
+  }
+
+  @Test
   void a_subscriber_that_is_never_woken_again_has_stalled_in_a_plan_without_checks() {
     var subscriber = new Subscriber();
     var orders = orders((node, id) -> subscriber.add(id, kills == 0));

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param unknown how many generated ids it had that no action can have caused
  * @param seed the ids of its foreign rows before the first action, one of each form
  * @param added the ids of the foreign rows that it had gained at the end
- * @param removed the ids of the foreign rows that it lost at any time
+ * @param removed the ids of the foreign rows that it lost at any time, or once their template
  * @param recurring the ids of added rows whose form kept coming, one of each form
  * @param perAction for each {@linkplain ForeignRow#template template}, the most rows of one action
  */
@@ -44,9 +44,11 @@ record ControlRows(
     var before = changes.kept();
     for (Op result : observer.results()) {
       var now = changes.rows(result);
-      RowChanges.without(before, now).stream()
-          .filter(row -> row.action().isEmpty())
-          .forEach(row -> removed.add(row.id()));
+      for (ForeignRow row : changes.vanished(before, now)) {
+        if (row.template().filter(removed::contains).isEmpty()) {
+          removed.add(row.template().orElse(row.id()));
+        }
+      }
       for (ForeignRow row : RowChanges.without(now, before)) {
         if (firstArrivals.computeIfAbsent(row.form(), any -> result.time()) + end.stability()
             < result.time()) {

@@ -63,6 +63,12 @@ final class Coverage {
         old.addAll(entity.generated());
       }
     }
+    var own = new HashSet<Object>();
+    for (Entity entity : run.entities().all()) {
+      own.add(entity.id());
+      own.addAll(entity.generated());
+    }
+    boolean isOfEffect = !observer.declared().rule().isInvariant();
     var seen = new HashSet<Object>();
     for (Op result : observer.results()) {
       Budget.spend(1);
@@ -70,7 +76,7 @@ final class Coverage {
         seen.clear();
       } else if (keys(result).containsAll(seen)) {
         seen.addAll(keys(result));
-        seen.removeAll(old);
+        seen.removeIf(key -> old.contains(key) || (isOfEffect && !own.contains(key)));
       } else {
         return Optional.of("keeps returning " + size + " rows, in which new ones replace older");
       }

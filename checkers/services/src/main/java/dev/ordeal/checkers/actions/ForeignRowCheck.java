@@ -92,9 +92,16 @@ final class ForeignRowCheck {
         report(change, arrivals, findings);
       } else {
         String why = doubt.orElse("the run ended before that had lasted for the recovery time");
-        undecided.put(change.form(), text(change, arrivals) + ", but " + why + ". ");
+        String copies =
+            change.direction() == Direction.ADDED && repeatsSeed(rows(arrivals))
+                ? "They repeat earlier rows, so a restart may have duplicated those. "
+                : "";
+        undecided.put(change.form(), text(change, arrivals) + ", but " + why + ". " + copies);
       }
     }
+    changes
+        .hiddenLosses(run.firstFault())
+        .forEach((result, rows) -> hiddenLoss(result, rows, undecided));
     String name = observer.declared().name();
     undecided.values().stream()
         .findFirst()
@@ -108,6 +115,26 @@ final class ForeignRowCheck {
         .filter(any -> !excused.isEmpty());
   }
 
+  private boolean repeatsSeed(List<ForeignRow> rows) {
+    var seed = changes.rows(observer.results().get(0)).stream().map(ForeignRow::id).toList();
+    return rows.stream().map(ForeignRow::id).allMatch(seed::contains);
+  }
+
+  /** A writer may replace such rows, or a view be rebuilt, so their loss is no certain anomaly. */
+  private void hiddenLoss(Op result, List<ForeignRow> rows, Map<RowKind, String> undecided) {
+    var earlier = observer.before(result.index());
+    var loss = new Arrival(earlier.get(earlier.size() - 1), result, rows);
+    var control = run.control().rows(observer, outlasting(loss));
+    for (RowKind form : rows.stream().map(ForeignRow::form).distinct().toList()) {
+      var change = new Change(Direction.REMOVED, form);
+      if (!occursWithoutFaults(change, control)) {
+        String why =
+            control.isEmpty() ? run.control().whyMissing() : "it loses none without faults";
+        undecided.putIfAbsent(form, text(change, List.of(loss)) + ", and " + why + ". ");
+      }
+    }
+  }
+
   private static List<ForeignRow> rows(List<Arrival> arrivals) {
     return arrivals.stream().flatMap(one -> one.rows.stream()).toList();
   }
@@ -117,7 +144,8 @@ final class ForeignRowCheck {
    * out if actions had as many of them before the first fault.
    */
   private List<Arrival> arrivals(Change change, Op last) {
-    var known = ControlRows.perAction(changes.kept());
+    var known =
+        ControlRows.perAction(change.direction() == Direction.ADDED ? changes.kept() : List.of());
     var left = beyond(known, changes.in(last).getOrDefault(change, List.of()));
     var results = observer.before(last.index() + 1);
     var arrivals = new ArrayList<Arrival>();
@@ -177,7 +205,10 @@ final class ForeignRowCheck {
   private boolean excuses(ControlRows control, Change change, List<ForeignRow> rows) {
     if (change.direction() == Direction.REMOVED) {
       var removed = new ArrayList<>(control.removed());
-      return rows.stream().allMatch(row -> removed.remove(row.id()));
+      return rows.stream()
+          .allMatch(
+              row ->
+                  row.template().map(removed::contains).orElseGet(() -> removed.remove(row.id())));
     }
     var early =
         RowChanges.without(changes.kept(), changes.rows(observer.results().get(0))).stream()
@@ -243,7 +274,7 @@ final class ForeignRowCheck {
               new Anomaly(
                   change.direction() == Direction.ADDED ? UNEXPLAINED : LOST,
                   text(change, some)
-                      + ", and never in a fault-free control. "
+                      + ", and none in a fault-free control. "
                       + advice(Set.of(change.form())),
                   ActionHistory.witness(Stream.of(first.before, first.result)),
                   List.of(),
@@ -254,8 +285,8 @@ final class ForeignRowCheck {
   private String text(Change change, List<Arrival> arrivals) {
     Arrival first = arrivals.get(0);
     return (change.direction() == Direction.ADDED
-            ? "%s has new rows that no action explains: %s. That happened %s"
-            : "%s lost rows that it had before the first fault: %s. That happened %s")
+            ? "%s has new rows that no action explains: %s. The first appeared %s"
+            : "%s lost rows that no action deleted: %s. The first vanished %s")
         .formatted(
             observer.declared().name(),
             ObservedIds.excerpt(rows(arrivals).stream().map(ForeignRow::shown).toList()),

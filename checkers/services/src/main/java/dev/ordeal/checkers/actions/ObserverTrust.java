@@ -106,7 +106,7 @@ final class ObserverTrust {
           ("the observer %s lacks every entity after the step %s, which may remove the effect."
                   + " If it does, declare that the step deletes()")
               .formatted(name, removal.get()));
-    } else if (run.lastPassedCheck() > 0
+    } else if ((run.lastPassedCheck() > 0 || run.firstFault() != Long.MAX_VALUE)
         && OptionalEffects.hasStopped(
             declared, run.acknowledged(observer), last, lastTries(observer, end))) {
       doubts.add(

@@ -211,7 +211,9 @@ final class Ledger {
             .anyMatch(one -> one.rule() == Rule.AT_MOST_ONCE && state(one).isEmpty());
   }
 
-  /** Returns whether a check must wait until an optional effect follows an action of this round. */
+  /**
+   * Returns whether the phase must wait until an optional effect follows an action of this round.
+   */
   boolean hasStopped(Declaration effect) {
     return hasStoppedSince(start.round, effect);
   }
@@ -227,7 +229,7 @@ final class Ledger {
   }
 
   private boolean hasStoppedSince(int position, Declaration effect) {
-    return start.followsCheck
+    return (start.followsCheck || start.firstFault != Long.MAX_VALUE)
         && effect.rule() == Rule.AT_MOST_ONCE
         && OptionalEffects.hasStopped(
             effect, acknowledged(effect).toList(), state(effect).keySet(), position);

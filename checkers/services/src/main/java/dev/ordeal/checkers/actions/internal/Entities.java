@@ -348,6 +348,11 @@ public final class Entities {
         || (isIdentity && actionIn(row).isPresent());
   }
 
+  /** Returns whether a delete has or may have removed the entity with an id. */
+  boolean mayBeDeleted(Object id) {
+    return entity(id).flatMap(flows::deletion).isPresent();
+  }
+
   /** Returns the action whose id occurs in the text of a value. */
   Optional<Object> actionIn(@Nullable Object value) {
     return ObservedIds.numbersIn(value).filter(entities::containsKey).findFirst();

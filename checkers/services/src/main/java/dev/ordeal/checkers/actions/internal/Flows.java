@@ -82,7 +82,8 @@ public record Flows(List<Kind> kinds) {
 
     /** Returns whether an id matches a pattern of other writers. */
     public boolean isOfOtherWriter(@Nullable Object id) {
-      return otherRows.stream().anyMatch(pattern -> pattern.matches(String.valueOf(id)));
+      String text = String.valueOf(id).isBlank() ? RowKind.NO_ID : String.valueOf(id);
+      return otherRows.stream().anyMatch(pattern -> pattern.matches(text));
     }
 
     /** Returns whether clients may repeat it. */

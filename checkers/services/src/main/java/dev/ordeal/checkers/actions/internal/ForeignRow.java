@@ -19,7 +19,7 @@ public record ForeignRow(String key, String id, RowKind form, Optional<Object> a
 
   /** Returns the row as an observer returned it. */
   public @Nullable Object shown() {
-    Object text = id.equals("null") ? null : ObservedIds.normalized(id);
+    Object text = id.equals(RowKind.NO_ID) ? null : ObservedIds.normalized(id);
     return key.equals(id) ? text : Arrays.asList(ObservedIds.normalized(key), text);
   }
 }

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +52,7 @@ public final class RowChanges {
     this.results = results;
     int faultFree =
         (int) Math.max(1, results.stream().takeWhile(one -> one.time() < firstFault).count());
-    // One sample may show a temporary row, or one that its action has yet to complete.
-    var last = rows(results.get(faultFree - 1));
-    kept = without(last, without(last, rows(results.get(Math.max(0, faultFree - 2)))));
+    kept = inBoth(rows(results.get(faultFree - 1)), rows(results.get(Math.max(0, faultFree - 2))));
   }
 
   /** Returns the rows that the observer had when the first fault began. */
@@ -94,22 +93,69 @@ public final class RowChanges {
     return changes.computeIfAbsent(result, this::compare);
   }
 
-  /**
-   * A new id that the server generated is an entity, unless its identity row names no action. The
-   * rows of an optional effect may be lost, and a delete may remove a row that names its entity.
-   */
+  /** The rows of an optional effect may be lost. */
   private Map<Change, List<ForeignRow>> compare(Op result) {
     var now = rows(result);
     var found = new LinkedHashMap<Change, List<ForeignRow>>();
-    if (!flow.generatesId() || observer.rule() == Rule.IDENTITY) {
+    if (hasOnlyKnownIds()) {
       without(now, kept).forEach(row -> add(found, Direction.ADDED, row));
     }
     if (observer.rule() != Rule.AT_MOST_ONCE) {
-      without(kept, now).stream()
-          .filter(row -> row.action().isEmpty())
-          .forEach(row -> add(found, Direction.REMOVED, row));
+      vanished(kept, now).forEach(row -> add(found, Direction.REMOVED, row));
     }
     return found;
+  }
+
+  /** A new id that the server generated is an entity, unless its identity row names no action. */
+  private boolean hasOnlyKnownIds() {
+    return !flow.generatesId() || observer.rule() == Rule.IDENTITY;
+  }
+
+  /** Returns the rows that later ones lack, except those that name a deleted entity. */
+  public List<ForeignRow> vanished(List<ForeignRow> earlier, List<ForeignRow> later) {
+    return without(earlier, later).stream()
+        .filter(row -> row.action().filter(entities::mayBeDeleted).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns the losses since the first fault that the last result does not show: those of later
+   * rows, and of rows whose id occurs several times. Each is under the first result that lacks it.
+   */
+  public Map<Op, List<ForeignRow>> hiddenLosses(long firstFault) {
+    var last = rows(results.get(results.size() - 1));
+    var losses = new LinkedHashMap<Op, List<ForeignRow>>();
+    if (!hasOnlyKnownIds()
+        || observer.rule() == Rule.AT_MOST_ONCE
+        || (kept.isEmpty() && last.isEmpty())) {
+      return losses;
+    }
+    var remaining = last.stream().map(ForeignRow::key).collect(Collectors.toSet());
+    var shown = vanished(kept, last).stream().map(ForeignRow::form).collect(Collectors.toSet());
+    List<ForeignRow> previous = List.of();
+    List<ForeignRow> steady = List.of();
+    for (Op result : results) {
+      var now = rows(result);
+      var copies =
+          steady.stream().collect(Collectors.groupingBy(ForeignRow::key, Collectors.counting()));
+      var gone =
+          vanished(steady, now).stream()
+              .filter(row -> !shown.contains(row.form()))
+              .filter(
+                  row -> copies.getOrDefault(row.key(), 0L) > 1 || !remaining.contains(row.key()))
+              .toList();
+      if (result.time() >= firstFault && !gone.isEmpty()) {
+        losses.put(result, gone);
+      }
+      steady = inBoth(now, previous);
+      previous = now;
+    }
+    return losses;
+  }
+
+  /** One sample may show a temporary row, or one that its action has yet to complete. */
+  private static List<ForeignRow> inBoth(List<ForeignRow> rows, List<ForeignRow> others) {
+    return without(rows, without(rows, others));
   }
 
   private static void add(Map<Change, List<ForeignRow>> all, Direction how, ForeignRow row) {

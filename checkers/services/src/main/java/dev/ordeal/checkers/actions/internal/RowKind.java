@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
  * @param text a text in which {@code #} replaces each word with a digit; empty for other types
  */
 public record RowKind(String observer, Type type, String text) {
+  /** The text of a null id, by which a pattern also matches an empty one. */
+  static final String NO_ID = "null";
+
   private static final Pattern NUMBERED_WORD =
       Pattern.compile("[\\p{XDigit}-]{32,}|\\p{Alnum}*\\d\\p{Alnum}*");
 
@@ -20,7 +23,7 @@ public record RowKind(String observer, Type type, String text) {
 
   /** Returns the form of an id. */
   public static RowKind of(String observer, String id) {
-    if (id.isBlank() || id.equals("null")) {
+    if (id.isBlank() || id.equals(NO_ID)) {
       return new RowKind(observer, Type.EMPTY, "");
     }
     return ObservedRows.number(id).isPresent()
@@ -35,6 +38,10 @@ public record RowKind(String observer, Type type, String text) {
 
   /** Returns a pattern for {@code otherWriters} that matches the ids of this form. */
   public String pattern() {
-    return type == Type.TEXT ? text.replace('#', '*') : "*";
+    return switch (type) {
+      case EMPTY -> NO_ID;
+      case NUMBER -> "*";
+      case TEXT -> text.replace('#', '*');
+    };
   }
 }
