@@ -659,7 +659,7 @@ public final class Actions implements Workload.Builder {
    *   <li>The observer of an effect never returned the id of any action. A compensation that never
    *       occurs is fine.
    *   <li>Rows of no action appeared or vanished, and a fault-free control can neither excuse them
-   *       nor rule out {@link #otherWriters other writers} ({@code observer-mismatch}).
+   *       nor rule out {@link #otherWriters other writers} ({@code foreign-rows}).
    *   <li>An entity has a generated id that no response had, and the flow lacks {@link #matchedBy}
    *       ({@code unmatched-ids}).
    *   <li>The server generated an id that an observer had before the first action, as when the

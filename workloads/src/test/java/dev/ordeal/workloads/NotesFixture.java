@@ -159,11 +159,13 @@ abstract class NotesFixture {
   private Runnable reset() {
     var notes = Map.copyOf(server.notes);
     int pageSize = server.pageSize;
+    boolean hasErrors = server.hasErrors;
     LongConsumer first = clock;
     return () -> {
       server.notes.keySet().retainAll(notes.keySet());
       server.notes.putAll(notes);
       server.pageSize = pageSize;
+      server.hasErrors = hasErrors;
       clock = first;
     };
   }

@@ -31,6 +31,7 @@ final class NotesServer implements AutoCloseable {
   final Set<String> tokens = ConcurrentHashMap.newKeySet();
   volatile int pageSize = Integer.MAX_VALUE;
   volatile int firstPage;
+  volatile boolean hasErrors = true;
   volatile boolean hasLinks;
   volatile boolean hasMoreAfterEmptyPage;
   volatile boolean isNewestFirst;
@@ -120,7 +121,7 @@ final class NotesServer implements AutoCloseable {
     }
     // Some writes end in an error that echoes the credentials, before or after they take effect.
     var error = new Response(500, "failed for " + shown + " " + PASSWORD);
-    if (++writes % 7 == 0) {
+    if (++writes % 7 == 0 && hasErrors) {
       return error;
     }
     Response done =
@@ -128,7 +129,7 @@ final class NotesServer implements AutoCloseable {
             ? new Response(
                 201, Map.of("id", add((Map<?, ?>) ExactJson.read(body).orElseThrow().value())))
             : delete(Long.parseLong(path[2]));
-    return writes % 5 == 0 ? error : done;
+    return writes % 5 == 0 && hasErrors ? error : done;
   }
 
   private Response logIn(HttpExchange exchange) {

@@ -189,13 +189,29 @@ class StoredRowsTest extends NotesFixture {
 
   @Test
   void an_empty_row_that_the_count_allows_is_wrong_content() {
-    fault = () -> server.add(Map.of());
+    server.hasErrors = false;
+    fault =
+        () -> {
+          server.hasErrors = true;
+          server.add(Map.of());
+        };
     Run run =
         run(
             create(HTTP)
                 .eventually(exactlyOnce(LIST.fields("id")))
                 .stores(LIST.fields("id", ""), NotesFixture::note));
     assertThat(because(run, "wrong-content")).contains("which no request sent");
+  }
+
+  @Test
+  void unknown_ids_prove_nothing_if_the_control_has_some_too() {
+    fault = () -> server.add(Map.of());
+
+    assertInconclusive(
+        create(HTTP)
+            .eventually(exactlyOnce(LIST.fields("id")))
+            .stores(LIST.fields("id", ""), NotesFixture::note),
+        "notes has ids that no response had");
   }
 
   @Test

@@ -114,6 +114,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     OBSERVER_FAILED(Category.UNDECIDED, Kind.OBSERVER, ""),
     /** An observer does not see what the actions do, or its rule was false at the start. */
     OBSERVER_MISMATCH(Category.MISWIRED, Kind.OBSERVER, ""),
+    /** Rows of no action appeared or vanished, and may be damage or the application's own. */
+    FOREIGN_ROWS(Category.UNDECIDED, Kind.CHECK, ""),
     /** Generated ids that no response had may be of indeterminate actions, or duplicates. */
     UNMATCHED_IDS(Category.UNDECIDED, Kind.CHECK, ""),
     /** The system was still making progress when the final phase reached its cap. */

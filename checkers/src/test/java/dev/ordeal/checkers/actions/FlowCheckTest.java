@@ -108,7 +108,7 @@ class FlowCheckTest {
                 .observer(ROWS, old, round -> List.of(1, 7))
                 .observer(events, List.of(), round -> List.of(1));
 
-    assertThat(initially.apply(List.of()).result()).isEqualTo("partial-effect");
+    assertThat(initially.apply(List.of()).afterKill().result()).isEqualTo("partial-effect");
     assertThat(initially.apply(null).result()).isEqualTo("unknown");
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ControlledChecker;
 import dev.ordeal.checkers.internal.judge.IncrementalChecker;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
@@ -12,6 +13,7 @@ import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The checker for business actions, whose effects and invariants are read by observers. */
 public final class ActionCheckers {
@@ -41,10 +43,11 @@ public final class ActionCheckers {
     }
 
     @Override
-    public Optional<Need> need(History history) {
+    public Optional<Need> need(History history, Set<Symptom> accepted) {
       var run = new ActionHistory(history);
+      run.control().accept(accepted);
       if (run.objection().isEmpty()) {
-        new EffectCheck(run).verdict();
+        verdict(run);
       }
       return run.control().need();
     }
@@ -126,6 +129,15 @@ public final class ActionCheckers {
     var parts = new LinkedHashMap<>(whole.parts());
     parts.values().removeIf(part -> part.anomalies().isEmpty());
     parts.replaceAll((name, part) -> Verdict.of(part.anomalies()).withCounts(part.counts()));
+    // The control may have shown that a surplus is another writer's.
+    var mismatch =
+        whole.evidence().causes().stream()
+            .filter(gap -> gap.cause() == Gap.Cause.OBSERVER_MISMATCH)
+            .findFirst();
+    if (parts.isEmpty() && mismatch.isPresent()) {
+      return Verdict.unknown(
+          mismatch.get().cause(), mismatch.get().subject(), mismatch.get().text());
+    }
     return parts.isEmpty()
         ? Verdict.unknown(
             Gap.Cause.FINAL_STATE_UNKNOWN,

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -273,6 +275,16 @@ final class ActionHistory {
       firstFault = RowChanges.firstFault(history);
     }
     return firstFault;
+  }
+
+  /** Returns a control with the actions until a time, which lasts a recovery time longer. */
+  Need outlasting(long time, FinalWindow window) {
+    var actions =
+        attempts.stream()
+            .filter(one -> one.outcome() == Op.Type.OK && flows.kind(one.kind()).isRoot())
+            .filter(one -> one.last().time() <= time)
+            .collect(Collectors.groupingBy(Attempt::kind, Collectors.counting()));
+    return new Need(Duration.ofNanos(time + window.recovery()), actions);
   }
 
   RecordedControl control() {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param shown how many acknowledged actions it had at the end, or 0 if it failed its {@link
  *     Calibration}
- * @param unknown how many generated ids it had that no action can have caused
+ * @param unknown how many generated ids it had that belong to no known action
  * @param seed the ids of its foreign rows before the first action, one of each form
  * @param added the ids of the foreign rows that it had gained at the end
  * @param removed the ids of the foreign rows that it lost at any time, or once their template
@@ -61,7 +61,7 @@ record ControlRows(
     changes.kept().forEach(row -> seed.putIfAbsent(row.form(), row.id()));
     return new ControlRows(
         new Calibration(control, observer, end).shown(),
-        UnknownIds.surplus(control, observer, observer.last()),
+        UnknownIds.ids(control, observer, observer.last()).size(),
         List.copyOf(seed.values()),
         added.stream().filter(row -> row.action().isEmpty()).map(ForeignRow::id).toList(),
         removed,

@@ -3,7 +3,6 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.ForeignRow;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.RowChanges;
@@ -11,6 +10,7 @@ import dev.ordeal.checkers.actions.internal.RowChanges.Change;
 import dev.ordeal.checkers.actions.internal.RowChanges.Direction;
 import dev.ordeal.checkers.actions.internal.RowKind;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.Op;
@@ -85,7 +85,17 @@ final class ForeignRowCheck {
         continue;
       }
       var control = control(change, arrivals);
-      var doubt = doubt(change, control, latest.keySet());
+      // The rows of later actions do not replace one that names an earlier action.
+      boolean isReplaced =
+          change.direction() == Direction.REMOVED
+              && latest.containsKey(new Change(Direction.ADDED, change.form()))
+              && rows(arrivals).stream().allMatch(row -> row.action().isEmpty());
+      var doubt =
+          doubt(change, control)
+              .or(
+                  () ->
+                      Optional.of("other rows of that form replaced them")
+                          .filter(any -> isReplaced));
       if (control.filter(one -> excuses(one, change, rows(arrivals))).isPresent()) {
         excused.add(change.form());
       } else if (doubt.isEmpty() && lasting.containsKey(change)) {
@@ -106,8 +116,7 @@ final class ForeignRowCheck {
     undecided.values().stream()
         .findFirst()
         .ifPresent(
-            text ->
-                doubts.add(Gap.Cause.OBSERVER_MISMATCH, name, text + advice(undecided.keySet())));
+            text -> doubts.add(Gap.Cause.FOREIGN_ROWS, name, text + advice(undecided.keySet())));
     return Optional.of(
             ("The rows of no action in %s also occur in a fault-free control. To skip that run,"
                     + " add %s.")
@@ -182,19 +191,24 @@ final class ForeignRowCheck {
 
   /** A control must outlast the first of the rows, and all of them if it has any like them. */
   private Optional<ControlRows> control(Change change, List<Arrival> arrivals) {
-    var control = run.control().rows(observer, outlasting(arrivals.get(0)));
+    boolean isAccepted =
+        run.control().isAccepted(new Symptom(anomaly(change), observer.declared().name()));
+    var control =
+        run.control()
+            .rows(
+                observer,
+                isAccepted ? new Need(Duration.ZERO, Map.of()) : outlasting(arrivals.get(0)));
     return occursWithoutFaults(change, control)
         ? run.control().rows(observer, outlasting(arrivals.get(arrivals.size() - 1)))
         : control;
   }
 
+  private static String anomaly(Change change) {
+    return change.direction() == Direction.ADDED ? UNEXPLAINED : LOST;
+  }
+
   private Need outlasting(Arrival arrival) {
-    var actions =
-        run.attempts().stream()
-            .filter(one -> one.outcome() == Op.Type.OK && run.flows().kind(one.kind()).isRoot())
-            .filter(one -> one.last().index() < arrival.result.index())
-            .collect(Collectors.groupingBy(Attempt::kind, Collectors.counting()));
-    return new Need(Duration.ofNanos(arrival.result.time() + end.recovery()), actions);
+    return run.outlasting(arrival.result.time(), end);
   }
 
   private RowKind form(String id) {
@@ -244,19 +258,14 @@ final class ForeignRowCheck {
   }
 
   /** Returns why a change that the control does not excuse may still be the application's own. */
-  private Optional<String> doubt(Change change, Optional<ControlRows> control, Set<Change> all) {
+  private Optional<String> doubt(Change change, Optional<ControlRows> control) {
     if (control.isEmpty()
         && !(change.direction() == Direction.ADDED
             && run.control().wasFreeOfForeignRows(observer))) {
       return Optional.of(run.control().whyMissing());
-    } else if (occursWithoutFaults(change, control)) {
-      return Optional.of("without faults, the system has such rows too, only other ones or fewer");
     }
-    return Optional.of("other rows of that form replaced them")
-        .filter(
-            any ->
-                change.direction() == Direction.REMOVED
-                    && all.contains(new Change(Direction.ADDED, change.form())));
+    return Optional.of("the system has such rows without faults too, only fewer or other ones")
+        .filter(any -> occursWithoutFaults(change, control));
   }
 
   /** Reports one anomaly for each experiment, so that each gets its own result. */
@@ -272,7 +281,7 @@ final class ForeignRowCheck {
           findings.add(
               List.of(observer.declared().name(), check),
               new Anomaly(
-                  change.direction() == Direction.ADDED ? UNEXPLAINED : LOST,
+                  anomaly(change),
                   text(change, some)
                       + ", and none in a fault-free control. "
                       + advice(Set.of(change.form())),

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Action;
+import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
@@ -15,6 +16,7 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +125,19 @@ final class InvariantCheck {
     return value == null ? "nil" : Notation.value(value);
   }
 
+  private boolean isOfNoAction(@Nullable Object row) {
+    return run.action(ObservedIds.normalized(ObservedRows.cell(row, 0))) == null;
+  }
+
+  /** Without {@code matchedBy}, a row whose content no request sent may be another writer's. */
+  private Optional<Gap> otherWriter(FinalWindow end) {
+    return run.flows().kinds().stream()
+        .map(Flows.Kind::name)
+        .filter(run.entities()::isCounted)
+        .flatMap(flow -> new UnknownIds(run, end, flow).otherWriter().stream())
+        .findFirst();
+  }
+
   private void report(
       String anomaly, Observed observer, String because, List<Op> reads, @Nullable Object item) {
     Op last = reads.get(reads.size() - 1);
@@ -208,6 +223,12 @@ final class InvariantCheck {
       return;
     }
     if (observer.declared().rule() == Rule.CONTENT) {
+      if (left.stream().anyMatch(this::isOfNoAction) && !doubts.isFreeOf(otherWriter(end))) {
+        left.removeIf(this::isOfNoAction);
+      }
+      if (left.isEmpty()) {
+        return;
+      }
       String text =
           "%s. Wrong rows in %s: %d".formatted(difference(left.get(0)), name, left.size());
       report(

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The control at the end of a history. It also collects which control the checks need. */
 final class RecordedControl {
@@ -19,6 +21,7 @@ final class RecordedControl {
   private final RunEvent.Control result;
   private final Optional<List<String>> formerBackground;
   private Optional<Need> need = Optional.empty();
+  private Set<Symptom> accepted = Set.of();
 
   RecordedControl(History history) {
     openLists =
@@ -50,6 +53,15 @@ final class RecordedControl {
       }
     }
     return summary;
+  }
+
+  /** Sets the anomalies that the user accepts. The shortest control suffices for those. */
+  void accept(Set<Symptom> symptoms) {
+    accepted = symptoms;
+  }
+
+  boolean isAccepted(Symptom symptom) {
+    return accepted.contains(symptom) || accepted.contains(new Symptom(symptom.anomaly(), ""));
   }
 
   /** Returns whether the last result of an observer may have been cut off by a limit. */

@@ -5,13 +5,10 @@ import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.RowKind;
-import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,7 +17,7 @@ import java.util.Optional;
  */
 record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
   /** Returns how many more such ids a result has than the requests until then can have caused. */
-  static long surplus(ActionHistory run, Observed observer, Op result) {
+  private static long surplus(ActionHistory run, Observed observer, Op result) {
     String flow = run.entities().flow(observer.declared());
     long requests =
         run.attempts().stream()
@@ -31,7 +28,8 @@ record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
     return Math.max(0, ids(run, observer, result).size() - requests);
   }
 
-  private static List<Object> ids(ActionHistory run, Observed observer, Op result) {
+  /** Returns the ids of a result that belong to no known action. */
+  static List<Object> ids(ActionHistory run, Observed observer, Op result) {
     return observer.counts(result).keySet().stream()
         .filter(id -> run.entities().anonymous(id).isPresent())
         .toList();
@@ -42,20 +40,26 @@ record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
     return run.observers().stream()
         .filter(one -> !one.declared().rule().isInvariant() && !one.results().isEmpty())
         .filter(one -> run.entities().flow(one.declared()).equals(flow))
-        .filter(one -> !ids(run, one, one.last()).isEmpty() && hasSurplusWithoutFaults(one))
+        .filter(one -> !ids(run, one, one.last()).isEmpty() && occurWithoutFaults(one))
         .findFirst()
         .map(this::gap);
   }
 
-  private boolean hasSurplusWithoutFaults(Observed observer) {
+  private boolean occurWithoutFaults(Observed observer) {
     var early = observer.results().stream().filter(one -> one.time() < run.firstFault()).toList();
-    if (!early.isEmpty() && surplus(run, observer, early.get(early.size() - 1)) > 0) {
+    boolean hasFaults = run.firstFault() != Long.MAX_VALUE;
+    if ((!hasFaults && run.entities().isCounted(flow))
+        || (!early.isEmpty() && surplus(run, observer, early.get(early.size() - 1)) > 0)) {
       return true;
     }
-    return run.firstFault() != Long.MAX_VALUE
+    return hasFaults
         && run.control()
-            .rows(observer, new Need(Duration.ofNanos(end.start() + end.recovery()), Map.of()))
-            .filter(control -> control.unknown() > 0)
+            .rows(observer, run.outlasting(end.start(), end))
+            // A count cannot tell a duplicate from the seed data of a restart.
+            .filter(
+                control ->
+                    control.unknown() > 0
+                        || (run.entities().isCounted(flow) && !control.seed().isEmpty()))
             .isPresent();
   }
 
@@ -71,7 +75,8 @@ record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
     return Gap.of(
         Gap.Cause.OBSERVER_MISMATCH,
         name,
-        "%s gains ids that no action caused, even without faults: %s. %s"
+        ("%s has ids that no response had: %s. They may be another writer's, because it has such"
+                + " rows even without faults. %s")
             .formatted(name, ObservedIds.excerpt(ids), fix));
   }
 

@@ -109,7 +109,8 @@ public final class JsonFields {
       wasSeen.set(true);
     } else if (items.size() > seeded && !wasSeen.get()) {
       throw new IllegalStateException(
-          "there is no field '%s' in %s. Check its name. If the server omits it, read the whole item with the field \"\""
+          ("there is no field '%s' in %s. Check its name. If the server omits it, read the whole"
+                  + " item with the field \"\"")
               .formatted(field, ObservedIds.excerpt(items.subList(0, 1))));
     }
   }

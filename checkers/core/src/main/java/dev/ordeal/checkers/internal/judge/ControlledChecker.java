@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.judge;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A checker whose verdict may depend on a <em>control</em>: a run of the same workload on a fresh
@@ -37,8 +39,10 @@ public interface ControlledChecker extends Checker {
   /**
    * Returns the control on which the verdict of a history depends, if it depends on one. The need
    * can grow once the history has the summary of a shorter control.
+   *
+   * @param accepted the anomalies that the user accepts, which any control may confirm
    */
-  Optional<Need> need(History history);
+  Optional<Need> need(History history, Set<Symptom> accepted);
 
   /** Returns the plain data that {@link #check} needs of a control's history. */
   Map<String, Object> summary(History control);

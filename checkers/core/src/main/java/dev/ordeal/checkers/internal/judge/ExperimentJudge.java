@@ -289,6 +289,7 @@ public final class ExperimentJudge {
                         || (gap.cause().obligation() == Obligation.Kind.CHECK
                             && gap.category().compareTo(Gap.Category.UNDECIDED) <= 0
                             && gap.cause() != Cause.NOTHING_TO_CHECK
+                            && !(gap.cause() == Cause.FOREIGN_ROWS && entry.name().equals(BASELINE))
                             && session.attempts().stream()
                                 .noneMatch(one -> one.ending() == Ending.UNFINISHED)))
         .findFirst()

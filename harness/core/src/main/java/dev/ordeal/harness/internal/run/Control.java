@@ -95,7 +95,9 @@ public final class Control {
             .withProcess(Op.NEMESIS)
             .withTime(end)
             .withIndex(history.size());
-    Optional<Need> need = checker.need(followedBy(history, request, RunEvent.Control.missing("")));
+    Optional<Need> need =
+        checker.need(
+            followedBy(history, request, RunEvent.Control.missing("")), settings.accepted());
     if (need.isEmpty() && execution.openLists().isEmpty()) {
       return history;
     }
@@ -106,7 +108,7 @@ public final class Control {
       Finished control = atLeast(need.get(), Duration.ofNanos(end));
       met = Optional.of(control.need);
       result = summary(control, checker);
-      need = checker.need(followedBy(history, request, result));
+      need = checker.need(followedBy(history, request, result), settings.accepted());
     }
     History whole = followedBy(history, request, result);
     output.append(whole.get(whole.size() - 1));
@@ -183,7 +185,8 @@ public final class Control {
     Optional<RunFolder> folder = Optional.empty();
     try {
       folder = owner.controlFolder(++count);
-      TrialSettings own = settings.ofControl(new ControlLoad(need), limit, folder);
+      var load = new ControlLoad(need);
+      TrialSettings own = settings.ofControl(load, load::paced, limit, folder);
       TrialRun.Result result =
           TrialRun.ofControl(
                   own,

@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The settings of one run. The stages read these, and never the trial that they came from.
@@ -101,12 +103,15 @@ public record TrialSettings(
   /**
    * Returns the settings of a control, which announces nothing. Its load lasts as long as its plan,
    * up to a limit.
+   *
+   * @param pacing wraps the generator of the load
    */
-  public TrialSettings ofControl(FaultPlan plan, Duration limit, Optional<RunFolder> own) {
+  public TrialSettings ofControl(
+      FaultPlan plan, UnaryOperator<Generator> pacing, Duration limit, Optional<RunFolder> own) {
     return new TrialSettings(
         name,
         seed,
-        workload,
+        withGenerator(pacing.apply(workload.generator())),
         plan,
         backend,
         cluster,
@@ -164,18 +169,10 @@ public record TrialSettings(
    * @param pace multiplies the rate of the load
    */
   public TrialSettings followUp(FaultPlan plan, Duration limit, double pace) {
-    var endless =
-        new Workload(
-            workload.name(),
-            workload.connector(),
-            workload.generator().repeat(),
-            workload.finalGenerator(),
-            workload.checkerName(),
-            workload.checker());
     return new TrialSettings(
         name,
         ~seed,
-        endless,
+        withGenerator(workload.generator().repeat()),
         plan,
         backend,
         cluster,
@@ -196,6 +193,16 @@ public record TrialSettings(
         isQuiet,
         command,
         onStart);
+  }
+
+  private Workload withGenerator(Generator generator) {
+    return new Workload(
+        workload.name(),
+        workload.connector(),
+        generator,
+        workload.finalGenerator(),
+        workload.checkerName(),
+        workload.checker());
   }
 
   /** Returns whether the trial declares that a node of a cluster may fail to start again. */
