@@ -88,7 +88,8 @@ public final class Secrets {
   private static final Pattern PROPERTY =
       Pattern.compile(
           NAME
-              + "|(?:(?i:token|key|authorization|cookie|(?<![a-z])(?:pass|pw|auth))|Pass|Pw|Auth)$");
+              + "|(?:(?i:token|key|authorization|cookie|(?<![a-z])(?:pass|pw|auth))"
+              + "|Pass|Pw|Auth)$");
 
   private static final Pattern HEADER =
       Pattern.compile(NAME + "|(?i:token|authorization|cookie|(?<!idempotency)-key)");

@@ -46,7 +46,8 @@ public final class UntestedText {
     Entry first = alike.get(0);
     return switch (first.kind()) {
       case UNREADABLE ->
-          "The single writes on %s: the proxy cannot read them, and calls them all \"any request\". %s."
+          ("The single writes on %s: the proxy cannot read them, and calls them all"
+                  + " \"any request\". %s.")
               .formatted(names(alike), fix(first.reason()));
       case REQUEST -> counted(alike, "write", "writes");
       case TABLE -> counted(alike, "table", "tables");

@@ -16,7 +16,8 @@ final class NatsDialect extends FramedDialect {
 
   private static final Pattern API_READ =
       Pattern.compile(
-          "\\$JS\\.API\\.(?:INFO|DIRECT\\.GET|(?:STREAM|CONSUMER)\\.(?:INFO|LIST|NAMES|MSG\\.GET))");
+          "\\$JS\\.API\\.(?:INFO|DIRECT\\.GET"
+              + "|(?:STREAM|CONSUMER)\\.(?:INFO|LIST|NAMES|MSG\\.GET))");
 
   private boolean isConnecting;
 

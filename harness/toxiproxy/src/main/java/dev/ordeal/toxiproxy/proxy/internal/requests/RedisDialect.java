@@ -40,9 +40,10 @@ final class RedisDialect extends FramedDialect {
           bitcount bitfield_ro bitpos dbsize dump eval_ro evalsha_ro exists expiretime fcall_ro
           geodist geohash geopos georadius_ro georadiusbymember_ro geosearch get getbit getrange
           hexists hexpiretime hget hgetall hkeys hlen hmget hpexpiretime hpttl hrandfield hscan
-          hstrlen httl hvals keys lcs lindex llen lpos lrange mget pexpiretime pfcount pttl randomkey
-          scan scard sdiff sinter sintercard sismember smembers smismember sort_ro srandmember sscan
-          strlen substr sunion touch ttl type xinfo xlen xpending xrange xread xrevrange zcard zcount
+          hstrlen httl hvals keys lcs lindex llen lpos lrange mget pexpiretime pfcount pttl
+          randomkey scan scard sdiff sinter sintercard sismember smembers smismember sort_ro
+          srandmember sscan strlen substr sunion touch ttl type xinfo xlen xpending xrange xread
+          xrevrange zcard zcount
           zdiff zinter zintercard zlexcount zmscore zrandmember zrange zrangebylex zrangebyscore
           zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
           asking lastsave latency memory monitor object psync pubsub readwrite replconf slowlog sync

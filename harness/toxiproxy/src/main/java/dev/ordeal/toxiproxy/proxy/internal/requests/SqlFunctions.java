@@ -61,8 +61,9 @@ final class SqlFunctions {
       Pattern.compile(
           "pg_(?:try_)?advisory_\\w+|pg_get_\\w+|regexp_\\w+"
               + "|array_(?:agg|append|cat|length|lower|position|remove|to_json|to_string|upper)"
-              + "|jsonb?_(?:agg|array\\w*|build_\\w+|contains\\w*|each\\w*|exists|extract\\w*|length"
-              + "|object\\w*|path_\\w+|query|set|table|to_record\\w*|type\\w*|unquote|value)");
+              + "|jsonb?_(?:agg|array\\w*|build_\\w+|contains\\w*|each\\w*|exists|extract\\w*"
+              + "|length|object\\w*|path_\\w+|query|set|table|to_record\\w*|type\\w*"
+              + "|unquote|value)");
 
   private SqlFunctions() {}
 
