@@ -261,6 +261,36 @@ class ShortStepsTest extends ShortSteps {
     run.assertAnomaly("stalled-effect");
   }
 
+  /** The shop accepts orders again after 8 s, and its subscriber takes them from 14 s on. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_backlog_that_ends_after_the_deadline_is_followed_by_an_idle_round(boolean isWoken) {
+    var subscriber = new Subscriber();
+    testbed.cluster.at(ofSeconds(14).toNanos(), subscriber::take);
+    var orders =
+        orders(
+            () -> kills == 0 || seconds() > 8,
+            (node, id) -> {
+              if (kills == 0) {
+                mail(node, id);
+              } else {
+                subscriber.add(id, isWoken && seconds() > 14);
+              }
+            });
+
+    Run run =
+        trial(orders, 0, 10)
+            .faults(new Outage(testbed, List.of("n2"), ofMillis(1900), ofMillis(50)))
+            .time(ofSeconds(2))
+            .run();
+
+    if (isWoken) {
+      run.assertValid();
+    } else {
+      run.assertAnomaly("stalled-effect");
+    }
+  }
+
   @Test
   void a_dead_subscriber_leaves_the_items_of_the_probes() {
     var stale = new ArrayList<Long>();

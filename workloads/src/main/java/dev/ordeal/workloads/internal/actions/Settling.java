@@ -118,16 +118,13 @@ public record Settling(
     return known.isConsistent(mode == Mode.IN_FULL);
   }
 
-  /** After the deadline of a final phase, the actions of an idle round could not get their time. */
+  /** Begins the idle round once the system has settled, even after the deadline. */
   @Override
   public Goal at(Context context, Schedule schedule) {
     FinalWindow window = schedule.window();
     long now = context.time();
     if (idle.owed().isEmpty() || !isSettled(now, window, 0) || mayBeDraining(window)) {
       return this;
-    } else if (mode != Mode.CHECK && now >= window.deadline()) {
-      return new Settling(
-          mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince);
     }
     FinalActions round = idle.owed().get().following(actions, now - window.start());
     return round.isDone()
@@ -242,15 +239,15 @@ public record Settling(
   }
 
   /**
-   * Polling goes on after the deadline, for at most one recovery time, if the evidence is
-   * incomplete: an action of this phase has not had its time, or an observer has yet to return its
-   * last result.
+   * Polling goes on after the deadline or a later idle round, for at most one recovery time, if the
+   * evidence is incomplete: an action of this phase has not had its time, the idle round is still
+   * to come, or an observer has yet to return its last result.
    */
   @Override
   public long end(FinalWindow window) {
-    long latest = window.deadline() + window.recovery();
+    long latest = Math.max(window.deadline(), idle.began()) + window.recovery();
     boolean isConfirming =
-        mode == Mode.CHECK
+        (mode == Mode.CHECK || idle.owed().isPresent())
             && consistentSince != NEVER
             && actions.isDone()
             && polls.stream().allMatch(poll -> poll.confirmed() > 0 && !poll.awaitsJob());
