@@ -9,6 +9,7 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Actions;
@@ -32,18 +33,28 @@ class ControlSessionTest {
   private final AtomicInteger stacks = new AtomicInteger();
   private final AtomicBoolean hadFault = new AtomicBoolean();
 
+  private CustomFault mark(String name) {
+    var isActive = new AtomicBoolean();
+    return CustomFault.of(
+        name,
+        (node, cluster) -> {
+          hadFault.set(true);
+          isActive.set(true);
+          return () -> isActive.set(false);
+        },
+        (node, cluster) -> isActive.get());
+  }
+
+  private Backend stack() {
+    return Warehouses.stack(Warehouses.BOOKS).withFault(mark("mark"));
+  }
+
+  private static void failToRead(List<Object> rows) {
+    throw new IllegalStateException("only one page");
+  }
+
   /** Changes the observed rows after a custom fault, and perhaps also on the second stack. */
   private Trial changing(Trial trial, boolean isInControl, Consumer<List<Object>> change) {
-    var isActive = new AtomicBoolean();
-    var fault =
-        CustomFault.of(
-            "mark",
-            (node, cluster) -> {
-              hadFault.set(true);
-              isActive.set(true);
-              return () -> isActive.set(false);
-            },
-            (node, cluster) -> isActive.get());
     Observer rows =
         node -> {
           var all = new ArrayList<Object>(Warehouses.list("orders").observe(node));
@@ -53,7 +64,7 @@ class ControlSessionTest {
           return all;
         };
     return trial
-        .on(Warehouses.stack(Warehouses.BOOKS).withFault(fault))
+        .on(stack())
         .setup(
             nodes -> {
               stacks.incrementAndGet();
@@ -74,16 +85,25 @@ class ControlSessionTest {
   }
 
   @Test
+  void an_observer_that_also_fails_without_faults_ends_the_list(Trial trial) {
+    Run run =
+        changing(trial, true, ControlSessionTest::failToRead)
+            .on(stack().withFault(mark("second")).withFault(mark("third")))
+            .exclude("app*", "the custom faults suffice")
+            .run();
+
+    assertThatThrownBy(run::assertValid)
+        .isInstanceOf(InconclusiveError.class)
+        .hasMessageContaining("the system does not pass the check without faults");
+    assertThat(stacks).as("two sessions and the control").hasValue(3);
+  }
+
+  @Test
   void an_observer_that_fails_on_two_stacks_ends_the_list(Trial trial) {
     Run run =
-        changing(
-                trial,
-                true,
-                rows -> {
-                  throw new IllegalStateException("only one page");
-                })
-            .exclude("app->*", "few faults suffice")
-            .exclude("* during *", "few faults suffice")
+        changing(trial, false, ControlSessionTest::failToRead)
+            .on(stack().withFault(mark("second")).withFault(mark("third")))
+            .exclude("app*", "the custom faults suffice")
             .run();
 
     assertThatThrownBy(run::assertValid)
