@@ -10,10 +10,12 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.RpcClient;
+import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.cluster.ForwardingBackend;
@@ -69,7 +71,7 @@ class CustomFaultsTest {
   }
 
   /** Returns a trial that is invalid if n2 has restarted. */
-  private Trial trial(CustomFault fault, Plan plan) {
+  private Trial trial(CustomFault fault, FaultPlan plan) {
     var ping = Generators.invoke("ping");
     var workload =
         new Workload(
@@ -160,18 +162,63 @@ class CustomFaultsTest {
                     .values()
                     .stream()
                     .anyMatch(reply -> reply.answer() != Probes.Answer.ANSWERED));
-    var own =
-        new ForwardingBackend(SimulatedBackend.of(3, name -> new Uptime())) {
-          @Override
-          protected Cluster stand(Cluster opened) {
-            return new Lacking(opened, Map.of(Traffic.class, traffic));
-          }
-        };
+    var own = ownBackend(traffic).withFault(split);
 
-    var run =
-        trial(split, Plan.parse("custom/split n1, once for 1 s")).on(own.withFault(split)).run();
+    var run = trial(split, Plan.parse("custom/split n1, once for 1 s")).on(own).run();
 
     assertThat(run.verdict().evidence().causes()).extracting(Gap::code).isEqualTo(findings);
+  }
+
+  private static Backend ownBackend(Optional<Traffic> traffic) {
+    return new ForwardingBackend(SimulatedBackend.of(3, name -> new Uptime())) {
+      @Override
+      protected Cluster stand(Cluster opened) {
+        return new Lacking(opened, Map.of(Traffic.class, traffic));
+      }
+    };
+  }
+
+  private Run runOnOwnBackend(FaultPlan plan, Optional<Traffic> traffic) {
+    return trial(UNPLUG, plan).on(ownBackend(traffic)).run();
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("reportedTraffic")
+  void so_must_those_of_a_hand_written_nemesis_whatever_it_calls_its_fault(
+      Optional<Traffic> traffic, List<String> findings) {
+    for (String name : List.of("split", "partition", "pause")) {
+      var plan = new HandWrittenSplit(name, Grudge.oneWay(List.of("n1"), List.of("n2")));
+
+      var run = runOnOwnBackend(plan, traffic);
+
+      assertThat(run.verdict().evidence().causes())
+          .as(name)
+          .extracting(Gap::code)
+          .isEqualTo(findings);
+    }
+  }
+
+  @Test
+  void without_traffic_only_the_failures_of_clients_confirm_it() {
+    var felt = new HandWrittenSplit("split", Grudge.oneWay(List.of("n1"), List.of("clients")));
+    var unfelt = new HandWrittenSplit("split", Grudge.oneWay(List.of("n1"), List.of("n2")));
+
+    runOnOwnBackend(felt, Optional.empty()).assertValid();
+    assertThat(runOnOwnBackend(unfelt, Optional.empty()).verdict().evidence().gaps())
+        .singleElement()
+        .asString()
+        .contains("was not confirmed on n2->n1");
+  }
+
+  @Test
+  void a_hand_written_nemesis_may_cast_the_cluster_of_its_backend() {
+    var plan =
+        new HandWrittenSplit(
+            "split",
+            Grudge.oneWay(List.of("n1"), List.of("clients")),
+            cluster -> ((Lacking) cluster).capability(Network.class).orElseThrow());
+
+    runOnOwnBackend(plan, Optional.empty()).assertValid();
   }
 
   @Test

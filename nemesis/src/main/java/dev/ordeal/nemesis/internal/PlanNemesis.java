@@ -9,6 +9,7 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Signals;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
@@ -53,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * {@code kill}, to the nemesis for that kind of operation.
  */
 public final class PlanNemesis
-    implements Nemesis, FirstStartCrashes.Source, ExperimentQueue.Source {
+    implements Nemesis, FirstStartCrashes.Source, ExperimentQueue.Source, CustomLinks.Aware {
 
   private final Map<String, Nemesis> byF = new LinkedHashMap<>();
   private final Holds holds = new Holds();

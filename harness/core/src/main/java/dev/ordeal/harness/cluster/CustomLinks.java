@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import org.apiguardian.api.API;
 
 /**
- * Records the links that custom faults disturb, on any backend. Thread-safe.
+ * Records the links that custom faults and nemeses disturb, on any backend. Thread-safe.
  *
  * @hidden
  */
@@ -17,7 +17,11 @@ import org.apiguardian.api.API;
 public final class CustomLinks {
   private final Set<Link> disturbed = new CopyOnWriteArraySet<>();
 
-  CustomLinks() {}
+  /** A nemesis that names the links of its built-in faults, and watches its custom faults. */
+  public interface Aware {}
+
+  /** Creates an empty record. */
+  public CustomLinks() {}
 
   /** Returns the links that were disturbed since the previous call. */
   public List<Link> take() {

@@ -12,7 +12,10 @@ import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkUse;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.ClientFailures;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -97,13 +100,35 @@ public final class LinkRule {
 
   /** The probe of a custom fault confirms it even on a link that the system does not use. */
   private void checkUnused(List<Link> ofCustomFaults) {
-    String why = "a custom fault disturbed %s, on which the backend reported no Traffic";
+    if (ofCustomFaults.isEmpty() || (links.uses().isEmpty() && haveClientsFeltCustomFaults())) {
+      return;
+    }
+    String why = "a custom fault was not confirmed on %s, where the backend reported no Traffic";
     for (Link link : ofCustomFaults) {
       String subject = links.subject(link.from(), link.to());
-      if (gaps.stream().noneMatch(gap -> gap.subject().equals(subject))) {
+      // A user's nemesis may delegate to that of a plan.
+      boolean needsNoTraffic =
+          timeline.faults().stream()
+              .anyMatch(
+                  one -> one.impact().needsNoTraffic() && one.targets().links().contains(link));
+      if (!needsNoTraffic && gaps.stream().noneMatch(gap -> gap.subject().equals(subject))) {
         gaps.add(BypassSigns.unverified(subject, why.formatted(link.name())));
       }
     }
+  }
+
+  /** The history does not show which kinds have disturbed the links, so all that may have count. */
+  private boolean haveClientsFeltCustomFaults() {
+    var kinds =
+        timeline.faults().stream()
+            .filter(
+                one ->
+                    one.has(FaultTrait.AFFECTS_LINKS) || !FaultTraits.kinds().contains(one.kind()))
+            .map(AppliedFault::kind)
+            .distinct()
+            .toList();
+    return !kinds.isEmpty()
+        && kinds.stream().allMatch(kind -> ClientFailures.confirm(timeline, kind));
   }
 
   /** The links that share one obligation, with their faults and their traffic. */

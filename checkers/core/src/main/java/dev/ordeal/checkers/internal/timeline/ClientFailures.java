@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  * hold for more than half of the faults of its kind. If it is the only one, the failures must also
  * span at least half of its duration.
  */
-final class ClientFailures {
+public final class ClientFailures {
   private final History history;
   private final Set<String> usual = new HashSet<>();
 
@@ -43,9 +43,7 @@ final class ClientFailures {
           ofKind.stream()
               .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
               .toList();
-      boolean isConclusive =
-          2 * probed.stream().filter(AppliedFault::isConfirmed).count() > ofKind.size()
-              && (ofKind.size() > 1 || failures.spanHalfOf(ofKind.get(0)));
+      boolean isConclusive = failures.isConclusive(probed);
       for (int i = 0; i < ofKind.size(); i++) {
         AppliedFault fault = ofKind.get(i);
         results.put(
@@ -56,6 +54,27 @@ final class ClientFailures {
       }
     }
     return faults.stream().map(fault -> results.getOrDefault(fault, fault)).toList();
+  }
+
+  /** Returns whether the failures alone confirm the faults of a kind that overlap no other kind. */
+  public static boolean confirm(FaultTimeline timeline, String kind) {
+    var all = timeline.faults();
+    var others = all.stream().filter(one -> !one.kind().equals(kind)).toList();
+    var failures = new ClientFailures(timeline.history(), all.get(0).began().position());
+    return failures.isConclusive(
+        timeline.ofKind(kind).applied().stream()
+            .filter(
+                one ->
+                    others.stream()
+                        .noneMatch(
+                            other -> other.overlaps(one.began().time(), one.healed().time())))
+            .map(one -> one.probed(failures.probe(one)))
+            .toList());
+  }
+
+  private boolean isConclusive(List<AppliedFault> probed) {
+    return 2 * probed.stream().filter(AppliedFault::isConfirmed).count() > probed.size()
+        && (probed.size() > 1 || spanHalfOf(probed.get(0)));
   }
 
   /** Returns whether new failures cover at least half of the time for which a fault was active. */

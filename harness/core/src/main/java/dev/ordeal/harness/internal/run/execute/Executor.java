@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
@@ -49,11 +50,14 @@ public final class Executor {
     if (!start.isUsable()) {
       return FailedFirstStart.record(start.report().orElseThrow(), output);
     }
-    var driver = new Driver(settings, nemesis, output, cluster, diagnostics);
+    var custom = cluster.capability(CustomLinks.class).orElseGet(CustomLinks::new);
+    boolean isWatched = !(nemesis instanceof CustomLinks.Aware) && LinkAudit.mayBeBypassed(cluster);
+    Nemesis used = isWatched ? new WatchedNemesis(nemesis, custom.watching(cluster)) : nemesis;
+    var driver = new Driver(settings, used, output, cluster, diagnostics);
     start.report().ifPresent(driver::recordFirst);
     var facts = RecordedFacts.NONE;
     Throwable failure = null;
-    try (var links = new LinkAudit(settings, cluster)) {
+    try (var links = new LinkAudit(settings, cluster, custom, isWatched)) {
       var declared = new ArrayList<>(links.obligations());
       declared.addAll(settings.faults().obligations(cluster));
       facts =

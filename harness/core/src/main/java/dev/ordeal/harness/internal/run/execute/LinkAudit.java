@@ -41,10 +41,15 @@ final class LinkAudit implements AutoCloseable {
   private final List<LinkFacts.Service> services;
   private final boolean isNeeded;
   private final boolean isSampled;
+  private final CustomLinks customLinks;
   private final LinkMonitor monitor;
 
-  /** Begins the audit, before the setup hooks and the first operation. */
-  LinkAudit(TrialSettings settings, Cluster cluster) {
+  /**
+   * Begins the audit, before the setup hooks and the first operation.
+   *
+   * @param isWatched whether the nemesis is the user's, so that any of its faults may disturb links
+   */
+  LinkAudit(TrialSettings settings, Cluster cluster, CustomLinks customLinks, boolean isWatched) {
     this.settings = settings;
     this.cluster = cluster;
     this.services =
@@ -66,17 +71,17 @@ final class LinkAudit implements AutoCloseable {
                 || cluster.capability(Traffic.class).filter(Traffic::isAvoidable).isPresent());
     // An exploration must learn of a bypass even from a run that has no link fault.
     boolean hasDependencies = !LinkFacts.declaredBy(services).isEmpty();
-    boolean hasCustomFaults = !FaultTraits.kinds().containsAll(settings.faults().kinds().keySet());
+    var customFaults =
+        settings.faults().kinds().entrySet().stream()
+            .filter(kind -> isWatched || !FaultTraits.kinds().contains(kind.getKey()))
+            .flatMap(kind -> Stream.of(kind.getKey(), kind.getValue()))
+            .toList();
+    boolean hasCustomFaults = !customFaults.isEmpty();
     this.isSampled = proxies.isPresent() && (isNeeded || hasDependencies || hasCustomFaults);
-    cluster.capability(CustomLinks.class).ifPresent(CustomLinks::take);
+    this.customLinks = customLinks;
+    customLinks.take();
     var sampledAt = new HashSet<>(linkFaults);
-    settings
-        .faults()
-        .kinds()
-        .forEach(
-            (kind, heal) ->
-                sampledAt.addAll(
-                    FaultTraits.kinds().contains(kind) ? List.of() : List.of(kind, heal)));
+    sampledAt.addAll(customFaults);
     this.monitor =
         isSampled
             ? proxies.orElseThrow().monitor(linkFaults)
@@ -85,6 +90,12 @@ final class LinkAudit implements AutoCloseable {
                     .capability(Traffic.class)
                     .filter(one -> isNeeded || (hasCustomFaults && one.isAvoidable())),
                 sampledAt);
+  }
+
+  /** Returns whether a cluster has a network that its nodes may not use. */
+  static boolean mayBeBypassed(Cluster cluster) {
+    return cluster.capability(Network.class).isPresent()
+        && cluster.capability(Traffic.class).map(Traffic::isAvoidable).orElse(true);
   }
 
   /** Returns what the run must show about its links. */
@@ -107,12 +118,7 @@ final class LinkAudit implements AutoCloseable {
   /** Returns the facts with the measurements of a run that has reached its end. */
   RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
     var traffic = cluster.capability(Traffic.class);
-    List<Link> custom =
-        cluster
-            .capability(CustomLinks.class)
-            .map(CustomLinks::take)
-            .filter(any -> traffic.map(Traffic::isAvoidable).orElse(true))
-            .orElse(List.of());
+    List<Link> custom = mayBeBypassed(cluster) ? customLinks.take() : List.of();
     if (!isNeeded && !isSampled && custom.isEmpty()) {
       return facts;
     }
