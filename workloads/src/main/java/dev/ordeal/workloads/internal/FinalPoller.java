@@ -47,8 +47,13 @@ record FinalPoller(Goal goal, Schedule schedule, Map<Integer, Op> inFlight) impl
     Schedule timing = current(schedule, context);
     Goal planned = goal.at(context, timing);
     long end = planned.end(timing.window());
-    if (now >= end || planned.isReached(context, timing)) {
+    if (planned.isReached(context, timing)) {
       return new Exhausted();
+    } else if (now >= end) {
+      long latest = planned.awaitsResultsUntil(timing.window());
+      return now < latest && !inFlight.isEmpty()
+          ? new Pending(latest, new FinalPoller(planned, timing, inFlight))
+          : new Exhausted();
     }
     Goal.Step step = planned.due(context, timing).orElse(null);
     if (step == null) {

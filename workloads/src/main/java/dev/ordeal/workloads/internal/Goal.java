@@ -59,6 +59,14 @@ public interface Goal {
     return window.deadline();
   }
 
+  /**
+   * Returns until when operations that are in flight at the {@link #end} are awaited, because their
+   * results may move it. By default, they are not.
+   */
+  default long awaitsResultsUntil(FinalWindow window) {
+    return 0;
+  }
+
   /** Returns the goal of a phase that must show every violation; by default, this one. */
   default Goal inFull() {
     return this;

@@ -6,20 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -289,6 +296,48 @@ class ShortStepsTest extends ShortSteps {
     } else {
       run.assertAnomaly("stalled-effect");
     }
+  }
+
+  /** After the kill, each poll takes 1.5 s, so one is in flight when the phase ends. */
+  @ParameterizedTest
+  @ValueSource(ints = {11, 12})
+  void a_backlog_that_ends_during_the_last_poll_is_followed_by_an_idle_round(int seconds) {
+    var backlog = new ArrayList<Long>();
+    testbed.cluster.at(ofSeconds(seconds).toNanos(), () -> mails.addAll(backlog));
+    Workload usual = orders((node, id) -> (kills == 0 ? mails : backlog).add(id)).workload();
+
+    Run run =
+        trial(orders(this::mail), 0, 10)
+            .workload(withSlowPolls(usual, ofMillis(1500)))
+            .faults(new Outage(testbed, List.of("n2"), ofMillis(1900), ofMillis(50)))
+            .time(ofSeconds(2))
+            .run();
+
+    run.assertAnomaly("stalled-effect");
+  }
+
+  private Workload withSlowPolls(Workload usual, Duration delay) {
+    Client.Connector ofRun = ((RunConnector) usual.connector()).forRun();
+    Client.Connector slow =
+        node -> {
+          var client = (AsyncClient) ofRun.connect(node);
+          return (AsyncClient)
+              op -> {
+                var due = new CompletableFuture<Op>();
+                testbed.after(
+                    kills > 0 && Observers.isObservation(op.f()) ? delay.toNanos() : 0,
+                    () -> due.complete(op));
+                return due.thenCompose(client::begin);
+              };
+        };
+    return new Workload(
+        usual.name(),
+        slow,
+        usual.generator(),
+        usual.finalGenerator(),
+        usual.checkerName(),
+        usual.checker(),
+        usual.expected());
   }
 
   @Test

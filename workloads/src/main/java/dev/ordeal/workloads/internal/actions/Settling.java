@@ -245,7 +245,7 @@ public record Settling(
    */
   @Override
   public long end(FinalWindow window) {
-    long latest = Math.max(window.deadline(), idle.began()) + window.recovery();
+    long latest = latest(window);
     boolean isConfirming =
         (mode == Mode.CHECK || idle.owed().isPresent())
             && consistentSince != NEVER
@@ -261,6 +261,16 @@ public record Settling(
             && (mode == Mode.CHECK || !isConsistent(ledger));
     long since = awaitsLast ? ledger.lastAcknowledged() : waitingSince(window);
     return Math.min(latest, Math.max(window.deadline(), since + window.recovery()));
+  }
+
+  /** If the last poll shows that all effects agree, the idle round must still follow. */
+  @Override
+  public long awaitsResultsUntil(FinalWindow window) {
+    return idle.owed().isPresent() && actions.isDone() ? latest(window) : 0;
+  }
+
+  private long latest(FinalWindow window) {
+    return Math.max(window.deadline(), idle.began()) + window.recovery();
   }
 
   @Override
