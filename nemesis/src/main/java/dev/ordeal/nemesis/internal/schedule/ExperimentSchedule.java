@@ -177,7 +177,21 @@ final class ExperimentSchedule {
     queue.offer(known.stream().filter(one -> ownsList || one.isDiscovered()).toList());
     var next = queue.take(Duration.ofNanos(now - countedUntil), mayHide).map(Procedure.class::cast);
     countedUntil = now;
+    if (next.isPresent() && queue.changesAcceptances()) {
+      Place at = scope.place().at("late").at(begun);
+      return then(
+          Generators.sequence(trailingLoad(), mark(new Recovered(at.step()))),
+          later -> {
+            countedUntil = later;
+            return experiment(next.get());
+          });
+    }
     return next.map(this::experiment).orElseGet(this::closing);
+  }
+
+  private Generator trailingLoad() {
+    var wait = new Instruction.Wait(queue.trailingLoad(), 0);
+    return new ProcedureRun(List.of(wait), plan, scope.place(), fault -> fault);
   }
 
   private Generator experiment(Procedure procedure) {
@@ -262,9 +276,8 @@ final class ExperimentSchedule {
             .filter(one -> !tested.contains(one))
             .toList();
     var names = omitted.stream().map(Experiment::name).toList();
-    var wait = new Instruction.Wait(queue.trailingLoad(), 0);
     return Generators.sequence(
-        new ProcedureRun(List.of(wait), plan, scope.place(), fault -> fault),
+        trailingLoad(),
         listing(1),
         mark(new AgendaEnd(true, names, List.of(), untested, mayOverrun)));
   }

@@ -73,6 +73,14 @@ public interface ExperimentQueue {
   /** Takes note of an event of the run. */
   default void record(Op event) {}
 
+  /**
+   * Returns whether the experiment just taken accepts other anomalies than the one before it. Late
+   * damage must then get the {@link #trailingLoad} first.
+   */
+  default boolean changesAcceptances() {
+    return false;
+  }
+
   /** Returns how long the load continues after the last experiment, for damage that comes late. */
   default Duration trailingLoad() {
     return Duration.ZERO;

@@ -205,7 +205,7 @@ final class Dispatcher {
                     one ->
                         earlier.isEmpty()
                             || whyNoFreshStack.isPresent()
-                            || acceptances(one).equals(acceptances(earlier.get(0))))
+                            || acceptAlike(one, earlier.get(0)))
                 .sorted(Comparator.comparing(one -> acceptances(one).size()))
                 .toList();
     return first(due, prefersLong && !mayHide).map(backlog::take);
@@ -222,6 +222,11 @@ final class Dispatcher {
   /** Returns the waivers that the acceptances of some experiments imply. */
   List<String> waivers(List<Experiment> some) {
     return some.stream().flatMap(one -> options.waiver(one).stream()).distinct().toList();
+  }
+
+  /** Returns whether two experiments accept the same anomalies. */
+  boolean acceptAlike(Experiment one, Experiment other) {
+    return acceptances(one).equals(acceptances(other));
   }
 
   private Set<Symptom> acceptances(Experiment one) {

@@ -200,6 +200,12 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   }
 
   @Override
+  public boolean changesAcceptances() {
+    int last = taken.size() - 1;
+    return last > 0 && !shared.dispatcher.acceptAlike(taken.get(last - 1), taken.get(last));
+  }
+
+  @Override
   public Duration trailingLoad() {
     return taken.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
         ? shared.settings.recovery()
