@@ -277,7 +277,14 @@ final class Driver {
     return cluster
         .capability(VirtualTime.class)
         .map(time -> Interpreter.inVirtualTime(setup, time))
-        .orElseGet(() -> Interpreter.inRealTime(setup));
+        .orElseGet(() -> inRealTime(setup));
+  }
+
+  /** The history's time begins with the interpreter, and so after the setup hooks. */
+  private Interpreter inRealTime(Setup setup) {
+    var interpreter = Interpreter.inRealTime(setup);
+    output.markStart();
+    return interpreter;
   }
 
   /** Returns some facts with the words of the observers' SQL queries, if there are observers. */

@@ -6,7 +6,6 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.Deaths;
-import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.phases.CannotDecide;
@@ -62,9 +61,6 @@ public final class Executor {
       declared.addAll(settings.faults().obligations(cluster));
       facts =
           new RecordedFacts(declared, settings.waivers(), omissions, Map.of(), Optional.empty());
-      if (cluster.capability(VirtualTime.class).isEmpty()) {
-        output.markStart();
-      }
       var queue = cluster.capability(ExperimentQueue.class);
       driver.drive(
           event -> {
