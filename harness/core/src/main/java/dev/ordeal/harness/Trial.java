@@ -214,7 +214,8 @@ public final class Trial {
    *
    * <p>Hooks do not run again when a node restarts. Trials that share a cluster each run their own
    * hooks. A stack lists its nodes in the order of their start, so use {@code
-   * nodes.get(0).direct("app")} to reach a service by name.
+   * nodes.get(0).direct("app")} to reach a service by name. {@link Node#fill} returns the addresses
+   * that nodes advertise, and {@link Node#awaitLeader} waits for an election.
    */
   public Trial setup(SetupHook hook) {
     return with(trial -> trial.hooks = Stream.concat(hooks.stream(), Stream.of(hook)).toList());

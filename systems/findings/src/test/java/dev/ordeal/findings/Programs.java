@@ -26,8 +26,10 @@ final class Programs implements ExecutionCondition {
 
   private static ConditionEvaluationResult skipped(Requires needed) {
     String missing =
-        "%s is not on the PATH: install it (Debian: apt-get install %s)"
-            .formatted(needed.program(), needed.debian());
+        needed.debian().isEmpty()
+            ? "needs %s: install %s from conda-forge".formatted(needed.program(), needed.conda())
+            : "%s is not on the PATH: install it (Debian: apt-get install %s)"
+                .formatted(needed.program(), needed.debian());
     return ConditionEvaluationResult.disabled(missing);
   }
 }

@@ -17,5 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
   String program();
 
   /** The Debian package that provides the program. */
-  String debian();
+  String debian() default "";
+
+  /** The conda-forge package that provides the program, if Debian has none. */
+  String conda() default "";
 }

@@ -8,4 +8,16 @@ public interface Leadership {
 
   /** Returns the node that currently reports itself as the leader, if there is one. */
   Optional<Node> leader();
+
+  /** Asks a single node whether it is the leader. */
+  @FunctionalInterface
+  interface Claim {
+
+    /**
+     * Returns whether the node reports itself as the leader. Several nodes are asked concurrently.
+     * A node does not lead if this throws, or takes longer than 5 seconds. If several nodes claim
+     * to lead, the one whose claim is the newest is the leader.
+     */
+    boolean isMadeBy(Node node) throws Exception;
+  }
 }

@@ -50,6 +50,32 @@ public interface Node {
         name() + " has no direct address for " + name + ": this requires a cluster of real nodes");
   }
 
+  /**
+   * Replaces the {@linkplain NodePlace#fill placeholders} in a text with the values that this
+   * node's command received. A setup hook can thus obtain the addresses under which nodes must know
+   * each other, as in {@code fill("${db.advertised.addresses}")}.
+   *
+   * @throws SetupFailure if a placeholder is unknown
+   * @throws UnsupportedOperationException unless Ordeal has started this node as a process or
+   *     container
+   */
+  default String fill(String text) {
+    throw new UnsupportedOperationException(
+        name() + " has no placeholders: Ordeal did not start it as a process or container");
+  }
+
+  /**
+   * Waits until this node's cluster has a leader, and returns the leader. It is meant for setup
+   * hooks. The time limit is the start timeout of the nodes that can lead.
+   *
+   * @throws SetupFailure if no leader is declared, or if none appears in time
+   * @throws UnsupportedOperationException for a simulated node, whose time does not pass in a hook
+   */
+  default Node awaitLeader() throws InterruptedException {
+    throw new UnsupportedOperationException(
+        name() + " cannot wait for a leader: this requires a cluster of real nodes");
+  }
+
   /** Returns a new connection for newline-delimited JSON messages. It works on every backend. */
   Rpc rpc();
 }

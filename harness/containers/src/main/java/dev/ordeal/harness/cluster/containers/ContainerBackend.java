@@ -239,6 +239,14 @@ public final class ContainerBackend implements Backend {
   }
 
   /**
+   * Returns a copy that finds the current leader by asking each node whether it leads. A node for
+   * which the query throws does not lead, so the query need not handle nodes that are down.
+   */
+  public ContainerBackend leaderWhen(Leadership.Claim claim) {
+    return with(settings.nodes().withLeaderClaim(claim));
+  }
+
+  /**
    * Returns a copy that finds the current leader in the logs, and so provides the {@link
    * Leadership} capability. The leader is the node that most recently printed a line with a match
    * of the regular expression, as long as that node is running. This also works for a leader that

@@ -181,6 +181,14 @@ public final class RunningBackend implements Backend {
   }
 
   /**
+   * Returns a copy that finds the current leader by asking each node whether it leads. A node for
+   * which the query throws does not lead, so the query need not handle nodes that are down.
+   */
+  public RunningBackend leaderWhen(Leadership.Claim claim) {
+    return with(settings.nodes().withLeaderClaim(claim));
+  }
+
+  /**
    * Returns a copy whose probes send the given request to confirm that a fault took effect. The
    * default is {@link Question#ours}, a line of JSON that servers with another protocol may log as
    * an error.

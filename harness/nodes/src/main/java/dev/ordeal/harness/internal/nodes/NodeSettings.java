@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
  * @param startTimeout how long a node may take to become ready
  * @param readyLine matches a line that a node logs when it is ready
  * @param readyWhen a readiness check in addition to accepting connections
- * @param leader finds the leader among the nodes
+ * @param leader creates the search for the leader of one cluster
  * @param leaderLine matches a line that a node logs when it becomes the leader
  * @param probe the request that probes send
  * @param options the optional features that are enabled
@@ -28,7 +30,7 @@ public record NodeSettings(
     Duration startTimeout,
     Optional<Pattern> readyLine,
     Predicate<? super Node> readyWhen,
-    Optional<Function<? super List<Node>, Optional<Node>>> leader,
+    Optional<Supplier<LeaderSearch>> leader,
     Optional<Pattern> leaderLine,
     Question probe,
     Set<Option> options) {
@@ -106,6 +108,15 @@ public record NodeSettings(
 
   /** Returns a copy with this function for finding the leader. */
   public NodeSettings withLeader(Function<? super List<Node>, Optional<Node>> leader) {
+    return withLeaderSearch(() -> (nodes, canRespond) -> leader.apply(nodes));
+  }
+
+  /** Returns a copy in which each node is asked whether it leads. */
+  public NodeSettings withLeaderClaim(Leadership.Claim claim) {
+    return withLeaderSearch(() -> new LeaderClaims(claim));
+  }
+
+  private NodeSettings withLeaderSearch(Supplier<LeaderSearch> leader) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, Optional.of(leader), leaderLine, probe, options);
   }

@@ -90,7 +90,7 @@ public final class ServiceCluster implements Cluster {
         .withAny(LinkRequests.class, () -> parts.wiring().mesh().requests())
         .withAny(LeftoverConnections.class, () -> parts.wiring().mesh().requests())
         .withAny(LinkMonitor.Source.class, this::proxied)
-        .withAny(Leadership.class, () -> first(host -> host.leadership(nodesOf(host.spec()))));
+        .withAny(Leadership.class, () -> leaderWait().map(LeaderWait::leadership));
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
       capabilities.with(DataArchiving.class, parts.data()::kept);
@@ -232,7 +232,8 @@ public final class ServiceCluster implements Cluster {
       parts.wiring().add(new LocalLinks(routes, parts.seed()));
     }
     parts.tls().terminate();
-    nodes = names.stream().<Node>map(name -> new ServiceNode(name, parts)).toList();
+    nodes =
+        names.stream().<Node>map(name -> new ServiceNode(name, parts, this::leaderWait)).toList();
   }
 
   private boolean isLocal(Link link) {
@@ -251,6 +252,14 @@ public final class ServiceCluster implements Cluster {
 
   private List<Node> nodesOf(ServiceSpec service) {
     return nodes.stream().filter(node -> service.nodeNames().contains(node.name())).toList();
+  }
+
+  private Optional<LeaderWait> leaderWait() {
+    return first(
+        host -> {
+          var own = nodesOf(host.spec());
+          return host.leadership(own).map(leadership -> new LeaderWait(host, own, leadership));
+        });
   }
 
   private boolean startsNodes() {

@@ -3,12 +3,14 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Launcher;
+import dev.ordeal.harness.internal.nodes.LeaderSearch;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs the nodes of one service in one cluster. The cluster calls {@link #prepare} on all hosts,
@@ -28,11 +31,13 @@ import java.util.function.Function;
 public abstract class ServiceHost implements Launcher, AutoCloseable {
   private final ServiceSpec spec;
   private final ClusterParts parts;
+  private final Optional<LeaderSearch> leaderSearch;
   private final Capabilities capabilities = new Capabilities();
 
   protected ServiceHost(ServiceSpec spec, ClusterParts parts) {
     this.spec = spec;
     this.parts = parts;
+    this.leaderSearch = spec.nodes().leader().map(Supplier::get);
   }
 
   public final ServiceSpec spec() {
@@ -122,7 +127,22 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
 
   /** Returns the leader among the nodes, if this service can find it. */
   protected Optional<Leadership> leadership(List<Node> nodes) {
-    return spec.nodes().leader().map(find -> () -> find.apply(nodes));
+    return leaderSearch.map(search -> () -> search.among(nodes, this::canRespond));
+  }
+
+  /** Returns false if a node is known to be down or paused. */
+  protected boolean canRespond(Node node) {
+    return true;
+  }
+
+  /** Describes what a node reported when it was last asked whether it leads. */
+  final Optional<String> lastLeaderResponse(Node node) {
+    return leaderSearch.flatMap(search -> search.lastResponse(node));
+  }
+
+  /** Returns the values with which a node was last started, if Ordeal has started it. */
+  Optional<NodePlace> lastPlace(String node) {
+    return Optional.empty();
   }
 
   protected Optional<String> objection(Deed action) {

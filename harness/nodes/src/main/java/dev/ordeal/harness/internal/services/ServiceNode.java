@@ -5,19 +5,24 @@ import dev.ordeal.harness.client.TcpRpc;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A node of a {@link ServiceCluster}, which clients reach through proxies. */
 final class ServiceNode implements Node {
   private final String name;
   private final ClusterParts parts;
+  private final Supplier<Optional<LeaderWait>> leader;
   private final Map<String, InetSocketAddress> addresses = new HashMap<>();
 
-  ServiceNode(String name, ClusterParts parts) {
+  ServiceNode(String name, ClusterParts parts, Supplier<Optional<LeaderWait>> leader) {
+    this.leader = leader;
     this.name = name;
     this.parts = parts;
     for (String port : parts.topology().of(name).ports()) {
@@ -48,6 +53,27 @@ final class ServiceNode implements Node {
     requirePort(node, port);
     parts.addressing().disclose(node);
     return parts.visit(node).address(node, port);
+  }
+
+  @Override
+  public String fill(String text) {
+    return parts
+        .host(name)
+        .lastPlace(name)
+        .map(place -> place.fill(text))
+        .orElseGet(() -> Node.super.fill(text));
+  }
+
+  @Override
+  public Node awaitLeader() throws InterruptedException {
+    return leader
+        .get()
+        .orElseThrow(
+            () ->
+                new SetupFailure(
+                    "cannot wait for a leader, because none is declared: add .leaderWhen(...) to"
+                        + " the service or backend"))
+        .await();
   }
 
   private void requirePort(String node, String port) {

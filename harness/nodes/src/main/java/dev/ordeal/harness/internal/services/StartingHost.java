@@ -37,6 +37,7 @@ public abstract class StartingHost extends ServiceHost {
 
   private final Optional<SelfDeclaredLeader> declared;
   private final Map<String, String> versions = new ConcurrentHashMap<>();
+  private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
 
   protected StartingHost(ServiceSpec spec, ClusterParts parts) {
     super(spec, parts);
@@ -120,7 +121,18 @@ public abstract class StartingHost extends ServiceHost {
             trust);
     var routes = new AgentPeers(parts().topology(), parts().wiring()).routes(place);
     parts().agents().place(node, data, routes);
+    places.put(node, place);
     return place;
+  }
+
+  @Override
+  final Optional<NodePlace> lastPlace(String node) {
+    return Optional.ofNullable(places.get(node));
+  }
+
+  @Override
+  protected final boolean canRespond(Node node) {
+    return alive(node) && !isPaused(node);
   }
 
   private SortedMap<String, HostPort> peers(String node, String port) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.services;
 
+import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Processes;
@@ -516,6 +517,14 @@ public final class Service {
    */
   public Service leader(Function<? super List<Node>, Optional<Node>> leader) {
     return with(spec.nodes().withLeader(leader));
+  }
+
+  /**
+   * Returns a copy that finds the current leader by asking each node whether it leads. A node for
+   * which the query throws does not lead, so the query need not handle nodes that are down.
+   */
+  public Service leaderWhen(Leadership.Claim claim) {
+    return with(spec.nodes().withLeaderClaim(claim));
   }
 
   /** Returns a copy whose data folders are on disks that support faults. This requires FUSE. */

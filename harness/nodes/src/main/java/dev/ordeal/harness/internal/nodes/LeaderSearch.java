@@ -1,0 +1,22 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.Node;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Finds the leader of one cluster, in the way that the user has declared. */
+public interface LeaderSearch {
+
+  /**
+   * Returns the current leader.
+   *
+   * @param canRespond is false for a node that is known to be down or paused
+   */
+  Optional<Node> among(List<Node> nodes, Predicate<Node> canRespond);
+
+  /** Describes what a node last reported, for a search that found no leader. */
+  default Optional<String> lastResponse(Node node) {
+    return Optional.empty();
+  }
+}
