@@ -30,6 +30,6 @@ record ApartShape(String node) implements Shape {
 
   @Override
   public String word() {
-    return node + REST;
+    return node.equals(Side.LEADER) ? node : node + REST;
   }
 }

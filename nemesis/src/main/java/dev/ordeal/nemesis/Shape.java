@@ -18,6 +18,13 @@ public sealed interface Shape permits DrawnShape, PairShape, LinkShape, ApartSha
   Shape ISOLATE_ONE = new DrawnShape(ShapePattern.ISOLATE_ONE);
 
   /**
+   * Separates the node that leads at the injection from all others. The backend must be configured
+   * to find the leader. Wherever a shape names a node, {@code "leader"} has this meaning, as in
+   * {@code link("leader", "rest")}, unless a node, service or role has that name.
+   */
+  Shape ISOLATE_LEADER = new ApartShape(Side.LEADER);
+
+  /**
    * Separates the nodes of one machine from the rest. The machine is chosen at random for each
    * injection; see {@link Backend#machine}.
    */

@@ -42,7 +42,9 @@ final class ShapeParser {
   }
 
   private static Optional<Shape> single(String word) {
-    if (word.endsWith(ApartShape.REST)) {
+    if (word.equals(Side.LEADER)) {
+      return Optional.of(Shape.ISOLATE_LEADER);
+    } else if (word.endsWith(ApartShape.REST)) {
       return Optional.of(Shape.apart(word.substring(0, word.length() - ApartShape.REST.length())));
     }
     int bar = word.indexOf('|');
@@ -65,6 +67,6 @@ final class ShapeParser {
             + word
             + "'; the valid shapes are "
             + DrawnShape.all().stream().map(Shape::word).toList()
-            + ", n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
+            + ", leader, n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
   }
 }

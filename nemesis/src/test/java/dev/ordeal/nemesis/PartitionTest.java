@@ -1,16 +1,20 @@
 package dev.ordeal.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.history.PlainData;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that each partition shape cuts exactly its links, and that healing restores them. */
 class PartitionTest extends SimulatedFaults {
@@ -59,6 +63,38 @@ class PartitionTest extends SimulatedFaults {
     nemesis.heal(testbed.cluster());
     nemesis.heal(testbed.cluster());
     assertThat(testbed.deliveringLinks()).isEqualTo(Testbed.links());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s|rest", "%s->rest", "rest->%s", "%s|n5", "%s+n5|rest", "%s|n4&n5->n4"})
+  void a_shape_resolves_the_leader_at_each_injection(String shape) throws Exception {
+    var fault = Fault.partition(Shape.of(shape.formatted("leader"))).withoutTraffic();
+    var plan = fault.every(Duration.ofSeconds(5));
+    assertThat(Plan.parse(plan.text()).text()).isEqualTo(plan.text());
+    var nemesis = plan.nemesis();
+    testbed.elect("nobody");
+    nemesis.requireSupport(testbed.cluster());
+    assertThat(Testbed.inject(nemesis, fault, 0, testbed.cluster()))
+        .isEqualTo(Map.of("nodes", List.of(), "failed", "no node matches 'leader'"));
+    for (String leader : List.of("n3", "n1")) {
+      testbed.elect(leader);
+      Testbed.inject(nemesis, fault, 0, testbed.cluster());
+      var open = new HashSet<>(Testbed.links());
+      var named = Shape.of(shape.formatted(leader));
+      open.removeAll(named.grudge(Testbed.NAMES, new SplittableRandom(0)).links());
+      assertThat(testbed.deliveringLinks()).isEqualTo(open);
+      Testbed.takeBack(nemesis, fault, testbed.cluster());
+      assertThat(testbed.deliveringLinks()).isEqualTo(Testbed.links());
+    }
+  }
+
+  @Test
+  void partition_leader_isolates_the_leader_and_requires_a_way_to_find_it() {
+    var plan = Plan.parse("partition leader, 1 s of every 5 s");
+    assertThat(plan.faults()).containsExactly(Fault.partition(Shape.ISOLATE_LEADER));
+    assertThatThrownBy(
+            () -> plan.nemesis().requireSupport(Lacking.of(testbed.cluster(), Leadership.class)))
+        .hasMessageContaining("add .leader(...)");
   }
 
   private static String word(Cut cut) {

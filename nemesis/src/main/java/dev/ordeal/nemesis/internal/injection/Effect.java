@@ -22,11 +22,15 @@ public record Effect(Impact done, ProbeResult probe) {
 
   /** Returns the outcome of an injection whose targets, if there are any, are all down. */
   public static Effect noTarget(Parameters parameters, List<String> down) {
+    return noMatch(parameters.text(Parameters.TARGETS), down);
+  }
+
+  static Effect noMatch(String targets, List<String> down) {
     String why =
         down.isEmpty()
             ? ""
             : ": " + String.join(", ", down) + (down.size() == 1 ? " is down" : " are down");
-    String failure = "no node matches '" + parameters.text(Parameters.TARGETS) + "'" + why;
+    String failure = "no node matches '" + targets + "'" + why;
     return new Effect(Impact.noTarget(failure, down), new ProbeResult(false, ""));
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.internal.capabilities.TmpfsMounts;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
@@ -81,7 +82,8 @@ public final class FaultNemesis implements Nemesis {
   public void requireSupport(Map<String, String> values, Cluster cluster) {
     var request = FaultRequest.injection(kind.name(), values, InjectionId.NONE, 0);
     var parameters = new Parameters(request, selector, eligible.of(values));
-    mechanism.requireSupport(parameters, cluster);
+    // There may be no leader yet, so any node stands in for it.
+    mechanism.requireSupport(parameters.ledBy(cluster.nodes().get(0)), cluster);
     if (parameters.has(Parameters.TARGETS)) {
       eligible.require(parameters, cluster);
     }
@@ -98,10 +100,25 @@ public final class FaultNemesis implements Nemesis {
     var injection = new Injection(parameters.request().id(), new Undo(holds));
     synchronized (injection) {
       register(injection);
-      Effect effect = mechanism.inject(parameters, cluster, injection.undo);
+      Effect effect = aimAndInject(parameters, cluster, injection.undo);
       injection.done = effect.done();
       return new Effect(withEmptiedMounts(effect.done(), cluster), effect.probe());
     }
+  }
+
+  /** Asks for the leader only once, so that all links of a shape belong to the same node. */
+  private Effect aimAndInject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
+    if (!parameters.needsLeader(cluster)) {
+      return mechanism.inject(parameters, cluster, undo);
+    }
+    var leader =
+        cluster
+            .capability(Leadership.class)
+            .flatMap(Leadership::leader)
+            .filter(node -> !parameters.isExempt(node.name()));
+    return leader.isPresent()
+        ? mechanism.inject(parameters.ledBy(leader.get()), cluster, undo)
+        : Effect.noMatch("leader", List.of());
   }
 
   private Impact withEmptiedMounts(Impact done, Cluster cluster) {

@@ -122,7 +122,17 @@ public record Parameters(
         .collect(Collectors.toSet());
   }
 
-  private boolean isExempt(String node) {
+  /** Returns whether the shape refers to the node that currently leads. */
+  boolean needsLeader(Cluster cluster) {
+    return has(SHAPE) && selector.needsLeader(text(SHAPE), cluster);
+  }
+
+  /** Returns a copy in whose shape the given node is the leader. */
+  Parameters ledBy(Node leader) {
+    return new Parameters(request, selector.ledBy(leader), isEligible);
+  }
+
+  boolean isExempt(String node) {
     return has(EXEMPT) && List.of(text(EXEMPT).split(",")).contains(node);
   }
 

@@ -18,6 +18,12 @@ public interface Selector {
   /** Returns the links that a shape such as {@code halves} selects. */
   Grudge links(String shape, Cluster cluster, RandomGenerator random);
 
+  /** Returns whether a shape refers to the node that currently leads. */
+  boolean needsLeader(String shape, Cluster cluster);
+
+  /** Returns a selector in whose shapes the given node is the leader. */
+  Selector ledBy(Node leader);
+
   /** Returns whether a shape can select other links each time. */
   boolean isRandom(String shape);
 

@@ -35,7 +35,7 @@ public record Impact(
   private static final String TMPFS = "tmpfs";
   private static final Pattern NAMED_ENDS =
       Pattern.compile("(?!rest(->|\\|)).+(->|\\|)(?!rest$).+");
-  private static final Pattern ANY_ENDS = Pattern.compile("(?!clients$|halves$)[^|>]+");
+  private static final Pattern ANY_ENDS = Pattern.compile("(?!clients$|halves$|leader$)[^|>]+");
   private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12})(?: ms)?");
 
   /** A way in which a fault, or the evidence of it, is weaker than planned. */
