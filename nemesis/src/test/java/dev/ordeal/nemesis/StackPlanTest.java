@@ -48,6 +48,18 @@ class StackPlanTest {
   }
 
   @Test
+  void as_a_part_of_another_plan_it_derives_what_was_not_tested() throws IOException {
+    Run run = run("everything; and bump-clock n1 1500 ms, once for 1 s", 150).assertValid();
+
+    assertThat(run.verdict().evidence().notes())
+        .filteredOn(note -> note.contains("kinds of fault (not in the list of this stack)"))
+        .singleElement()
+        .asString()
+        .contains("lose-disk")
+        .doesNotContain("bump-clock", "kill");
+  }
+
+  @Test
   void every_link_and_service_meets_each_of_its_faults_once() throws IOException {
     Run run = run("everything", 2000);
 

@@ -47,9 +47,23 @@ class FlowCheckTest {
   @Test
   void the_verdict_notes_that_an_indeterminate_action_was_not_retried() {
     assertThat(notes(false, INFO))
-        .containsExactly("No book was sent twice: if your clients retry, add .idempotent().");
+        .containsExactly(
+            "No book or order was sent twice: if your clients retry, add .idempotent().");
     assertThat(notes(true, INFO)).isEmpty();
     assertThat(notes(false, FAIL)).isEmpty();
+  }
+
+  @Test
+  void that_note_is_the_same_whichever_action_was_indeterminate() {
+    for (String f : List.of("book", "add")) {
+      var script =
+          booked(BOOK, Flows.Kind.plain("add"))
+              .attempt(300, Op.invoke(f, 502), INFO, null)
+              .observer(ROWS, List.of(), round -> List.of(1));
+      assertThat(script.verdict().evidence().notes())
+          .contains(
+              "No add or book or order was sent twice: if your clients retry, add .idempotent().");
+    }
   }
 
   private static List<String> notes(boolean isIdempotent, Op.Type outcome) {

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AllHealed;
 import dev.ordeal.checkers.internal.events.RunEvent.LateProbe;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Signals;
 import dev.ordeal.harness.cluster.Backend;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -147,6 +149,13 @@ public final class PlanNemesis
   @Override
   public boolean isListOfExperiments() {
     return compiled.isDefault();
+  }
+
+  @Override
+  public Optional<List<Inventory.Item>> nestedInventory() {
+    var all = compiled.lists().stream().flatMap(list -> list.events().inventories().stream());
+    return all.map(Supplier::get)
+        .reduce((some, more) -> Stream.concat(some.stream(), more.stream()).toList());
   }
 
   @Override

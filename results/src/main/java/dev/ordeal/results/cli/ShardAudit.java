@@ -6,6 +6,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Untested;
+import dev.ordeal.checkers.internal.judge.UntestedGroup;
 import dev.ordeal.results.NoSuchRunException;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredExperiments;
@@ -140,7 +141,7 @@ final class ShardAudit {
   String untested() {
     var all = shares.stream().map(Share::measured).toList();
     var screen = new Screen();
-    UntestedText.addTo(screen, Untested.in(all), true);
+    UntestedText.addTo(screen, UntestedGroup.of(Untested.in(all)), true);
     return screen.text();
   }
 

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.judge.Untested;
+import dev.ordeal.checkers.internal.judge.UntestedGroup;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
@@ -214,13 +215,21 @@ public final class ExperimentText {
     }
     // A run without a list has tested nothing, which its headline says.
     List<Untested.Entry> untested = run.judge().rows().size() > 1 ? run.untested() : List.of();
-    UntestedText.addTo(screen, untested, most == ALL);
-    var links =
-        untested.stream().filter(one -> one.kind() == Untested.Kind.LINK).map(Untested.Entry::name);
-    var remarks = ValidText.remarks(evidence, links.toList());
+    var groups =
+        UntestedGroup.of(untested).stream()
+            .collect(Collectors.partitioningBy(UntestedGroup::isRoutine));
+    UntestedText.addTo(screen, groups.getOrDefault(false, List.of()), most == ALL);
+    var remarks = ValidText.remarks(evidence, untested, most);
     // These take the place of a witness.
     int shown = Math.max(most, LEAST_PROOF);
-    remarks.stream().limit(shown).forEach(one -> screen.paragraph(one.label(), one.text(), most));
+    var first = remarks.stream().limit(shown).toList();
+    first.stream()
+        .filter(ValidText.Limit::isUntested)
+        .forEach(one -> screen.paragraph(one.label(), one.text(), most));
+    UntestedText.addTo(screen, groups.getOrDefault(true, List.of()), most == ALL);
+    first.stream()
+        .filter(one -> !one.isUntested())
+        .forEach(one -> screen.paragraph(one.label(), one.text(), most));
     ListLimits.addRest(screen, remarks.size() - shown);
     if (most == ALL && !evidence.operations().isEmpty()) {
       evidence.notes().stream()

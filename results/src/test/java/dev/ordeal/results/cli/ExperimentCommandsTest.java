@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,24 @@ class ExperimentCommandsTest extends StoreCommands {
     shard("next-build", "1/2", "a", "b").conclude();
     assertThat(merge("next-build")).isEqualTo(2);
     assertThat(err.toString()).contains("shard 2/2 is missing");
+  }
+
+  @Test
+  void the_verdict_begins_with_what_calls_for_action_and_only_the_report_names_everything()
+      throws IOException {
+    var items = new ArrayList<Item>();
+    for (int i = 0; i < 300; i++) {
+      items.add(new Item(Kind.REQUEST, "app->db", "CREATE t" + i, Sent.AT_START, List.of()));
+    }
+    items.add(new Item(Kind.REQUEST, "app->db", "INSERT c", Sent.AFTER_FAULT, List.of()));
+    var run = shard("one", "1/2", "a", "b").measured(items.toArray(Item[]::new));
+
+    assertThat(run.conclude().lines().filter(line -> line.contains("not tested:")))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("INSERT c"),
+            line -> assertThat(line).matches(".* 300 writes .*CREATE t0.* and 29\\d more"),
+            line -> assertThat(line).matches(".* kinds of fault .* and \\d+ more"));
+    assertThat(Files.readString(run.directory().resolve("report.html"))).contains("CREATE t299");
   }
 
   @Test

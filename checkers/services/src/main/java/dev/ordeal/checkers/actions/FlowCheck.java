@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -60,15 +61,15 @@ final class FlowCheck {
    * Notes the actions that a real client would have retried, and that this run's clients did not.
    */
   static Evidence unrepeated(ActionHistory run) {
-    var kinds =
-        run.actions().stream()
-            .filter(FlowCheck::wasIndeterminate)
-            .map(Action::kind)
-            .distinct()
-            .filter(kind -> !run.flows().kind(kind).isIdempotent())
-            .toList();
+    var plain =
+        run.actions().stream().filter(one -> !run.flows().kind(one.kind()).isIdempotent()).toList();
+    // It names them all, so that every session of a run has the same note.
+    var kinds = new TreeSet<>(plain.stream().map(Action::kind).toList());
+    run.flows().kinds().stream()
+        .filter(one -> !one.isIdempotent())
+        .forEach(one -> kinds.add(one.name()));
     String note = "No %s was sent twice: if your clients retry, add .idempotent().";
-    return kinds.isEmpty()
+    return plain.stream().noneMatch(FlowCheck::wasIndeterminate)
         ? Evidence.none()
         : Evidence.noting(
             Evidence.NoteKind.UNTESTED, List.of(note.formatted(String.join(" or ", kinds))));

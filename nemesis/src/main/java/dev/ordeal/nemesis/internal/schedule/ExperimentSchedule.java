@@ -69,7 +69,7 @@ final class ExperimentSchedule {
     var shared = plan.cluster().capability(ExperimentQueue.class);
     this.plan = plan;
     this.scope = scope;
-    this.queue = shared.orElseGet(() -> new LocalQueue(scope));
+    this.queue = shared.orElseGet(() -> new LocalQueue(scope, plan.events()));
     this.discovery = new Discovery(plan.cluster(), plan, now);
     this.survey = discovery.survey();
     queue.takeInventory(survey::items);

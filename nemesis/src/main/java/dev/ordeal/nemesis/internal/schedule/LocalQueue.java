@@ -1,25 +1,30 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The experiments of a default plan that is a part of another plan, and so has only one stack. */
 final class LocalQueue implements ExperimentQueue {
   private final ExperimentBacklog backlog;
   private final boolean mayOverrun;
+  private final ExperimentEvents events;
   private Repair reached = Repair.RESTART;
   private Duration planned = Duration.ZERO;
 
   /** The most by which an experiment has exceeded its planned length. */
   private Duration excess = Duration.ZERO;
 
-  LocalQueue(Scope scope) {
+  LocalQueue(Scope scope, ExperimentEvents events) {
+    this.events = events;
     backlog = new ExperimentBacklog(Optional.of(scope.longest()));
     mayOverrun = scope.mayOverrun();
   }
@@ -51,6 +56,11 @@ final class LocalQueue implements ExperimentQueue {
   @Override
   public List<Experiment> omitted() {
     return backlog.left();
+  }
+
+  @Override
+  public void takeInventory(Supplier<List<Inventory.Item>> items) {
+    events.addInventory(items);
   }
 
   @Override

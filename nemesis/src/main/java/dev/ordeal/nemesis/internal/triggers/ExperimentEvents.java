@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.nemesis.internal.injection.Holds;
@@ -12,16 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * The events for which the experiments of one run wait. The schedule registers each under the id of
- * its watch, and the nemesis then watches for it. Thread-safe.
+ * its watch, and the nemesis then watches for it. A list that is a part of another plan leaves its
+ * inventory here too. Thread-safe.
  */
 public final class ExperimentEvents {
   private static final Duration POLL = Duration.ofMillis(20);
 
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
+  private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
   private volatile Holds holds = new Holds();
   private volatile Optional<PointSweeper> sweeper = Optional.empty();
 
@@ -32,6 +37,17 @@ public final class ExperimentEvents {
   public void attach(Holds ofRun, Optional<PointSweeper> points) {
     holds = ofRun;
     sweeper = points;
+    inventories.clear();
+  }
+
+  /** Registers the source of an inventory, which is read when the run has ended. */
+  public void addInventory(Supplier<List<Inventory.Item>> items) {
+    inventories.add(items);
+  }
+
+  /** Returns one source for each time that the list has begun. */
+  public List<Supplier<List<Inventory.Item>>> inventories() {
+    return List.copyOf(inventories);
   }
 
   /** Returns the faults that the points need which have been discovered so far. */

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 public record Inventory(List<Item> items, Optional<List<String>> queried) {
   private static final String KEY = "inventory";
   private static final String QUERIED = "queried-words";
+  private static final String NESTED = "nested-list";
 
   /** What an item is. */
   public enum Kind {
@@ -80,6 +81,16 @@ public record Inventory(List<Item> items, Optional<List<String>> queried) {
   /** Returns the recorded facts with some items. */
   public static RecordedFacts withItems(RecordedFacts recorded, List<Item> items) {
     return recorded.with(KEY, items.stream().map(Item::plain).toList());
+  }
+
+  /** Returns the recorded facts with the items of a list that is a part of another plan. */
+  public static RecordedFacts withNested(RecordedFacts recorded, List<Item> items) {
+    return withItems(recorded, items).with(NESTED, true);
+  }
+
+  /** Returns whether the items are of such a list, and not of a session. */
+  public static boolean isNested(RecordedFacts recorded) {
+    return recorded.measurements().containsKey(NESTED);
   }
 
   /** Returns the recorded facts with the words of the observers' SQL queries. */

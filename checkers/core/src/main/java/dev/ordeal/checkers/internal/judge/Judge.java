@@ -75,6 +75,8 @@ public final class Judge {
     if (VerdictPolicy.outcome(verdict) != Validity.VALID) {
       var mounts = EmptiedMounts.sentences(facts.timeline());
       verdict = verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, mounts));
+    } else {
+      verdict = NestedList.addedTo(verdict, facts);
     }
     return RecoveryOf.addedTo(verdict, facts);
   }

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
  * or observed. The shards of a list give one result.
  */
 public final class Untested {
-  /** What is not tested, the most specific first. */
+  /** What is not tested, the most important first. */
   public enum Kind {
     /** The single requests of a link, whose protocol is the reason. */
     UNREADABLE,
-    REQUEST,
     TABLE,
+    REQUEST,
     LINK,
     FAULT
   }
@@ -39,8 +39,16 @@ public final class Untested {
    *
    * @param link that of a request or a table; otherwise empty
    * @param reason a clause for display
+   * @param isRoutine whether no list would test it, so that it calls for no action
    */
-  public record Entry(Kind kind, String link, String name, String reason) {}
+  public record Entry(Kind kind, String link, String name, String reason, boolean isRoutine) {
+    /** Returns whether an obligation has the same link or kind of fault as its subject. */
+    public boolean isAbout(Obligation one) {
+      return one.subject().equals(name)
+          && ((kind == Kind.LINK && one.kind() == Obligation.Kind.LINK)
+              || (kind == Kind.FAULT && one.kind() == Obligation.Kind.FAULT));
+    }
+  }
 
   /**
    * A run of the list, or of one of its shards.
@@ -120,7 +128,7 @@ public final class Untested {
 
   private Stream<Entry> unreadable() {
     return items(Inventory.Kind.UNREADABLE)
-        .map(one -> new Entry(Kind.UNREADABLE, "", one.link(), one.name()));
+        .map(one -> new Entry(Kind.UNREADABLE, "", one.link(), one.name(), false));
   }
 
   private Stream<Entry> requests() {
@@ -132,7 +140,8 @@ public final class Untested {
                     Kind.REQUEST,
                     one.link(),
                     one.name(),
-                    reason(one.experiments().stream()).orElse(reason(one.sent()))));
+                    reason(one.experiments().stream()).orElse(reason(one.sent())),
+                    one.sent() == Inventory.Sent.AT_START && one.experiments().isEmpty()));
   }
 
   private static String reason(Inventory.Sent sent) {
@@ -157,7 +166,8 @@ public final class Untested {
                     Kind.TABLE,
                     one.link(),
                     one.name(),
-                    "changed under load, but in no SQL observer"));
+                    "changed under load, but in no SQL observer",
+                    false));
   }
 
   private Stream<Obligation> obligations(String link, Obligation.Status status) {
@@ -181,7 +191,11 @@ public final class Untested {
         .map(
             link ->
                 new Entry(
-                    Kind.LINK, "", link, reason(experimentsOf(link)).orElse("not in the list")));
+                    Kind.LINK,
+                    "",
+                    link,
+                    reason(experimentsOf(link)).orElse("not in the list"),
+                    link.equals(LinkFacts.CLIENTS)));
   }
 
   private Stream<String> experimentsOf(String link) {
@@ -209,6 +223,7 @@ public final class Untested {
                     Kind.FAULT,
                     "",
                     kind,
-                    reason(listed.getOrDefault(kind, List.of()).stream()).orElse(otherwise)));
+                    reason(listed.getOrDefault(kind, List.of()).stream()).orElse(otherwise),
+                    !listed.containsKey(kind)));
   }
 }

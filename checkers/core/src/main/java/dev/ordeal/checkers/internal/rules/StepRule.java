@@ -136,6 +136,8 @@ public final class StepRule {
   private static List<String> omitted(List<String> steps) {
     return steps.isEmpty()
         ? List.of()
-        : List.of("These did not fit into the trial's time: " + String.join(", ", steps) + ".");
+        : List.of(
+            "%d of the steps did not fit into the trial's time: %s."
+                .formatted(steps.size(), String.join(", ", steps)));
   }
 }

@@ -40,7 +40,8 @@ public final class SweepRule {
     var unseen =
         table.io().stream()
             .filter(one -> one.result() == IoMeasure.Result.UNSEEN)
-            .map(one -> "The I/O of " + one.subject() + " has no points.");
+            .map(one -> Obligation.open(Obligation.Kind.SWEEP, one.subject()))
+            .map(one -> one.notApplicable("the I/O has no points"));
     var rest =
         Stream.of("The sweep of I/O calls ended with " + table.summary() + "; more time may help.")
             .filter(any -> !table.unexercised().isEmpty())
@@ -48,7 +49,8 @@ public final class SweepRule {
                 any ->
                     Events.all(facts.history(), RunEvent.Step.class)
                         .anyMatch(one -> !one.event().id().isOfExperiment()));
-    return Evidence.noting(Evidence.NoteKind.UNTESTED, Stream.concat(rest, unseen).toList());
+    return Evidence.noting(Evidence.NoteKind.UNTESTED, rest.toList())
+        .and(Evidence.of(unseen.toList()));
   }
 
   private static Evidence hooks(PointTable table) {

@@ -245,7 +245,13 @@ public final class PageData {
     evidence.gaps().forEach(gap -> fact(facts, "missing", gap));
     EvidenceText.hints(verdict().map(VerdictPolicy::findings).orElse(List.of()), summary.moreTime())
         .forEach(hint -> fact(facts, "hint", hint));
-    evidence.notes().forEach(note -> fact(facts, "note", note));
+    for (String note : evidence.notes()) {
+      if (evidence.kindOf(note) == Evidence.NoteKind.UNTESTED) {
+        facts.add(List.of("note", ValueText.message(note, Math.max(WORDS, note.length()))));
+      } else {
+        fact(facts, "note", note);
+      }
+    }
     conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "problem", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));
     fact(facts, "faults", summary.text(evidence));

@@ -3,6 +3,7 @@ package dev.ordeal.results.report.internal.page;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.UntestedGroup;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
@@ -17,7 +18,6 @@ import dev.ordeal.results.report.internal.text.ListLimits;
 import dev.ordeal.results.report.internal.text.OpLines;
 import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;
-import dev.ordeal.results.report.internal.text.UntestedText;
 import dev.ordeal.results.run.Conclusion;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,7 +90,11 @@ public final class PageExperiments {
       VerdictPolicy.findings(run.verdict())
           .forEach(gap -> remarks.add(List.of("missing", gap.text())));
       remarks.addAll(ListLimits.exceptions(run.judge(), run.verdict().evidence()));
-      UntestedText.of(run.untested()).forEach(text -> remarks.add(List.of("not tested", text)));
+    }
+    var shown = new ArrayList<>(remarks.stream().map(PageExperiments::messages).toList());
+    if (isWhole) {
+      UntestedGroup.of(run.untested())
+          .forEach(one -> shown.add(List.of("not tested", whole(one.text()))));
     }
     var data = new LinkedHashMap<String, Object>();
     data.put("outcome", run.outcome());
@@ -99,7 +103,7 @@ public final class PageExperiments {
         RowText.coverage(run.judge().rows()) + ": " + RowText.counts(run.judge().rows()));
     data.put("session", session);
     data.put("isWhole", isWhole);
-    data.put("remarks", remarks.stream().map(PageExperiments::messages).toList());
+    data.put("remarks", shown);
     data.put("rows", rows.stream().map(this::plain).toList());
     return data;
   }

@@ -6,12 +6,14 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.Obligation.Status;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
+import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.checkers.internal.timeline.PointTable;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.run.Conclusion;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +22,16 @@ import java.util.stream.Stream;
 public final class ValidText {
   static final int LINES = 8;
 
+  /** The number of subjects that a remark names. */
+  private static final int NAMED = 3;
+
   /** A remark that limits a verdict. */
-  public record Limit(String label, String text) {}
+  public record Limit(String label, String text) {
+    /** Returns whether it names something that was not tested. */
+    public boolean isUntested() {
+      return label.equals(UntestedText.LABEL);
+    }
+  }
 
   private ValidText() {}
 
@@ -82,29 +92,40 @@ public final class ValidText {
       limits.add(new Limit("waived:      ", waived));
     }
     problems.forEach(problem -> limits.add(new Limit("problem:     ", problem)));
-    limits.addAll(remarks(evidence));
+    limits.addAll(remarks(evidence, List.of(), NAMED));
     return limits;
   }
 
-  /** Returns the notes that limit a verdict and what was not tested, the most important first. */
-  public static List<Limit> remarks(Evidence evidence) {
-    return remarks(evidence, List.of());
-  }
-
-  /** Returns the remarks of a verdict, except those about links that are listed elsewhere. */
-  public static List<Limit> remarks(Evidence evidence, List<String> links) {
+  /**
+   * Returns the notes that limit a verdict and what was not tested, the most important first.
+   *
+   * @param listed the links and faults that are listed elsewhere
+   * @param most the number of subjects that are named for one reason
+   */
+  public static List<Limit> remarks(Evidence evidence, List<Untested.Entry> listed, int most) {
     var limits = new ArrayList<Limit>();
     notes(evidence, NoteKind.CRASH).forEach(note -> limits.add(new Limit("note:        ", note)));
     var untested = new ArrayList<>(notes(evidence, NoteKind.UNTESTED));
     with(evidence, Status.NOT_APPLICABLE)
-        .filter(one -> one.kind() != Kind.LINK || !links.contains(one.subject()))
+        .filter(one -> listed.stream().noneMatch(entry -> entry.isAbout(one)))
         .filter(one -> evidence.notes().stream().noneMatch(one.detail()::contains))
-        .forEach(one -> untested.add(name(one) + ": " + one.detail()));
-    untested.forEach(text -> limits.add(new Limit("not tested:  ", text)));
+        .collect(
+            Collectors.groupingBy(
+                Obligation::detail,
+                LinkedHashMap::new,
+                Collectors.mapping(ValidText::name, Collectors.toList())))
+        .forEach((why, names) -> untested.add(listed(names, most) + ": " + why));
+    untested.forEach(text -> limits.add(new Limit(UntestedText.LABEL, text)));
     for (NoteKind kind : List.of(NoteKind.FAILED_STEP, NoteKind.LIMITATION)) {
       notes(evidence, kind).forEach(note -> limits.add(new Limit("note:        ", note)));
     }
     return limits;
+  }
+
+  private static String listed(List<String> names, int most) {
+    int hidden = names.size() - most;
+    return names.stream().limit(most).collect(Collectors.joining(", "))
+        + (hidden > 0 ? " and " + hidden + " more" : "");
   }
 
   private static String name(Obligation one) {

@@ -14,6 +14,9 @@ public interface ExperimentQueue {
   interface Source {
     /** Returns whether this is such a plan. */
     boolean isListOfExperiments();
+
+    /** Returns the inventory of the lists that have run as parts of this plan, if any has. */
+    Optional<List<Inventory.Item>> nestedInventory();
   }
 
   /** Returns whether the list is still unknown, so that the baseline must discover it. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
@@ -68,7 +69,13 @@ public final class Executor {
             queue.ifPresent(one -> one.record(event));
           });
       facts = measured(facts, links);
-      facts = queue.isPresent() ? queue.get().addedTo(driver.withQueries(facts)) : facts;
+      if (queue.isPresent()) {
+        facts = queue.get().addedTo(driver.withQueries(facts));
+      } else if (nemesis instanceof ExperimentQueue.Source plan) {
+        var items = plan.nestedInventory();
+        facts =
+            items.isEmpty() ? facts : Inventory.withNested(driver.withQueries(facts), items.get());
+      }
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);
     }
