@@ -23,6 +23,7 @@ abstract class ModuleRules {
           "checkers.internal.facts",
           "checkers.internal.finalstate",
           "checkers.internal.judge",
+          "checkers.internal.names",
           "checkers.internal.rules",
           "checkers.internal.thresholds",
           "checkers.internal.timeline",

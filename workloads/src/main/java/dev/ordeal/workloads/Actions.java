@@ -6,7 +6,7 @@ import dev.ordeal.checkers.actions.internal.Flows.Trait;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
-import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;

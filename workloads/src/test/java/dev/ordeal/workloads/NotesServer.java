@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * An ordinary REST API with generated ids, deletes, pages and a login, whose state a test can
@@ -42,6 +43,12 @@ final class NotesServer implements AutoCloseable {
    * get 401.
    */
   volatile int anonymous;
+
+  /** Whether a write redirects to its note. */
+  volatile boolean isForm;
+
+  /** The number of further writes that are redirected to a login page instead. */
+  final AtomicInteger signedOutWrites = new AtomicInteger();
 
   volatile Runnable afterPage = () -> {};
   private final HttpServer server;
@@ -118,6 +125,14 @@ final class NotesServer implements AutoCloseable {
     } else if (isRead) {
       var note = notes.get(Long.valueOf(path[2]));
       return new Response(note == null ? 404 : 200, note);
+    }
+    if (isForm) {
+      String page =
+          signedOutWrites.getAndDecrement() > 0
+              ? "/signin"
+              : "/notes/" + add((Map<?, ?>) ExactJson.read(body).orElseThrow().value());
+      exchange.getResponseHeaders().add("Location", page);
+      return new Response(302, "");
     }
     // Some writes end in an error that echoes the credentials, before or after they take effect.
     var error = new Response(500, "failed for " + shown + " " + PASSWORD);

@@ -7,7 +7,7 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
-import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Map;

@@ -179,8 +179,7 @@ public final class Main implements Runnable {
     @Override
     public int handleParseException(CommandLine.ParameterException e, String[] argv) {
       String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-      // Picocli takes a missing argument file for an ordinary argument, which on Windows is no
-      // path.
+      // Picocli takes a missing argument file for an ordinary argument, an invalid path on Windows.
       String text =
           Stream.of(argv)
               .filter(

@@ -204,7 +204,7 @@ final class ObserverTrust {
     return others.isEmpty()
         ? ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
                 + " reads. If it is right, the effect never occurred: check its consumer, or raise"
-                + " the recovery time")
+                + " the recovery time. If writes end in a redirect, declare redirectsTo(...)")
             .formatted(declared.name())
         : "the observer %s returned no id of any action, but %s. Make it return %s"
             .formatted(declared.name(), ObservedIds.excerpt(others), wanted(declared));

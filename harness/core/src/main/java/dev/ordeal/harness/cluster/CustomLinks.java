@@ -17,7 +17,11 @@ import org.apiguardian.api.API;
 public final class CustomLinks {
   private final Set<Link> disturbed = new CopyOnWriteArraySet<>();
 
-  /** A nemesis that names the links of its built-in faults, and watches its custom faults. */
+  /**
+   * A nemesis that names the links of its built-in faults, and watches its custom faults.
+   *
+   * @hidden
+   */
   public interface Aware {}
 
   /** Creates an empty record. */

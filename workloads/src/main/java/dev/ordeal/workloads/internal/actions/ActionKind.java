@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Flows;
-import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.harness.client.Client;
 import java.util.List;
 

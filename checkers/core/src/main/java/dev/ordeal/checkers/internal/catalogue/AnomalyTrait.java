@@ -12,7 +12,6 @@ public enum AnomalyTrait {
   CERTAIN,
   /** It fails no check, because only the comparison with the control shows it. */
   CONTROLLED,
-
   /** Other anomalies often cause it. */
   CONSEQUENCE;
 

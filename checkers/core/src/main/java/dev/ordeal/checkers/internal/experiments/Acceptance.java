@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.experiments;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.names.NamePattern;
 
 /** A known failure that does not fail the trial. */
 public record Acceptance(NamePattern experiments, Symptom symptom, String reason) {

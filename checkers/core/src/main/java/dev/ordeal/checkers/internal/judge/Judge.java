@@ -19,6 +19,7 @@ import dev.ordeal.checkers.internal.rules.LinkRule;
 import dev.ordeal.checkers.internal.rules.PlanRule;
 import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.internal.rules.RecoveryRule;
+import dev.ordeal.checkers.internal.rules.RedirectRule;
 import dev.ordeal.checkers.internal.rules.RunEvidence;
 import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
@@ -62,7 +63,8 @@ public final class Judge {
   public static Verdict verdict(Verdict checked, RunFacts facts) {
     var interruption = facts.recorded().interruption();
     var waivers = new Waivers(interruption.isPresent() ? List.of() : facts.recorded().waivers());
-    Verdict verdict = CheckRule.addedTo(checked, waivers).withEvidence(coverage(facts));
+    Verdict trusted = RedirectRule.appliedTo(checked, facts.timeline());
+    Verdict verdict = CheckRule.addedTo(trusted, waivers).withEvidence(coverage(facts));
     for (var rule : NODES) {
       Verdict found = rule.apply(facts);
       verdict = NodeAnomalies.addedTo(verdict, found.anomalies()).withEvidence(found.evidence());

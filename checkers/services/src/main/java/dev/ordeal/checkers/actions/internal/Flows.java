@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.actions.internal;
 
-import dev.ordeal.checkers.internal.experiments.NamePattern;
+import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.client.http;
 
+import dev.ordeal.checkers.internal.events.UndeclaredRedirect;
+import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.history.Op;
 import java.net.URI;
 import java.util.List;
@@ -8,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * has the same status. Thread-safe.
  *
  * <p>The user declares where a success leads, or else the first redirect of each request shows it.
- * A redirect to any other page is indeterminate.
+ * A redirect to any other page is indeterminate, and the judge reports no violation if the first
+ * one may have been the wrong one.
  */
 final class Redirects {
   /** Stands for a segment of a path that has a digit, and so may be an id. */
@@ -84,10 +86,13 @@ final class Redirects {
     unexpected.add(page);
     return indeterminate(
         attempt,
-        "%s, %s; declare the pages that follow a success with redirectsTo(...)"
-            .formatted(
-                path(target),
-                usual == null ? "which was unexpected before" : "but at first to " + path(usual)));
+        UndeclaredRedirect.error(
+            "%s, %s"
+                .formatted(
+                    path(target),
+                    usual == null
+                        ? "which was unexpected before"
+                        : "but at first to " + path(usual))));
   }
 
   private static boolean isAcknowledgement(Attempt attempt) {
@@ -124,10 +129,6 @@ final class Redirects {
   private static boolean matches(String pattern, URI target) {
     String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
     return pattern.contains("?") == !query.isEmpty()
-        && (path(target) + query)
-            .matches(
-                Stream.of(pattern.split("\\*", -1))
-                    .map(Pattern::quote)
-                    .collect(Collectors.joining(".*")));
+        && new NamePattern(pattern).matches(path(target) + query);
   }
 }

@@ -1,17 +1,15 @@
-package dev.ordeal.checkers.internal.experiments;
+package dev.ordeal.checkers.internal.names;
 
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The name of an experiment, in which {@code *} stands for any text. */
+/** A pattern for names, ids or paths, in which {@code *} stands for any text. */
 public record NamePattern(String text) {
   /** Throws an {@code IllegalArgumentException} if the text is blank. */
   public NamePattern {
     if (text.isBlank()) {
-      throw new IllegalArgumentException(
-          "the name of an experiment must not be blank: copy one from the verdict, or use * for any"
-              + " text");
+      throw new IllegalArgumentException("a pattern must not be blank; use * for any text");
     }
   }
 
