@@ -21,6 +21,13 @@ import org.junit.jupiter.api.Test;
  */
 class StoredRowsTest extends NotesFixture {
   @Test
+  void ids_that_no_response_had_pass_with_a_waiver() {
+    var actions = create(HTTP).eventually(exactlyOnce(LIST.fields("id")));
+
+    trial(actions).recovery(ofSeconds(4)).waive("unmatched-ids").run().assertValid();
+  }
+
+  @Test
   void an_empty_row_after_a_fault_is_unexplained_beside_seed_data_and_a_heartbeat() {
     server.add(Map.of("title", "welcome"));
     every(1, 0);

@@ -63,7 +63,7 @@ final class BookingService {
   private record Event(Object id, String type, long version) {}
 
   private final Testbed testbed;
-  private final boolean isCounted;
+  private final boolean hasTextIds;
   private final boolean observersFail;
   private final Map<Object, String> customers = new LinkedHashMap<>(Map.of(1L, "legacy"));
   private final Map<Object, List<String>> states = new LinkedHashMap<>(Map.of(1L, List.of("NEW")));
@@ -81,31 +81,29 @@ final class BookingService {
   private int published;
   private boolean wasKilled;
 
-  private BookingService(Testbed testbed, boolean isCounted) {
+  private BookingService(Testbed testbed, boolean hasTextIds) {
     this.testbed = testbed;
-    this.isCounted = isCounted;
+    this.hasTextIds = hasTextIds;
     this.observersFail = testbed.chance(0.5);
     testbed.onKill(any -> killed());
     testbed.after(1, this::runJob);
   }
 
   static List<Entry> entries() {
-    Entry matched =
+    Entry idempotent =
         Entry.of(
-            "Actions.workload flows matched",
+            "Actions.workload flows over HTTP",
             testbed -> new BookingService(testbed, false).overHttp());
-    Entry counted =
+    Entry plain =
         Entry.of(
-                "Actions.workload flows counted",
-                testbed -> new BookingService(testbed, true).withClients())
-            // Without matchedBy, the entity of a lost response may be a duplicate.
-            .adjusting((testbed, trial) -> trial.waive("unmatched-ids"));
+            "Actions.workload flows with clients",
+            testbed -> new BookingService(testbed, true).withClients());
     for (BookingBug bug : BookingBug.values()) {
-      matched = matched.bug(bug, bug.anomalies);
+      idempotent = idempotent.bug(bug, bug.anomalies);
       boolean needsRepeats = bug == BookingBug.FORGETS_KEY || bug == BookingBug.CHARGES_REPEAT;
-      counted = needsRepeats ? counted : counted.bug(bug, bug.anomalies);
+      plain = needsRepeats ? plain : plain.bug(bug, bug.anomalies);
     }
-    return Stream.of(matched, counted)
+    return Stream.of(idempotent, plain)
         .map(
             entry ->
                 entry
@@ -127,11 +125,7 @@ final class BookingService {
             });
     Function<String, Actions> action =
         f -> Actions.of(f, http, (to, id) -> to.post("/" + f + "/" + id));
-    Actions book =
-        action
-            .apply("book")
-            .generatesId("id")
-            .matchedBy(observer("customers", () -> rows(customers, name -> name)));
+    Actions book = action.apply("book").generatesId("id").matchedBy(customers());
     Workload plain = checked(book, action).idempotent().workload();
     return new Workload(
         plain.name(),
@@ -142,7 +136,7 @@ final class BookingService {
         plain.checker());
   }
 
-  /** The ids are texts, no action is repeated, and lost responses are accounted for by count. */
+  /** The ids are texts, and no action is repeated. */
   private Workload withClients() {
     Client.Connector clients =
         testbed.inVirtualTime(
@@ -153,7 +147,9 @@ final class BookingService {
                             .call(node.name(), () -> serve(op.f(), op.value()))
                             .map(op::ok)
                             .orElse(op.info(FailureCause.ERROR, "internal error"))));
-    return checked(Actions.of("book", clients).generatesId(), f -> Actions.of(f, clients))
+    return checked(
+            Actions.of("book", clients).generatesId().matchedBy(customers()),
+            f -> Actions.of(f, clients))
         .workload();
   }
 
@@ -169,9 +165,13 @@ final class BookingService {
             .agree(table, observer("view", () -> rows(view, Event::type)))
             .recurring(observer("job", () -> runs), PERIOD)
             .rate(60);
-    return isCounted
+    return hasTextIds
         ? flow.inOrder(log(Event::type), "NEW", "PAID", "SHIPPED", "CANCELLED")
         : flow.inOrder(log(Event::version));
+  }
+
+  private Observer customers() {
+    return observer("customers", () -> rows(customers, name -> name));
   }
 
   private Observer log(Function<Event, Object> position) {
@@ -221,7 +221,7 @@ final class BookingService {
       return Optional.of(lastAcknowledged);
     }
     sequence++;
-    Object id = isCounted ? "b-" + sequence : (Object) sequence;
+    Object id = hasTextIds ? "b-" + sequence : (Object) sequence;
     if (misbehaves(BookingBug.PUBLISHES_ROLLED_BACK, 0.1)) {
       topic.add(new Event(id, "NEW", 1));
       return Optional.empty();
