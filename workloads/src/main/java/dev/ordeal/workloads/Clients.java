@@ -213,7 +213,9 @@ public final class Clients {
 
   /**
    * Returns a client for the {@link Sets} workload that adds elements and reads the set with the
-   * given functions. If {@code reading} returns null, the set is treated as empty.
+   * given functions. {@code reading} returns null to report that the set does not exist, as when
+   * its table or collection is gone. Its elements then count as lost, and the verdict gives that
+   * reason, whereas an exception is only a failed read.
    */
   public static Handlers set(
       Accepting adding, Callable<? extends @Nullable Collection<Long>> reading) {
@@ -223,7 +225,9 @@ public final class Clients {
 
   /**
    * Returns a client for the {@link Logs} workload that appends entries and reads the log with the
-   * given functions. If {@code reading} returns null, the log is treated as empty.
+   * given functions. {@code reading} returns null to report that the log does not exist, as when
+   * its stream or topic is gone. Its entries then count as lost, and the verdict gives that reason,
+   * whereas an exception is only a failed read.
    */
   public static Handlers log(
       Accepting appending, Callable<? extends @Nullable List<Long>> reading) {
@@ -231,8 +235,8 @@ public final class Clients {
         .on("read", op -> op.ok(elements(reading.call())));
   }
 
-  private static List<?> elements(@Nullable Collection<?> found) {
-    return found == null ? List.of() : new ArrayList<>(found);
+  private static @Nullable List<?> elements(@Nullable Collection<?> found) {
+    return found == null ? null : new ArrayList<>(found);
   }
 
   /** An action that takes a number and may throw a checked exception. */

@@ -20,6 +20,7 @@ import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.FinalPolls;
 import dev.ordeal.workloads.Jobs;
+import dev.ordeal.workloads.Logs;
 import dev.ordeal.workloads.Sets;
 import dev.ordeal.workloads.Stores;
 import java.nio.file.Path;
@@ -31,8 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +103,31 @@ class FinalPhaseTest {
 
     // Each node also accepts one write after the last read.
     assertThat(run.text()).contains((elements.size() - testbed.nodes().size()) + " x lost-element");
+  }
+
+  @Test
+  void a_client_reports_with_null_that_its_collection_is_gone() {
+    Callable<@Nullable List<Long>> gone = () -> isBefore(Duration.ZERO) ? elements : null;
+    var log = Logs.durable(node -> Clients.log(elements::add, gone));
+    var run = trial(log).recovery(ofSeconds(5)).run().assertAnomaly("lost-append");
+    assertThat(run.verdict().anomalies().get(0).because())
+        .startsWith("the whole log is gone")
+        .endsWith("found no log");
+  }
+
+  @Test
+  void an_empty_set_is_not_reported_as_gone() {
+    var empty = set(() -> isBefore(Duration.ZERO) ? elements : List.of());
+    var run = trial(empty).recovery(ofSeconds(5)).run().assertAnomaly("lost-element");
+    assertThat(run.text()).doesNotContain("is gone");
+  }
+
+  @Test
+  void a_set_need_not_exist_before_its_first_element() {
+    var lazy =
+        Sets.linearizable(
+            node -> Clients.set(elements::add, () -> elements.isEmpty() ? null : elements));
+    trial(lazy).run().assertValid();
   }
 
   @ParameterizedTest

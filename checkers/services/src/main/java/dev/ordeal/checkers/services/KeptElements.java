@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +39,12 @@ record KeptElements(
     return new KeptElements(add, read, lost, repeated, isOrdered, true);
   }
 
-  Verdict judge(Reading reading) {
+  /** Returns the acknowledged additions that {@link #judge} reports as lost. */
+  List<ClientOperation> lost(Reading reading) {
+    return collections(reading).stream().flatMap(one -> one.finalState.lost()).toList();
+  }
+
+  private List<OneCollection> collections(Reading reading) {
     var operations = ClientOperation.in(reading, add, read);
     var adds = operations.stream().filter(one -> one.f().equals(add)).toList();
     var finals = FinalState.phase(reading.plain(), adds);
@@ -47,7 +53,15 @@ record KeptElements(
       Budget.spend(1);
       byKey.computeIfAbsent(one.key(), any -> new ArrayList<>()).add(one);
     }
-    var collections = byKey.values().stream().map(all -> collection(all, finals)).toList();
+    // The vocabulary reads nil as an empty list, so only the recorded result tells them apart.
+    Predicate<ClientOperation> isGone =
+        one -> reading.recorded().value(one.response().index()) == null;
+    return byKey.values().stream().map(all -> collection(all, finals, isGone)).toList();
+  }
+
+  Verdict judge(Reading reading) {
+    var collections = collections(reading);
+    var adds = collections.stream().flatMap(one -> one.adds.stream()).toList();
     var findings = new Findings();
     for (OneCollection one : collections) {
       one.finalState.check(findings);
@@ -93,11 +107,15 @@ record KeptElements(
     }
   }
 
-  private OneCollection collection(List<ClientOperation> all, FinalReads finals) {
+  private OneCollection collection(
+      List<ClientOperation> all, FinalReads finals, Predicate<ClientOperation> isGone) {
     var adds = all.stream().filter(one -> one.f().equals(add)).toList();
     var reads = all.stream().filter(one -> one.f().equals(read) && one.isOk()).toList();
     return new OneCollection(
-        adds, reads, new Sources(adds), new LostElements(lost, finals, adds, reads));
+        adds,
+        reads,
+        new Sources(adds),
+        new LostElements(lost, isOrdered ? "log" : "set", isGone, finals, adds, reads));
   }
 
   /** Reports elements in one read that have no source or are duplicated. */

@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,15 +26,26 @@ final class LostElements {
   private final String lost;
   private final List<ClientOperation> acknowledged;
   private final FinalState state;
+  private final String collection;
+  private final Predicate<ClientOperation> isGone;
   private final Map<ClientOperation, Set<Object>> found = new IdentityHashMap<>();
 
   /**
    * Selects the deciding reads.
    *
    * @param lost the anomaly name of a lost element
+   * @param collection the noun for the collection
+   * @param isGone whether a read found that the collection does not exist
    */
   LostElements(
-      String lost, FinalReads finals, List<ClientOperation> adds, List<ClientOperation> reads) {
+      String lost,
+      String collection,
+      Predicate<ClientOperation> isGone,
+      FinalReads finals,
+      List<ClientOperation> adds,
+      List<ClientOperation> reads) {
+    this.collection = collection;
+    this.isGone = isGone;
     this.lost = lost;
     acknowledged = adds.stream().filter(ClientOperation::isOk).toList();
     state = FinalState.of(finals, reads, this::isComplete);
@@ -48,15 +60,25 @@ final class LostElements {
     boolean isComplete = true;
     for (ClientOperation add : acknowledged) {
       Budget.spend(1);
-      Predicate<ClientOperation> has =
-          read -> found.getOrDefault(read, Set.of()).contains(add.input());
-      var shortfall = Shortfall.in(state.deciding(), has.negate().and(add::isBefore), has);
+      var shortfall = shortfall(add);
       shortfall.ifPresent(one -> report(add, one, findings));
       isComplete &= shortfall.isEmpty();
     }
     if (isComplete) {
       state.lasting(LostElements::elements).ifPresent(nodes -> report(nodes, findings));
     }
+  }
+
+  /** Returns the acknowledged additions that no deciding read returns. */
+  Stream<ClientOperation> lost() {
+    return acknowledged.stream()
+        .filter(add -> shortfall(add).filter(one -> one.holding().isEmpty()).isPresent());
+  }
+
+  private Optional<Shortfall<ClientOperation>> shortfall(ClientOperation add) {
+    Predicate<ClientOperation> has =
+        read -> found.getOrDefault(read, Set.of()).contains(add.input());
+    return Shortfall.in(state.deciding(), has.negate().and(add::isBefore), has);
   }
 
   private void report(
@@ -100,18 +122,22 @@ final class LostElements {
 
   private Anomaly lost(ClientOperation add, ClientOperation missing) {
     String because =
-        "%s, but is missing from the last read, %s"
-            .formatted(acknowledgement(add), state.when(missing));
+        isGone.test(missing)
+            ? "the whole %s is gone: %s, but the last read, %s, found no %1$s"
+                .formatted(collection, acknowledgement(add), state.when(missing))
+            : "%s, but is missing from the last read, %s"
+                .formatted(acknowledgement(add), state.when(missing));
     return new Anomaly(lost, because, ClientOperation.witness(Stream.of(add, missing)));
   }
 
   private Anomaly divergent(ClientOperation add, ClientOperation missing, ClientOperation holding) {
     String because =
-        "%s; %s returns it, but %s does not, %s"
+        "%s; %s returns it, but %s %s, %s"
             .formatted(
                 acknowledgement(add),
                 state.reader(holding),
                 state.reader(missing),
+                isGone.test(missing) ? "has no " + collection + " at all" : "does not",
                 state.when(missing));
     return new Anomaly(
         Shortfall.DIVERGENT,
