@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
@@ -14,7 +15,10 @@ import dev.ordeal.harness.cluster.containers.JavaImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Defines services of {@link Caller}s, and drives their clusters. */
 final class Callers {
@@ -68,5 +72,32 @@ final class Callers {
     var processes = cluster.capability(Processes.class).orElseThrow();
     processes.kill(node(cluster, name));
     processes.start(node(cluster, name));
+  }
+
+  /**
+   * Asserts that packets are dropped between replicas and between services, in a stack of two
+   * replicas of {@code app} and a {@code db}, where {@code $NEEDS} is the address of the latter.
+   */
+  static void assertFiltered(Cluster cluster) {
+    var probes = cluster.capability(Probes.class).orElseThrow();
+    var traffic = cluster.capability(Traffic.class).orElseThrow().since(Duration.ZERO);
+    String peer = node(cluster, "app-1").fill("${app-2.address}");
+    for (var target : Map.of("db", "$NEEDS", "app-2", peer).entrySet()) {
+      var link = new Grudge.Link("app-1", target.getKey());
+      String call = "call " + target.getValue();
+      assertThat(request(cluster, "app-1", call)).isEqualTo(link.to());
+      assertThat(traffic.heard()).contains(link);
+      Supplier<Probes.Answer> probe =
+          () -> probes.links(List.of(link), 0, Duration.ofSeconds(30)).get(link).answer();
+      assertThat(probe.get()).isEqualTo(Probes.Answer.ANSWERED);
+      var cut = refuse(cluster, link.from(), link.to());
+      assertThat(request(cluster, "app-1", call)).isEqualTo(Caller.UNREACHABLE);
+      assertThat(probe.get()).isEqualTo(Probes.Answer.REFUSED);
+      assertThat(request(cluster, "app-2", "call $NEEDS")).isEqualTo("db");
+      cut.lift();
+      assertThat(request(cluster, "app-1", call)).isEqualTo(link.to());
+    }
+    restart(cluster, "db");
+    assertThat(request(cluster, "app-1", "call $NEEDS")).isEqualTo("db");
   }
 }

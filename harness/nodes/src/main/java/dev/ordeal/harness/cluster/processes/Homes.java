@@ -21,6 +21,7 @@ final class Homes implements AutoCloseable {
   private final List<String> ports;
   private final Map<String, Map<String, HostPort>> byNode = new ConcurrentHashMap<>();
   private volatile Optional<NodeNetwork> network = Optional.empty();
+  private volatile boolean ownsNetwork;
 
   /** Creates an empty assignment for nodes that have these ports. */
   Homes(List<String> ports, LoopbackPorts free) {
@@ -31,6 +32,12 @@ final class Homes implements AutoCloseable {
   /** Gives each node its own IP address. After that, only clients connect through proxies. */
   void spreadOver(List<String> nodes) {
     network = Optional.of(NodeNetwork.open(nodes, Platform.current()));
+    ownsNetwork = true;
+  }
+
+  /** Uses the IP addresses in the network of another service, which also closes it. */
+  void join(NodeNetwork shared) {
+    network = Optional.of(shared);
   }
 
   /** Makes a port that a node has just opened or closed look the same from this JVM. */
@@ -69,6 +76,6 @@ final class Homes implements AutoCloseable {
 
   @Override
   public void close() {
-    network.ifPresent(NodeNetwork::close);
+    network.filter(any -> ownsNetwork).ifPresent(NodeNetwork::close);
   }
 }

@@ -57,7 +57,8 @@ final class NodeNetwork implements AutoCloseable {
     for (String node : nodes) {
       var keeper = keep(node, uplink.createNode(hub));
       var address = prefix + (FIRST_NODE + nodes.indexOf(node));
-      var port = "to-" + node;
+      // The name of an interface has at most 15 characters.
+      var port = "to-" + nodes.indexOf(node);
       hub.require("ip link add " + port + " type veth peer name eth0 netns " + keeper.pid());
       hub.require("ip link set dev " + port + " master hub up");
       keeper.require("ip addr add " + address + "/24 dev eth0; ip link set dev eth0 up");

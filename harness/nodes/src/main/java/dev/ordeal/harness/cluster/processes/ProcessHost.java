@@ -16,7 +16,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
@@ -34,8 +34,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -46,7 +46,6 @@ final class ProcessHost extends StartingHost {
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final Map<String, Runnable> cleanups = new ConcurrentHashMap<>();
   private Optional<ProcessClocks> clocks = Optional.empty();
-  private Optional<PacketLinks> packets = Optional.empty();
   private volatile boolean closing;
 
   ProcessHost(ServiceSpec spec, ClusterParts parts) {
@@ -72,31 +71,28 @@ final class ProcessHost extends StartingHost {
               new ProcessClocks(clockFolder(), names, this::process, this::probedAddress, probe));
     }
     if (has(Option.PACKETS)) {
-      homes.spreadOver(names);
+      joinNetwork();
     }
     names.forEach(homes::give);
   }
 
-  @Override
-  protected void opened() {
-    var clients = parts().wiring().mesh();
-    packets =
-        homes
-            .network()
-            .map(
-                own ->
-                    new PacketLinks(
-                        own.namespaces(), Homes.FIRST_PORT, clients, clients.traffic(Set::of)));
+  /** The first service creates the network of all, because it is also the last to be closed. */
+  private void joinNetwork() {
+    var first = (ProcessHost) parts().hosts().get(0);
+    first
+        .homes
+        .network()
+        .ifPresentOrElse(homes::join, () -> homes.spreadOver(parts().topology().nodes()));
   }
 
   @Override
-  protected Optional<PacketLinks> packets() {
-    return packets;
+  protected NetworkNamespace namespace(String node) {
+    return Objects.requireNonNull(homes.network().orElseThrow().namespaces().get(node), node);
   }
 
   @Override
   protected Optional<String> broken() {
-    return super.broken().or(() -> homes.network().flatMap(NodeNetwork::broken));
+    return homes.network().flatMap(NodeNetwork::broken);
   }
 
   private NodeProcess process(Node node) {

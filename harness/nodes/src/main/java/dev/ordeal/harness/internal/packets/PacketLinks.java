@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.Traffic;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,26 +13,29 @@ import java.util.Optional;
  * cut by dropping packets, while clients still connect through proxies.
  */
 public final class PacketLinks {
-  private final Map<String, NetworkNamespace> namespaces;
-  private final int port;
+  private final Map<String, End> ends;
   private final PacketNetwork network;
   private final PacketTraffic traffic;
 
   /**
+   * A node at the end of links.
+   *
+   * @param port its main port, if it has one
+   * @param probe the request that probes send to that port
+   */
+  public record End(NetworkNamespace namespace, Optional<Integer> port, Question probe) {}
+
+  /**
    * Creates the links.
    *
-   * @param namespaces the namespace of each node, by name
-   * @param port the main port of every node
+   * @param ends the nodes, by name
    * @param clients injects the faults on client links
    * @param clientTraffic observes client traffic, if that is possible
    */
-  public PacketLinks(
-      Map<String, NetworkNamespace> namespaces,
-      int port,
-      Network clients,
-      Optional<Traffic> clientTraffic) {
-    this.namespaces = Map.copyOf(namespaces);
-    this.port = port;
+  public PacketLinks(Map<String, End> ends, Network clients, Optional<Traffic> clientTraffic) {
+    this.ends = Map.copyOf(ends);
+    var namespaces = new HashMap<String, NetworkNamespace>();
+    ends.forEach((node, end) -> namespaces.put(node, end.namespace()));
     this.network = new PacketNetwork(clients, namespaces);
     this.traffic = new PacketTraffic(clientTraffic, namespaces);
   }
@@ -51,14 +55,14 @@ public final class PacketLinks {
    *
    * @param direct probes the nodes and the client links
    */
-  public Probes probes(Question question, Probes direct) {
-    return new PacketProbes(question, direct, namespaces, port);
+  public Probes probes(Probes direct) {
+    return new PacketProbes(direct, ends);
   }
 
   /** Returns why the links can no longer be controlled, or empty if they can. */
   public Optional<String> broken() {
-    return namespaces.values().stream()
-        .flatMap(namespace -> namespace.shell().ending().stream())
+    return ends.values().stream()
+        .flatMap(end -> end.namespace().shell().ending().stream())
         .findFirst()
         .map(how -> how + ", although Ordeal did not stop it. Run the trial again");
   }

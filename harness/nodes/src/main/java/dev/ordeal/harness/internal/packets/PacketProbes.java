@@ -6,7 +6,6 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.internal.InParallel;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,17 +17,12 @@ import java.util.stream.Collectors;
 
 /** Probes each link from within the network namespace of its source node. */
 final class PacketProbes implements Probes {
-  private final Question question;
   private final Probes direct;
-  private final Map<String, NetworkNamespace> namespaces;
-  private final int port;
+  private final Map<String, PacketLinks.End> ends;
 
-  PacketProbes(
-      Question question, Probes direct, Map<String, NetworkNamespace> namespaces, int port) {
-    this.question = question;
+  PacketProbes(Probes direct, Map<String, PacketLinks.End> ends) {
     this.direct = direct;
-    this.namespaces = namespaces;
-    this.port = port;
+    this.ends = ends;
   }
 
   @Override
@@ -74,10 +68,14 @@ final class PacketProbes implements Probes {
   }
 
   private Optional<Reply> sendProbe(Link link, Duration timeout) {
-    var from = namespaces.get(link.from());
-    var to = namespaces.get(link.to());
-    return from == null || to == null
+    var from = ends.get(link.from());
+    var to = ends.get(link.to());
+    return from == null || to == null || to.port().isEmpty()
         ? Optional.empty()
-        : ShellProbe.send(from.shell(), new HostPort(to.address(), port), question, timeout);
+        : ShellProbe.send(
+            from.namespace().shell(),
+            new HostPort(to.namespace().address(), to.port().get()),
+            to.probe(),
+            timeout);
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.nodes.FileLogs;
+import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -30,6 +32,7 @@ public final class ClusterParts {
   private final HostNames hostNames = new HostNames(this);
   private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
   private final Map<String, AtomicLong> lookups = new ConcurrentHashMap<>();
+  private volatile Optional<PacketLinks> packets = Optional.empty();
 
   ClusterParts(Site site, Topology topology) {
     this.site = site;
@@ -117,10 +120,26 @@ public final class ClusterParts {
     return lookups.computeIfAbsent(node, any -> new AtomicLong());
   }
 
+  /** Completes the setup, after all nodes have become ready. */
+  void opened() {
+    hosts().forEach(ServiceHost::opened);
+    var ends = new LinkedHashMap<String, PacketLinks.End>();
+    hosts().forEach(host -> ends.putAll(host.packetEnds()));
+    if (!ends.isEmpty()) {
+      packets = Optional.of(new PacketLinks(ends, wiring, wiring.mesh().traffic(Set::of)));
+    }
+  }
+
+  /** Returns the links between the nodes, if they are cut by dropping packets. */
+  Optional<PacketLinks> packets() {
+    return packets;
+  }
+
   /** Returns how the proxies or the network of the cluster have failed, if they have. */
   Optional<String> broken() {
     return wiring
         .broken()
+        .or(() -> packets.flatMap(PacketLinks::broken))
         .or(() -> hosts().stream().flatMap(host -> host.broken().stream()).findFirst())
         .or(tls::broken);
   }

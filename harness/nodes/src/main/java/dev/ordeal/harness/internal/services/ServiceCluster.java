@@ -177,7 +177,7 @@ public final class ServiceCluster implements Cluster {
       if (!awaitPossibleJobs()) {
         return this;
       }
-      parts.hosts().forEach(ServiceHost::opened);
+      parts.opened();
       var broken = parts.broken();
       if (broken.isPresent()) {
         throw new SetupFailure(broken.get());
@@ -271,20 +271,20 @@ public final class ServiceCluster implements Cluster {
   }
 
   private Optional<Network> network() {
-    return first(ServiceHost::packets)
+    return parts
+        .packets()
         .map(PacketLinks::network)
         .or(() -> Optional.of(parts.wiring()).filter(wiring -> !wiring.isEmpty()));
   }
 
   private Optional<Probes> probes() {
-    var question = topology.services().get(0).nodes().probe();
-    var packets = first(ServiceHost::packets);
+    var packets = parts.packets();
     return ServiceProbes.of(parts)
-        .map(byProxy -> packets.map(links -> links.probes(question, byProxy)).orElse(byProxy));
+        .map(byProxy -> packets.map(links -> links.probes(byProxy)).orElse(byProxy));
   }
 
   private Optional<Traffic> traffic() {
-    return first(ServiceHost::packets).map(PacketLinks::traffic).or(this::proxied);
+    return parts.packets().map(PacketLinks::traffic).or(this::proxied);
   }
 
   private Optional<ServiceTraffic> proxied() {

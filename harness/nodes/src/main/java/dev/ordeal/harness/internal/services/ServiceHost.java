@@ -94,9 +94,9 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   /** Returns how to probe nodes that have no port, if that is possible. */
   protected abstract Optional<Function<Node, Probes.Answer>> portlessProbe();
 
-  /** Returns the links between the nodes, if they are cut by dropping packets. */
-  protected Optional<PacketLinks> packets() {
-    return Optional.empty();
+  /** Returns the nodes as ends of links that are cut by dropping packets; empty if they are not. */
+  protected Map<String, PacketLinks.End> packetEnds() {
+    return Map.of();
   }
 
   /** Returns the current sockets of each node, given those of this machine. */
@@ -122,7 +122,7 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
 
   /** Returns how the nodes' network has failed, if it has. */
   protected Optional<String> broken() {
-    return packets().flatMap(PacketLinks::broken);
+    return Optional.empty();
   }
 
   /** Returns the leader among the nodes, if this service can find it. */

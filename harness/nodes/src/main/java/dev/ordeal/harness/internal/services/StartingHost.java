@@ -13,6 +13,8 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.PrintedLine;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.packets.NetworkNamespace;
+import dev.ordeal.harness.internal.packets.PacketLinks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** A host that starts its nodes itself, and so sees their exits and their logs. */
 public abstract class StartingHost extends ServiceHost {
@@ -65,6 +68,21 @@ public abstract class StartingHost extends ServiceHost {
 
   /** Returns the address of a node's port for peers that use no proxies. */
   protected abstract HostPort ownAddress(String node, String port);
+
+  /** Returns the network namespace of a node that has its own. */
+  protected abstract NetworkNamespace namespace(String node);
+
+  @Override
+  protected final Map<String, PacketLinks.End> packetEnds() {
+    return spec().nodeNames().stream()
+        .filter(any -> has(NodeSettings.Option.PACKETS))
+        .collect(Collectors.toMap(node -> node, this::packetEnd));
+  }
+
+  private PacketLinks.End packetEnd(String node) {
+    var port = spec().ports().stream().findFirst().map(main -> ownAddress(node, main).port());
+    return new PacketLinks.End(namespace(node), port, spec().nodes().probe());
+  }
 
   /** Returns the version that a node runs, or will run at its next start. */
   protected final String version(String node) {
@@ -107,7 +125,7 @@ public abstract class StartingHost extends ServiceHost {
             port -> named.put(port, new NodePlace.Port(listen(node, port), peers(node, port))));
     var first = LinkLayout.FIRST;
     var endpoints = endpoints(to -> true, (to, port) -> route(node, to, port));
-    var advertised = endpoints(ServiceSpec::isStarted, parts().advertised()::of);
+    var advertised = endpoints(ServiceSpec::isStarted, this::advertised);
     var trust = parts().trust().paths(spec().kind());
     var place =
         new NodePlace(
@@ -133,6 +151,13 @@ public abstract class StartingHost extends ServiceHost {
   @Override
   protected final boolean canRespond(Node node) {
     return alive(node) && !isPaused(node);
+  }
+
+  /** A process with its own IP address cannot reach this machine's loopback addresses. */
+  private HostPort advertised(String node, String port) {
+    return has(NodeSettings.Option.PACKETS) && spec().kind() == Runner.Kind.PROCESSES
+        ? parts().host(node).address(node, port)
+        : parts().advertised().of(node, port);
   }
 
   private SortedMap<String, HostPort> peers(String node, String port) {
@@ -161,7 +186,7 @@ public abstract class StartingHost extends ServiceHost {
       return listen(to, port);
     }
     return has(NodeSettings.Option.PACKETS)
-        ? ownAddress(to, port)
+        ? ((StartingHost) parts().host(to)).ownAddress(to, port)
         : parts().hostNames().of(new Link(from, to), parts().wiring().entrance(from, to, port));
   }
 

@@ -142,7 +142,9 @@ final class LocalServers {
         Service.process(name, place -> List.of(InstalledPrograms.local().redis().toString()))
             .arguments("--bind", "${host}", "--port", "${port}", "--appendonly", "yes")
             // By default, Redis postpones its writes for up to 2 s while a slow sync is in flight.
-            .arguments("--appendfsync", "always");
+            .arguments("--appendfsync", "always")
+            // With packets(), other nodes do not connect from loopback.
+            .arguments("--protected-mode", "no");
     return known(KnownServer.REDIS, service.port(6379));
   }
 

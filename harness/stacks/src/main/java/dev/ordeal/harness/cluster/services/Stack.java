@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceCluster;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
@@ -33,7 +34,14 @@ public final class Stack implements Backend {
 
   private final Topology topology;
 
+  private final boolean hasPackets;
+
   Stack(List<Service> listed) {
+    this(listed, false);
+  }
+
+  private Stack(List<Service> listed, boolean hasPackets) {
+    this.hasPackets = hasPackets;
     listed.forEach(this::add);
     var names = Set.copyOf(services.keySet());
     listed.forEach(service -> addDependencies(service, names));
@@ -49,6 +57,9 @@ public final class Stack implements Backend {
       throw new IllegalArgumentException(
           "only one service can have a leader, but these do: "
               + leaders.stream().map(ServiceSpec::name).toList());
+    }
+    if (hasPackets) {
+      PacketServices.require(specs());
     }
   }
 
@@ -109,7 +120,23 @@ public final class Stack implements Backend {
   public Stack with(Service service) {
     var all = new LinkedHashMap<>(services);
     all.merge(service.name(), service, Stack::replacing);
-    return new Stack(List.copyOf(all.values()));
+    return new Stack(List.copyOf(all.values()), hasPackets);
+  }
+
+  /**
+   * Returns a copy whose nodes each have an IP address and connect to each other directly, and that
+   * partitions the network by dropping packets. Use this for nodes that cannot be made to connect
+   * through a proxy, or that use UDP. Links between nodes can then only be cut, while the links of
+   * the clients keep all faults.
+   *
+   * <p>The services must be all containers or all processes. The requirements are those of {@code
+   * ContainerBackend.packets()} or {@code ProcessBackend.packets()}. A process must listen on
+   * {@code ${host}}, which is then also its advertised address.
+   *
+   * @throws IllegalArgumentException if a service cannot run this way; the message has the fix
+   */
+  public Stack packets() {
+    return new Stack(List.copyOf(services.values()), true);
   }
 
   private static Service replacing(Service old, Service replacement) {
@@ -122,7 +149,10 @@ public final class Stack implements Backend {
   }
 
   private List<ServiceSpec> specs() {
-    return services.values().stream().map(Service::spec).toList();
+    return services.values().stream()
+        .map(Service::spec)
+        .map(spec -> hasPackets ? spec.with(spec.nodes().with(NodeSettings.Option.PACKETS)) : spec)
+        .toList();
   }
 
   @Override
@@ -132,7 +162,8 @@ public final class Stack implements Backend {
 
   @Override
   public String describe() {
-    return topology.services().stream().map(Stack::describe).collect(Collectors.joining(", "));
+    return topology.services().stream().map(Stack::describe).collect(Collectors.joining(", "))
+        + (hasPackets ? "; links between nodes cut by dropping packets" : "");
   }
 
   private static String describe(ServiceSpec spec) {

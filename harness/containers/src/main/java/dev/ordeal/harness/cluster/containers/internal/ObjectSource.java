@@ -38,11 +38,12 @@ public final class ObjectSource implements ContainerRunner.Source {
     var options = spec.nodes().options();
     if (spec.nodes().count() > 1
         || options.contains(NodeSettings.Option.DISKS)
-        || options.contains(NodeSettings.Option.CLOCKS)) {
+        || options.contains(NodeSettings.Option.CLOCKS)
+        || options.contains(NodeSettings.Option.PACKETS)) {
       throw new SetupFailure(
-          ("the service %s is one Testcontainers object, which cannot have replicas,"
-                  + " withDisks() or withClocks(): pass Service.container a supplier of new objects"
-                  + " instead")
+          ("the service %s is one Testcontainers object, which cannot have replicas, withDisks(),"
+               + " withClocks() or packets(): pass Service.container a supplier of new objects"
+               + " instead")
               .formatted(spec.name()));
     } else if (restore != null) {
       throw new SetupFailure(

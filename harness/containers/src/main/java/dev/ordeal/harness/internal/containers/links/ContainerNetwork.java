@@ -15,6 +15,7 @@ import dev.ordeal.harness.internal.containers.swarm.Placement;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.links.LinkMeshes;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.NameServer;
@@ -206,13 +207,19 @@ public final class ContainerNetwork implements LinkServer, NameServer {
     }
   }
 
-  /** Makes a node's container join the network, under no name that would bypass the proxies. */
+  /** Makes a node's container join the network, under no name that would bypass a proxy. */
   public void addNode(GenericContainer<?> container, String node) {
     if (parts.topology().isNamed()) {
       // Testcontainers 1.19 adds to this very list.
       container.setNetworkAliases(new ArrayList<>());
     }
     add(container, node, LinksContainer.hostName(parts.topology(), node));
+    var service = parts.topology().of(node);
+    if (service.isNamed() && service.nodes().has(NodeSettings.Option.PACKETS)) {
+      Stream.concat(Stream.of(node, service.name()), service.aliases().stream())
+          .distinct()
+          .forEach(container::withNetworkAliases);
+    }
   }
 
   private void add(GenericContainer<?> container, String name, String hostName) {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
@@ -65,9 +66,10 @@ final class RouterContainer {
             .waitingFor(Wait.forLogMessage(RouterMain.READY + "\\s*", 1));
   }
 
-  /** Returns whether other containers can connect to a service by name. */
+  /** Returns whether other containers connect to a service by name, and through proxies. */
   static boolean isNeeded(Topology topology, ServiceSpec service) {
     return topology.isNamed()
+        && !service.nodes().has(NodeSettings.Option.PACKETS)
         && !numbered(service).isEmpty()
         && !topology.nodes(Runner.Kind.CONTAINERS).equals(List.of(service.name()));
   }

@@ -21,7 +21,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.KnownServer;
@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -59,7 +58,6 @@ final class ContainerHost extends StartingHost {
   private volatile @Nullable ContainerNetwork network;
   private final Map<String, Function<NodePlace, ? extends GenericContainer<?>>> factories =
       new ConcurrentHashMap<>();
-  private volatile Optional<PacketLinks> packets = Optional.empty();
   private Optional<ContainerClocks> clocks = Optional.empty();
   private volatile boolean closed;
 
@@ -193,13 +191,6 @@ final class ContainerHost extends StartingHost {
   @Override
   protected void opened() {
     network().discovery().clusterIsReady();
-    if (has(Option.PACKETS)) {
-      var clients = parts().wiring().mesh();
-      packets =
-          Optional.of(
-              new PacketLinks(
-                  sidecars.namespaces(), mainPort(), clients, clients.traffic(Set::of)));
-    }
   }
 
   @Override
@@ -212,8 +203,8 @@ final class ContainerHost extends StartingHost {
   }
 
   @Override
-  protected Optional<PacketLinks> packets() {
-    return packets;
+  protected NetworkNamespace namespace(String node) {
+    return sidecars.namespace(node);
   }
 
   @Override

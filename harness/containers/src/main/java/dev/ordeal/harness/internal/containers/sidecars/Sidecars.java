@@ -6,6 +6,7 @@ import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.testcontainers.containers.GenericContainer;
@@ -28,11 +29,9 @@ public final class Sidecars implements AutoCloseable {
     Optional.ofNullable(byNode.get(node)).ifPresent(sidecar -> sidecar.host(container));
   }
 
-  /** Returns the namespace of each node. The nodes' containers must have been created. */
-  public Map<String, NetworkNamespace> namespaces() {
-    var namespaces = new HashMap<String, NetworkNamespace>();
-    byNode.forEach((node, sidecar) -> namespaces.put(node, sidecar.namespace()));
-    return namespaces;
+  /** Returns the namespace of a node, whose container must have been created. */
+  public NetworkNamespace namespace(String node) {
+    return Objects.requireNonNull(byNode.get(node), node).namespace();
   }
 
   @Override
