@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.history.History;
@@ -224,6 +225,68 @@ class PageInBrowserTest {
             "app → <b>pay|HTTP|met no fault",
             "<b>pay|running, exempt from faults|met no fault",
             "db|containers|met no fault");
+  }
+
+  @Test
+  void a_cluster_shows_its_peer_links_its_leaders_and_its_lost_writes(@TempDir Path run)
+      throws Exception {
+    var nodes = List.of("db-1", "db-2", "db-3");
+    var service = new ServiceInfo("db", "processes", nodes, List.of(), false, false);
+    var one = Samples.info("set");
+    var info =
+        new RunInfo(
+            "set",
+            one.started(),
+            1,
+            "set",
+            "set-durable",
+            new ClusterInfo("stack", "", nodes, nodes, List.of(service)),
+            3,
+            one.timeLimit(),
+            new Faults("", Map.of("partition", "heal-partition")),
+            one.expected(),
+            Map.of(),
+            Optional.empty(),
+            one.environment(),
+            "");
+    var history =
+        History.parse(
+            """
+            p0 invoke add 1
+            p0 ok add 1
+            nemesis invoke partition
+            nemesis info partition {leader {db-1 [db-2 db-3] db-2 [db-1] db-3 [db-1]} bit true}
+            p0 invoke add 2
+            p0 ok add 2
+            p0 invoke add 3
+            p0 ok add 3
+            p1 invoke add 4
+            p1 info add 4
+            nemesis invoke heal-partition
+            nemesis info heal-partition
+            p0 invoke read
+            p0 ok read [1]
+            """);
+    var verdict = Checkers.named("set-durable").orElseThrow().check(history);
+    var conclusion = Optional.of(Conclusion.of(verdict, one.started()));
+    show(ReportPage.render(info, history, conclusion, "text", run));
+    assertThat(cells("#services tr"))
+        .containsExactly(
+            "service or link||partition",
+            "clients → db||met no fault",
+            "db|processes: db-1 db-2 db-3|✗ 1 of 1",
+            "db-1 ↔ db-2||✗ 1 of 1",
+            "db-1 ↔ db-3||✗ 1 of 1",
+            "db-2 ↔ db-3||met no fault");
+    assertThat(text("losses")).startsWith("2 of 3 acknowledged writes were lost");
+    assertThat(text("legend")).contains("acknowledged, but lost").doesNotContain("leader");
+
+    Files.writeString(run.resolve("leaders.txt"), "0 db-1\n2000 db-1 db-2\n3000 db-2\n4000\ntorn");
+    assertThat(ReportPage.render(info, history, conclusion, "text", run))
+        .contains(
+            """
+            "roles":{"db-1":[[0,"leader"],[3,""]],"db-2":[[2,"leader"],[4,""]],"db-3":[]}\
+            """);
   }
 
   private static void showInvalid(History history) throws Exception {

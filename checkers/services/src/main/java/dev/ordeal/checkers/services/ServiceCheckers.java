@@ -12,6 +12,7 @@ import dev.ordeal.checkers.vocabulary.Shapes;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,6 +43,9 @@ public final class ServiceCheckers {
       new KeptElements("append", "read", "lost-append", "duplicate-element", true, false);
   private static final KeptElements EFFECTS =
       new KeptElements("request", "effects", "lost-effect", "repeated-effect", false, false);
+
+  /** The checks of sets and logs. */
+  static final List<KeptElements> GROWING = List.of(SET, LOG);
 
   private ServiceCheckers() {}
 

@@ -73,6 +73,23 @@ class StrayCountTest {
     }
   }
 
+  @Test
+  void a_query_for_the_leader_explains_all_its_connections() {
+    var queries = new ArrayList<Interval>();
+    var calls = new TestCalls(any -> false, () -> queries);
+    calls.record(History.parse("p1 invoke add").get(0), 0);
+    var count = new StrayCount(calls, 0);
+    for (long time = 1; time < 100; time++) {
+      polls.add(new Interval(time, time + 1));
+    }
+    for (int connection = 0; connection < 3; connection++) {
+      count.add(new DirectUse("db", DirectUse.Kind.SHORT, "port 1", new Interval(50, 51)));
+    }
+    assertThat(count.of(DirectUse.Kind.SHORT, polls, Long.MAX_VALUE).recurs()).isTrue();
+    queries.add(new Interval(49, 52));
+    assertThat(count.of(DirectUse.Kind.SHORT, polls, Long.MAX_VALUE).count()).isZero();
+  }
+
   /**
    * Replays events, of which each poll covers {@code width}. Wide polls overlap, as real ones do.
    */

@@ -19,6 +19,12 @@ public final class DiagnosisFiles {
    */
   public static final String TIMES = ".times";
 
+  /**
+   * Exists only for real nodes with a declared leader. A line {@code NANOS NODE...} means that
+   * these nodes, if any, were found to lead at this time of the history, and until the next line.
+   */
+  public static final String LEADERS = "leaders.txt";
+
   /** The interval at which the index is sampled, and so its precision. */
   public static final Duration TIMES_INTERVAL = Duration.ofMillis(50);
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.sockets.LeaderQueries;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class LeaderClaims implements LeaderSearch {
   private static final Duration RIVALS = Duration.ofMillis(500);
 
   private final Leadership.Claim claim;
+  private final LeaderQueries times;
   private final Map<String, Query> latest = new HashMap<>();
   private final Map<String, String> responses = new HashMap<>();
 
@@ -34,6 +36,7 @@ final class LeaderClaims implements LeaderSearch {
   private final class Query {
     private final Node node;
     private final long began = RunClock.nanoTime();
+    private final Runnable recordEnd = times.begin();
     private final Thread thread;
     private boolean isDone;
     private boolean leads;
@@ -59,6 +62,7 @@ final class LeaderClaims implements LeaderSearch {
           return;
         }
         isDone = true;
+        recordEnd.run();
         leads = result.orElse(false);
         responses.put(node.name(), response);
         if (leads && !claimants.contains(node.name())) {
@@ -75,16 +79,17 @@ final class LeaderClaims implements LeaderSearch {
     }
   }
 
-  LeaderClaims(Leadership.Claim claim) {
+  LeaderClaims(Leadership.Claim claim, LeaderQueries times) {
+    this.times = times;
     this.claim = claim;
   }
 
   @Override
-  public Optional<Node> among(List<Node> nodes, Predicate<Node> canRespond) {
-    return newestClaimant(nodes.stream().filter(canRespond).toList());
+  public List<Node> among(List<Node> nodes, Predicate<Node> canRespond) {
+    return claimantsAmong(nodes.stream().filter(canRespond).toList());
   }
 
-  private synchronized Optional<Node> newestClaimant(List<Node> nodes) {
+  private synchronized List<Node> claimantsAmong(List<Node> nodes) {
     var queries = nodes.stream().map(this::ask).toList();
     try {
       for (long left; (left = nanosLeft(queries)) > 0; ) {
@@ -94,9 +99,9 @@ final class LeaderClaims implements LeaderSearch {
       Thread.currentThread().interrupt();
     }
     return claimants.stream()
-        .flatMap(name -> queries.stream().filter(one -> one.leads && one.node.name().equals(name)))
-        .map(one -> one.node)
-        .findFirst();
+        .filter(name -> queries.stream().anyMatch(one -> one.leads && one.node.name().equals(name)))
+        .flatMap(name -> nodes.stream().filter(node -> node.name().equals(name)))
+        .toList();
   }
 
   private static long nanosLeft(List<Query> queries) {

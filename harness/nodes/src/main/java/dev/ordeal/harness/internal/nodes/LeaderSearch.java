@@ -9,11 +9,11 @@ import java.util.function.Predicate;
 public interface LeaderSearch {
 
   /**
-   * Returns the current leader.
+   * Returns the nodes that claim to lead, the most credible first.
    *
    * @param canRespond is false for a node that is known to be down or paused
    */
-  Optional<Node> among(List<Node> nodes, Predicate<Node> canRespond);
+  List<Node> among(List<Node> nodes, Predicate<Node> canRespond);
 
   /** Describes what a node last reported, for a search that found no leader. */
   default Optional<String> lastResponse(Node node) {

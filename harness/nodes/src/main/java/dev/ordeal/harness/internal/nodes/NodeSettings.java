@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.nodes;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.internal.sockets.LeaderQueries;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -30,7 +30,7 @@ public record NodeSettings(
     Duration startTimeout,
     Optional<Pattern> readyLine,
     Predicate<? super Node> readyWhen,
-    Optional<Supplier<LeaderSearch>> leader,
+    Optional<Function<LeaderQueries, LeaderSearch>> leader,
     Optional<Pattern> leaderLine,
     Question probe,
     Set<Option> options) {
@@ -108,15 +108,24 @@ public record NodeSettings(
 
   /** Returns a copy with this function for finding the leader. */
   public NodeSettings withLeader(Function<? super List<Node>, Optional<Node>> leader) {
-    return withLeaderSearch(() -> (nodes, canRespond) -> leader.apply(nodes));
+    return withLeaderSearch(
+        queries ->
+            (nodes, canRespond) -> {
+              Runnable end = queries.begin();
+              try {
+                return leader.apply(nodes).stream().toList();
+              } finally {
+                end.run();
+              }
+            });
   }
 
   /** Returns a copy in which each node is asked whether it leads. */
   public NodeSettings withLeaderClaim(Leadership.Claim claim) {
-    return withLeaderSearch(() -> new LeaderClaims(claim));
+    return withLeaderSearch(queries -> new LeaderClaims(claim, queries));
   }
 
-  private NodeSettings withLeaderSearch(Supplier<LeaderSearch> leader) {
+  private NodeSettings withLeaderSearch(Function<LeaderQueries, LeaderSearch> leader) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, Optional.of(leader), leaderLine, probe, options);
   }

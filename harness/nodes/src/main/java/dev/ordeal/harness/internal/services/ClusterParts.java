@@ -6,6 +6,7 @@ import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.nodes.FileLogs;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.harness.internal.sockets.LeaderQueries;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class ClusterParts {
   private final Agents agents;
   private final LinkTls tls;
   private final TrustFiles trust;
+  private final LeaderQueries leaderQueries = new LeaderQueries();
   private final LoopbackPorts ports = new LoopbackPorts();
   private final AdvertisedAddresses advertised = new AdvertisedAddresses(this);
   private final HostNames hostNames = new HostNames(this);
@@ -78,6 +80,10 @@ public final class ClusterParts {
 
   ServiceAddressing addressing() {
     return addressing;
+  }
+
+  LeaderQueries leaderQueries() {
+    return leaderQueries;
   }
 
   LinkTls tls() {

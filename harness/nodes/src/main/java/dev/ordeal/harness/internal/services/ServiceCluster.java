@@ -38,6 +38,7 @@ import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.DataArchiving;
 import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
+import dev.ordeal.harness.internal.supervision.LeaderLog;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.results.internal.secrets.SecretBytes;
@@ -90,6 +91,7 @@ public final class ServiceCluster implements Cluster {
         .withAny(LinkRequests.class, () -> parts.wiring().mesh().requests())
         .withAny(LeftoverConnections.class, () -> parts.wiring().mesh().requests())
         .withAny(LinkMonitor.Source.class, this::proxied)
+        .withAny(LeaderLog.Source.class, this::claimants)
         .withAny(Leadership.class, () -> leaderWait().map(LeaderWait::leadership));
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
@@ -252,6 +254,10 @@ public final class ServiceCluster implements Cluster {
 
   private List<Node> nodesOf(ServiceSpec service) {
     return nodes.stream().filter(node -> service.nodeNames().contains(node.name())).toList();
+  }
+
+  private Optional<LeaderLog.Source> claimants() {
+    return leaderWait().map(of -> () -> of.host().claimants(of.nodes()));
   }
 
   private Optional<LeaderWait> leaderWait() {

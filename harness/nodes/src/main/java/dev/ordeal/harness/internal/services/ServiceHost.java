@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Runs the nodes of one service in one cluster. The cluster calls {@link #prepare} on all hosts,
@@ -37,7 +36,7 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   protected ServiceHost(ServiceSpec spec, ClusterParts parts) {
     this.spec = spec;
     this.parts = parts;
-    this.leaderSearch = spec.nodes().leader().map(Supplier::get);
+    this.leaderSearch = spec.nodes().leader().map(search -> search.apply(parts.leaderQueries()));
   }
 
   public final ServiceSpec spec() {
@@ -127,7 +126,16 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
 
   /** Returns the leader among the nodes, if this service can find it. */
   protected Optional<Leadership> leadership(List<Node> nodes) {
-    return leaderSearch.map(search -> () -> search.among(nodes, this::canRespond));
+    return leaderSearch.map(
+        search -> () -> search.among(nodes, this::canRespond).stream().findFirst());
+  }
+
+  /** Returns all nodes that claim to lead. The queries bypass the links of the clients. */
+  final List<Node> claimants(List<Node> nodes) {
+    var direct = nodes.stream().<Node>map(node -> new DirectNode(node, parts)).toList();
+    return leaderSearch
+        .map(search -> search.among(direct, this::canRespond))
+        .orElseGet(() -> leadership(nodes).flatMap(Leadership::leader).stream().toList());
   }
 
   /** Returns false if a node is known to be down or paused. */

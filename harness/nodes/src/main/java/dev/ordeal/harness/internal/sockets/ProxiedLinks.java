@@ -56,4 +56,9 @@ public interface ProxiedLinks extends LinkMonitor.Source {
   default boolean isOnlyRoute(Link link) {
     return false;
   }
+
+  /** Returns the times at which the user's code was asked for the leader. */
+  default LeaderQueries leaderQueries() {
+    return new LeaderQueries();
+  }
 }

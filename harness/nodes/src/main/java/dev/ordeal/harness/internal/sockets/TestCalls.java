@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The calls in which the test itself may use the nodes directly. Thread-safe. */
 final class TestCalls {
@@ -21,7 +22,10 @@ final class TestCalls {
     OBSERVER,
     /** The injection or heal of a link fault, which uses a node only after looking it up. */
     LINK_FAULT,
-    /** The setup, or another operation of the nemesis. Both may run the user's code. */
+    /**
+     * The setup, a query for the leader, or another operation of the nemesis. All may run the
+     * user's code.
+     */
     OTHER
   }
 
@@ -30,11 +34,17 @@ final class TestCalls {
   private record Key(Caller caller, String f, int process) {}
 
   private final Predicate<String> isLinkFault;
+  private final Supplier<List<Interval>> leaderQueries;
   private final List<Call> completed = new ArrayList<>();
   private final Map<Key, Queue<Long>> starts = new HashMap<>();
   private Interval load = new Interval(OPEN, OPEN);
 
   TestCalls(Predicate<String> isLinkFault) {
+    this(isLinkFault, List::of);
+  }
+
+  TestCalls(Predicate<String> isLinkFault, Supplier<List<Interval>> leaderQueries) {
+    this.leaderQueries = leaderQueries;
     this.isLinkFault = isLinkFault;
   }
 
@@ -71,6 +81,7 @@ final class TestCalls {
   synchronized List<Call> all() {
     var all = new ArrayList<>(completed);
     all.add(new Call(Caller.OTHER, "setup", new Interval(Long.MIN_VALUE, load.start()), true));
+    leaderQueries.get().forEach(time -> all.add(new Call(Caller.OTHER, "leader", time, true)));
     starts.forEach(
         (key, times) ->
             times.forEach(

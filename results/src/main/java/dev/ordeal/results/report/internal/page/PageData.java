@@ -153,7 +153,9 @@ public final class PageData {
     var roles = new PageRoles(info.cluster().nodes());
     roles.readResults(history);
     data.put("logs", PageLogs.of(dir, info.cluster().nodes(), info.began(), moments(end), roles));
+    roles.readPolls(dir);
     data.put("roles", roles.plain());
+    data.put("losses", PageLosses.of(info.checker(), history, anomalies, end).orElse(null));
     data.put("diagram", PageDiagram.of(dir, anomalies));
     data.put("test", hasTest ? test() : null);
     return data;

@@ -3,6 +3,11 @@ package dev.ordeal.results.report.internal.page;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.results.internal.contents.DiagnosisFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines the role of each node over time, such as leader or primary, for the HTML report. Roles
  * come from log lines ({@code leads}, {@code no longer leads}, or a line that ends in {@code role
- * primary}) and from responses to clients ({@code {node n1 leader n1}} or {@code {node n1 role
- * primary}}). An empty string means no role.
+ * primary}) from polls of a declared leader, and from responses to clients ({@code {node n1 leader
+ * n1}} or {@code {node n1 role primary}}). An empty string means no role.
  */
 final class PageRoles {
   private static final Pattern ROLE_LINE =
@@ -65,6 +70,24 @@ final class PageRoles {
           history.f(at), any -> role(history.value(end)).isPresent())) {
         role(history.value(at)).ifPresent(role -> put(role[0], history.time(end), role[1]));
       }
+    }
+  }
+
+  /** Records the leaders that the harness has polled, for the nodes without other roles. */
+  void readPolls(Path run) {
+    var others = nodes.stream().filter(node -> !known.containsKey(node)).toList();
+    try (var lines = Files.lines(run.resolve(DiagnosisFiles.LEADERS))) {
+      lines
+          .map(line -> List.of(line.split(" ")))
+          .filter(words -> words.get(0).matches("\\d{1,18}"))
+          .forEach(
+              words -> {
+                var leaders = words.subList(1, words.size());
+                long nanos = Long.parseLong(words.get(0));
+                others.forEach(node -> put(node, nanos, leaders.contains(node) ? LEADER : ""));
+              });
+    } catch (IOException | UncheckedIOException absent) {
+      // Most runs have no such file.
     }
   }
 

@@ -16,6 +16,9 @@ final class PageServices {
   private static final String CLIENTS = "clients";
   private static final int WORDS = 200;
 
+  /** Five nodes have ten links. */
+  private static final int MOST_PEERS = 5;
+
   private PageServices() {}
 
   /** Returns each service, dependents first, followed by the links that start at it. */
@@ -35,7 +38,11 @@ final class PageServices {
               + (service.isExempt() ? ", exempt from faults" : "");
       Predicate<AppliedFault> hits =
           fault -> !Collections.disjoint(fault.targets().nodes(), service.nodes());
-      rows.add(row(service.name(), about, false, faults, hits));
+      var amongPeers = between(service.nodes(), service.nodes());
+      rows.add(row(service.name(), about, false, faults, hits.or(amongPeers)));
+      if (faults.stream().anyMatch(amongPeers)) {
+        rows.addAll(peerLinks(service, faults));
+      }
       cluster.services().stream()
           .filter(other -> service.dependencies().contains(other.name()))
           .forEach(other -> rows.add(link(service.name(), service.nodes(), other, faults)));
@@ -43,17 +50,37 @@ final class PageServices {
     return rows;
   }
 
-  /** A fault of either direction affects the connections of a link. */
+  /** Returns a row for each pair of a service's nodes, or one for all if they are many. */
+  private static List<Map<String, Object>> peerLinks(
+      ServiceInfo service, List<AppliedFault> faults) {
+    List<String> nodes = service.nodes();
+    if (nodes.size() > MOST_PEERS) {
+      return List.of(
+          row(service.name() + " ↔ " + service.name(), "", true, faults, between(nodes, nodes)));
+    }
+    var rows = new ArrayList<Map<String, Object>>();
+    for (String one : nodes) {
+      for (String other : nodes.subList(nodes.indexOf(one) + 1, nodes.size())) {
+        rows.add(row(one + " ↔ " + other, "", true, faults, between(List.of(one), List.of(other))));
+      }
+    }
+    return rows;
+  }
+
   private static Map<String, Object> link(
       String from, List<String> senders, ServiceInfo to, List<AppliedFault> faults) {
-    Predicate<AppliedFault> hits =
-        fault ->
-            fault.targets().links().stream()
-                .anyMatch(
-                    link ->
-                        (senders.contains(link.from()) && to.nodes().contains(link.to()))
-                            || (senders.contains(link.to()) && to.nodes().contains(link.from())));
-    return row(from + " → " + to.name(), to.isHttp() ? "HTTP" : "", true, faults, hits);
+    String about = to.isHttp() ? "HTTP" : "";
+    return row(from + " → " + to.name(), about, true, faults, between(senders, to.nodes()));
+  }
+
+  /** A fault of either direction affects the connections of a link. */
+  private static Predicate<AppliedFault> between(List<String> some, List<String> others) {
+    return fault ->
+        fault.targets().links().stream()
+            .anyMatch(
+                link ->
+                    (some.contains(link.from()) && others.contains(link.to()))
+                        || (some.contains(link.to()) && others.contains(link.from())));
   }
 
   private static Map<String, Object> row(

@@ -39,10 +39,19 @@ function listObligations() {
   if (run.anomalies.length) byId('timeline').parentElement.after(byId('required'));
 }
 
+/** The time of the lost writes explains them best, so the timeline moves up to the witness. */
+function showLosses() {
+  if (!run.losses) return;
+  byId('losses').textContent = run.losses.summary;
+  byId('losses').removeAttribute('hidden');
+  byId('violation').after(/** @type {!Element} */ (byId('timeline').parentElement));
+}
+
 function legend() {
   const sign = (kind, text) => [html('i', {class: kind}), text];
   byId('legend').replaceChildren(
     ...sign('ok', 'ok: succeeded'), ...sign('fail', 'fail: had no effect'), ...sign('info', 'info: indeterminate'),
+    ...(run.losses ? sign('gone', 'acknowledged, but lost') : []),
     ...sign('band', 'active fault'),
     ...(Object.values(run.roles).some((changes) => changes.length) ? sign('role', 'node is leader or has another role') : []),
     ' — drag to pan, wheel or + and - to zoom, 0 to reset, click for details');
@@ -103,6 +112,7 @@ function main() {
   if (run.diagram) drawSequence(run.diagram);
   listClues();
   listObligations();
+  showLosses();
   listServices();
   listPoints();
   legend();

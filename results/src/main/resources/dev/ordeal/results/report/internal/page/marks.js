@@ -36,6 +36,34 @@ function drawDensity() {
   });
 }
 
+/** Draws the acknowledged writes of each time step as a column, whose lost part is red. */
+function drawWrites() {
+  const row = rows.find((one) => one.kind === 'writes');
+  if (!row) return;
+  const {interval: step, acknowledged, lost} = run.losses;
+  const unit = (row.height - 10) / Math.max(...acknowledged);
+  const bottom = row.y + row.height - 5;
+  acknowledged.forEach((count, i) => {
+    const x = xOf(i * step);
+    const wide = Math.max(1, xOf((i + 1) * step) - x - 1);
+    pen.fillStyle = colour('ok');
+    pen.fillRect(x, bottom - count * unit, wide, count * unit);
+    // A single lost write must be visible among thousands.
+    const tall = lost[i] ? Math.max(6, lost[i] * unit) : 0;
+    pen.fillStyle = colour('bad');
+    pen.fillRect(x, bottom - tall, wide, tall);
+  });
+}
+
+/** Describes the writes that were acknowledged in the time step of a moment. */
+function writesAt(time) {
+  const {interval: step, acknowledged, lost, values} = run.losses;
+  const i = Math.floor(time / step);
+  if (!acknowledged[i]) return '';
+  return acknowledged[i] + ' acknowledged, ' + (lost[i] ? lost[i] + ' lost: ' + values[i] : 'none lost');
+}
+
+const lostWrites = new Set(run.losses ? run.losses.at : []);
 const inWitness = new Set(run.anomalies.flatMap((anomaly) => anomaly.bars.map((bar) => bar.at)));
 
 /** Draws each operation as a bar, skipping bars that an earlier one would cover. */
@@ -43,6 +71,7 @@ function drawOperations() {
   const shades = {ok: colour('ok'), fail: colour('fail'), info: colour('info')};
   const drawn = {ok: [], fail: [], info: []};
   const marked = [];
+  const lost = [];
   for (const op of operations) {
     if (op.begin > view.to) break;
     if (op.end < view.from) continue;
@@ -50,10 +79,12 @@ function drawOperations() {
     const x = Math.max(NAMES - 5, xOf(op.begin));
     const length = Math.max(1, Math.min(xOf(Math.min(op.end, run.end)), canvasWidth + 5) - x);
     if (inWitness.has(op.at) || op.n === view.selected) marked.push({op, x, length});
+    if (lostWrites.has(op.at)) lost.push({op, x, length});
     if (x + length < (drawn[op.how][op.lane] ?? -1) + 0.5) continue;
     drawn[op.how][op.lane] = x + length;
     drawBar(op, x, length, shades[op.how]);
   }
+  lost.forEach(({op, x, length}) => drawBar(op, x, length, colour('bad')));
   marked.forEach(({op, x, length}) => {
     const row = rowOfLane.get(op.lane);
     pen.strokeStyle = colour(op.n === view.selected ? 'text' : 'bad');

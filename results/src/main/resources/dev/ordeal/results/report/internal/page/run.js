@@ -100,6 +100,8 @@ let Experiments;
  *   density: ?{step: number, lanes: !Array<!Array<number>>},
  *   plots: {time: !Array<number>, ok: !Array<number>, fail: !Array<number>, info: !Array<number>,
  *     open: !Array<number>, p50: !Array<?number>, p99: !Array<?number>},
+ *   losses: ?{summary: string, interval: number, acknowledged: !Array<number>, lost: !Array<number>,
+ *     values: !Array<string>, at: !Array<number>},
  *   recovery: !Array<{what: string, fault: string, at: number, after: number}>,
  *   roles: !Object<string, !Array<!Array<?>>>, logs: !Object<string, !Array<!Array<?>>>, test: ?{name: string, text: string},
  *   clues: !Array<!Array<string>>, obligations: !Array<!Array<string>>,

@@ -1,5 +1,6 @@
 const AXIS = 22;
 const NODE_ROW = 18;
+const WRITES_ROW = 56;
 
 const canvas = /** @type {!HTMLCanvasElement} */ (byId('timeline'));
 const pen = /** @type {!CanvasRenderingContext2D} */ (canvas.getContext('2d'));
@@ -40,6 +41,7 @@ const rows = [
   ...linkRows,
   ...run.nodes.map((name) => ({kind: 'node', name, height: NODE_ROW,
     faults: run.faults.filter((fault) => fault.nodes.includes(name))})),
+  ...(run.losses ? [{kind: 'writes', name: 'writes', faults: [], height: WRITES_ROW}] : []),
   ...lanes.map((lane) => ({kind: 'client', lane, faults: [], height: clientRow,
     name: 'client ' + lane + (run.clientsAt.length && run.lanes % run.clientsAt.length === 0 ? ' ' + nodeOf(lane) : '')})),
 ];
@@ -92,6 +94,7 @@ function drawTimeline() {
   drawBands(height);
   drawRoles();
   drawFaults();
+  drawWrites();
   drawDensity();
   drawOperations();
   drawLogs();
@@ -112,6 +115,8 @@ function drawBands(height) {
 
 /** Draws the roles of each node over time, beneath its faults. */
 function drawRoles() {
+  pen.font = '11px ui-monospace, monospace';
+  pen.textBaseline = 'middle';
   for (const row of rows.filter((one) => one.kind === 'node')) {
     const changes = run.roles[row.name] ?? [];
     changes.forEach(([from, role], i) => {
@@ -174,7 +179,9 @@ function drawCross(height) {
 function drawNames() {
   pen.fillStyle = colour('soft');
   pen.font = (clientRow < 12 ? '8px' : '11px') + ' ui-monospace, monospace';
-  rows.forEach((row) => pen.fillText(row.name.slice(0, 14), 4, row.y + row.height / 2));
+  pen.textBaseline = 'middle';
+  rows.forEach((row) => pen.fillText(row.name.slice(0, (NAMES - 8) / 7), 4, row.y + row.height / 2));
+  pen.textBaseline = 'alphabetic';
 }
 
 function drawAxis() {
@@ -212,6 +219,7 @@ function titleAt(x, y) {
   const time = timeAt(x);
   const fault = row && row.faults.find((one) => one.from <= time && (one.to ?? Infinity) >= time);
   if (fault) return fault.f + ' ' + fault.seen;
+  if (row && row.kind === 'writes') return writesAt(time);
   const op = operations[operationAt(x, y)];
   return op ? 'p' + op.process + ' ' + words(op) + ' (' + took(op.end - op.begin) + ')' : '';
 }

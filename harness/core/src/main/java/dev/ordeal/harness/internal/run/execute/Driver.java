@@ -28,6 +28,7 @@ import dev.ordeal.harness.internal.Tracing;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.harness.internal.supervision.LeaderLog;
 import dev.ordeal.harness.interpreter.Interpreter;
 import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
@@ -70,6 +71,7 @@ final class Driver {
   private final NodeWatch nodes;
   private final Releases releases;
   private final BoundedThread injections = new BoundedThread();
+  private final LeaderLog leaders = new LeaderLog();
   private volatile boolean isSettled;
   private volatile NodeReport lateReport = NodeReport.EMPTY;
   private Optional<FirstStartReport> firstStart = Optional.empty();
@@ -107,6 +109,7 @@ final class Driver {
     setUp();
     try (nodes;
         injections;
+        leaders;
         Journal opened = journal = output.journal().orElse(null);
         Interpreter interpreter = used = interpreter(opened, listener);
         var line = ProgressLine.of(settings, interpreter::progress)) {
@@ -284,6 +287,7 @@ final class Driver {
   private Interpreter inRealTime(Setup setup) {
     var interpreter = Interpreter.inRealTime(setup);
     output.markStart();
+    output.directory().ifPresent(directory -> leaders.start(cluster, directory));
     return interpreter;
   }
 
