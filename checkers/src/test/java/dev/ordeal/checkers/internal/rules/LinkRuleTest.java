@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
 import dev.ordeal.checkers.internal.facts.LinkUse;
+import dev.ordeal.checkers.internal.facts.PacketUse;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.facts.StrayTraffic;
@@ -206,5 +208,34 @@ class LinkRuleTest {
 
     assertThat(codes("\"clients->db\" {db [clients]}", false, use))
         .isEqualTo("fault-unconfirmed:partition");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"queue, MET", "db, NOT_APPLICABLE", "'', MET"})
+  void without_proxies_a_wide_fault_tests_only_the_links_that_carried_packets(
+      String receiver, Obligation.Status expected) {
+    var history =
+        History.parse(
+            """
+            nemesis invoke partition
+            nemesis info partition {"app|rest" {queue [app] db [app]}, bit true}
+            """);
+    var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
+    var recorded =
+        new LinkFacts(SERVICES, List.of(), Map.of(), Map.of(), List.of(), false)
+            .addedTo(new RecordedFacts(declared, List.of(), List.of(), Map.of(), Optional.empty()));
+    var facts =
+        new RunFacts(
+            FaultTimeline.of(history, Map.of("partition", "heal-partition")),
+            Expectations.standard(),
+            List.of(),
+            Duration.ZERO,
+            receiver.isEmpty()
+                ? recorded
+                : new PacketUse(List.of(new Link("app", receiver))).addedTo(recorded));
+    assertThat(LinkRule.check(facts).obligations())
+        .filteredOn(one -> one.subject().equals("app->queue"))
+        .extracting(Obligation::status)
+        .containsExactly(expected);
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.facts.BypassSigns;
 import dev.ordeal.checkers.internal.facts.DisturbedProxies;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkUse;
+import dev.ordeal.checkers.internal.facts.PacketUse;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientFailures;
@@ -31,6 +32,7 @@ public final class LinkRule {
   private final LinkFacts links;
   private final LinkWiring wiring;
   private final Agenda agenda;
+  private final Optional<PacketUse> packets;
   private final List<Gap> gaps = new ArrayList<>();
   private final List<Obligation> settled = new ArrayList<>();
 
@@ -39,6 +41,7 @@ public final class LinkRule {
     this.wiring = LinkWiring.of(facts);
     this.links = wiring.links();
     this.agenda = Agenda.in(timeline.history());
+    this.packets = PacketUse.in(facts.recorded());
   }
 
   /** Returns the obligations and findings about links. Only measurements meet an obligation. */
@@ -187,6 +190,8 @@ public final class LinkRule {
     long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
     if (subject.isIdle()) {
       notApplicable(subject, "it carried no traffic");
+    } else if (confirmed > 0 && hadNoPackets(subject)) {
+      notApplicable(subject, "no traffic was observed on it during its faults");
     } else if (confirmed == 0) {
       notApplicable(subject, "no fault took effect on it");
     } else {
@@ -207,6 +212,16 @@ public final class LinkRule {
                   "%d of %d faults confirmed".formatted(confirmed, faults.size())
                       + (requests == 0 ? "" : ", " + requests + " requests, " + direct)));
     }
+  }
+
+  private boolean hadNoPackets(Subject subject) {
+    return subject.uses.isEmpty()
+        && packets
+            .filter(
+                use ->
+                    use.links().stream()
+                        .noneMatch(one -> links.subject(one.from(), one.to()).equals(subject.name)))
+            .isPresent();
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
 import dev.ordeal.checkers.internal.facts.LinkProof.Method;
 import dev.ordeal.checkers.internal.facts.LinkUse;
+import dev.ordeal.checkers.internal.facts.PacketUse;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.UndetectableSilences;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
@@ -136,7 +137,16 @@ final class LinkAudit implements AutoCloseable {
             named(Stream.concat(monitor.disturbed().stream(), custom.stream())),
             named(custom.stream().filter(any -> !hadTraffic(custom, traffic))));
     return LinkProof.addedTo(
-        links.addedTo(undetectable.addedTo(disturbed.addedTo(facts))), proofs(links));
+        links.addedTo(undetectable.addedTo(disturbed.addedTo(withPackets(facts, traffic)))),
+        proofs(links));
+  }
+
+  /** The traffic of real nodes is unavoidable only if their packets are counted. */
+  private RecordedFacts withPackets(RecordedFacts facts, Optional<Traffic> traffic) {
+    return traffic
+        .filter(seen -> isSampled && !services.isEmpty() && !seen.isAvoidable())
+        .map(seen -> new PacketUse(named(seen.ever().stream())).addedTo(facts))
+        .orElse(facts);
   }
 
   private static List<FaultTargets.Link> named(Stream<Link> links) {
