@@ -14,8 +14,10 @@ import dev.ordeal.harness.client.Client;
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code append}</td><td>an entry</td><td></td><td></td></tr>
- * <tr><td>{@code read}</td><td></td><td>{@code [entry, ...]}, oldest first; null if the log does not exist</td><td></td></tr>
+ * <tr><td>{@code read}</td><td></td><td>{@code [entry, ...]}, oldest first</td><td></td></tr>
  * </table>
+ *
+ * <p>A read returns null if the log does not exist.
  *
  * <p>There are two guarantees to choose from. {@link #durable} requires that, after the final heal,
  * every acknowledged entry is present exactly once; that entries are in the order in which they

@@ -14,8 +14,10 @@ import dev.ordeal.harness.client.Client;
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code add}</td><td>an element</td><td></td><td></td></tr>
- * <tr><td>{@code read}</td><td></td><td>{@code [element, ...]}, in any order; null if the set does not exist</td><td></td></tr>
+ * <tr><td>{@code read}</td><td></td><td>{@code [element, ...]}, in any order</td><td></td></tr>
  * </table>
+ *
+ * <p>A read returns null if the set does not exist.
  *
  * <p>There are two guarantees to choose from. {@link #durable} requires that, after the final heal,
  * every acknowledged element is present exactly once, and that no read returns an element that was

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.time.RunClock;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,10 @@ record LeaderWait(ServiceHost host, List<Node> nodes, Leadership leadership) {
             ? new SetupFailure(noLeader())
             : new SetupFailure(noLeader(), failure);
       }
-      Thread.sleep(POLL.toMillis());
+      Waiting.pause(POLL);
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while waiting for a leader");
+      }
     }
   }
 
