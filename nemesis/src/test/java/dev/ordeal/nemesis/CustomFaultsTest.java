@@ -184,9 +184,8 @@ class CustomFaultsTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("reportedTraffic")
-  void so_must_those_of_a_hand_written_nemesis_whatever_it_calls_its_fault(
-      Optional<Traffic> traffic, List<String> findings) {
-    for (String name : List.of("split", "partition", "pause")) {
+  void so_must_those_of_a_hand_written_nemesis(Optional<Traffic> traffic, List<String> findings) {
+    for (String name : List.of("split", "partition")) {
       var plan = new HandWrittenSplit(name, Grudge.oneWay(List.of("n1"), List.of("n2")));
 
       var run = runOnOwnBackend(plan, traffic);
@@ -211,12 +210,16 @@ class CustomFaultsTest {
   }
 
   @Test
-  void a_hand_written_nemesis_may_cast_the_cluster_of_its_backend() {
+  void a_hand_written_nemesis_gets_the_cluster_of_its_backend() {
     var plan =
         new HandWrittenSplit(
             "split",
             Grudge.oneWay(List.of("n1"), List.of("clients")),
-            cluster -> ((Lacking) cluster).capability(Network.class).orElseThrow());
+            cluster ->
+                Optional.of(cluster)
+                    .filter(Lacking.class::isInstance)
+                    .flatMap(own -> own.capability(Network.class))
+                    .orElseThrow());
 
     runOnOwnBackend(plan, Optional.empty()).assertValid();
   }

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import org.apiguardian.api.API;
 
 /**
- * Records the links that custom faults and nemeses disturb, on any backend. Thread-safe.
+ * Records the links that custom faults disturb, on any backend. Thread-safe.
  *
  * @hidden
  */
@@ -24,8 +24,7 @@ public final class CustomLinks {
    */
   public interface Aware {}
 
-  /** Creates an empty record. */
-  public CustomLinks() {}
+  CustomLinks() {}
 
   /** Returns the links that were disturbed since the previous call. */
   public List<Link> take() {

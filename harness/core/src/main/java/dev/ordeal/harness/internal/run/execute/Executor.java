@@ -50,14 +50,11 @@ public final class Executor {
     if (!start.isUsable()) {
       return FailedFirstStart.record(start.report().orElseThrow(), output);
     }
-    var custom = cluster.capability(CustomLinks.class).orElseGet(CustomLinks::new);
-    boolean isWatched = !(nemesis instanceof CustomLinks.Aware) && LinkAudit.mayBeBypassed(cluster);
-    Nemesis used = isWatched ? new WatchedNemesis(nemesis, custom.watching(cluster)) : nemesis;
-    var driver = new Driver(settings, used, output, cluster, diagnostics);
+    var driver = new Driver(settings, nemesis, output, cluster, diagnostics);
     start.report().ifPresent(driver::recordFirst);
     var facts = RecordedFacts.NONE;
     Throwable failure = null;
-    try (var links = new LinkAudit(settings, cluster, custom, isWatched)) {
+    try (var links = new LinkAudit(settings, cluster, !(nemesis instanceof CustomLinks.Aware))) {
       var declared = new ArrayList<>(links.obligations());
       declared.addAll(settings.faults().obligations(cluster));
       facts =

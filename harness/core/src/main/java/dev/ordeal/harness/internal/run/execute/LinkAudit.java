@@ -14,8 +14,10 @@ import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomLinks;
+import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -42,15 +44,16 @@ final class LinkAudit implements AutoCloseable {
   private final List<LinkFacts.Service> services;
   private final boolean isNeeded;
   private final boolean isSampled;
-  private final CustomLinks customLinks;
+  private final boolean mayDisturbAnyLink;
   private final LinkMonitor monitor;
 
   /**
    * Begins the audit, before the setup hooks and the first operation.
    *
-   * @param isWatched whether the nemesis is the user's, so that any of its faults may disturb links
+   * @param isHandWritten whether the nemesis is the user's, which does not name the links that it
+   *     disturbs
    */
-  LinkAudit(TrialSettings settings, Cluster cluster, CustomLinks customLinks, boolean isWatched) {
+  LinkAudit(TrialSettings settings, Cluster cluster, boolean isHandWritten) {
     this.settings = settings;
     this.cluster = cluster;
     this.services =
@@ -74,13 +77,14 @@ final class LinkAudit implements AutoCloseable {
     boolean hasDependencies = !LinkFacts.declaredBy(services).isEmpty();
     var customFaults =
         settings.faults().kinds().entrySet().stream()
-            .filter(kind -> isWatched || !FaultTraits.kinds().contains(kind.getKey()))
+            .filter(kind -> !FaultTraits.kinds().contains(kind.getKey()))
             .flatMap(kind -> Stream.of(kind.getKey(), kind.getValue()))
             .toList();
     boolean hasCustomFaults = !customFaults.isEmpty();
     this.isSampled = proxies.isPresent() && (isNeeded || hasDependencies || hasCustomFaults);
-    this.customLinks = customLinks;
-    customLinks.take();
+    this.mayDisturbAnyLink =
+        isHandWritten && proxies.isEmpty() && (hasCustomFaults || !linkFaults.isEmpty());
+    cluster.capability(CustomLinks.class).ifPresent(CustomLinks::take);
     var sampledAt = new HashSet<>(linkFaults);
     sampledAt.addAll(customFaults);
     this.monitor =
@@ -93,10 +97,21 @@ final class LinkAudit implements AutoCloseable {
                 sampledAt);
   }
 
-  /** Returns whether a cluster has a network that its nodes may not use. */
-  static boolean mayBeBypassed(Cluster cluster) {
-    return cluster.capability(Network.class).isPresent()
-        && cluster.capability(Traffic.class).map(Traffic::isAvoidable).orElse(true);
+  /** Returns the links that the user's faults may have disturbed, if the nodes can bypass them. */
+  private List<Link> customLinks() {
+    if (cluster.capability(Network.class).isEmpty()
+        || !cluster.capability(Traffic.class).map(Traffic::isAvoidable).orElse(true)) {
+      return List.of();
+    } else if (!mayDisturbAnyLink) {
+      return cluster.capability(CustomLinks.class).map(CustomLinks::take).orElse(List.of());
+    }
+    var nodes = cluster.nodes().stream().map(Node::name).toList();
+    Set<Link> used = cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of());
+    var ofClients =
+        nodes.stream()
+            .map(node -> new Link(Network.CLIENTS, node))
+            .filter(link -> nodes.size() == 1 || used.contains(link));
+    return Stream.concat(Grudge.oneWay(nodes, nodes).links().stream(), ofClients).toList();
   }
 
   /** Returns what the run must show about its links. */
@@ -119,7 +134,7 @@ final class LinkAudit implements AutoCloseable {
   /** Returns the facts with the measurements of a run that has reached its end. */
   RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
     var traffic = cluster.capability(Traffic.class);
-    List<Link> custom = mayBeBypassed(cluster) ? customLinks.take() : List.of();
+    List<Link> custom = customLinks();
     if (!isNeeded && !isSampled && custom.isEmpty()) {
       return facts;
     }
