@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A read is <em>settled</em> when the latest responses of the nodes contain all expected data. A
  * node has <em>confirmed</em> a settled read when it has responded again after a waiting time, the
  * stability period. That period starts when the read settled or when the node first responded,
- * whichever is later.
+ * whichever is later. A check between two faults has no such period.
  *
  * <p>It is <em>progress</em> if a node responds to a read for the first time, or returns a new
  * result for an unsettled read. Alternating between known results is none.
@@ -65,14 +65,16 @@ final class Observations {
 
   private final List<FinalRead> reads;
   private final Schedule schedule;
+  private final boolean isCheck;
   private final State[] states;
   private final boolean hasChanged;
   private final ProgressRate progress;
 
-  Observations(List<FinalRead> reads, Schedule schedule) {
+  Observations(List<FinalRead> reads, Schedule schedule, boolean isCheck) {
     this(
         reads,
         schedule,
+        isCheck,
         new State[reads.size()],
         false,
         ProgressRate.since(schedule.window().start()));
@@ -83,11 +85,13 @@ final class Observations {
   private Observations(
       List<FinalRead> reads,
       Schedule schedule,
+      boolean isCheck,
       State[] states,
       boolean hasChanged,
       ProgressRate progress) {
     this.reads = reads;
     this.schedule = schedule;
+    this.isCheck = isCheck;
     this.states = states;
     this.hasChanged = hasChanged;
     this.progress = progress;
@@ -109,7 +113,11 @@ final class Observations {
         rate = rate.at(response.completion().time());
       }
     }
-    return new Observations(reads, schedule, changed, differs, rate);
+    return new Observations(reads, schedule, isCheck, changed, differs, rate);
+  }
+
+  boolean isCheck() {
+    return isCheck;
   }
 
   ProgressRate progress() {
@@ -140,7 +148,16 @@ final class Observations {
 
   private boolean isConfirmed(State state, int node) {
     Seen seen = state.byNode.get(node);
-    return state.isSettled && seen.latest != null && seen.begun >= confirmable(state, seen);
+    return isCheck
+        ? state.isSettled && (seen.latest != null || isLeftToOthers(state, seen))
+        : state.isSettled && seen.latest != null && seen.begun >= confirmable(state, seen);
+  }
+
+  /** Under load, a check has just seen each active node serve, so this one may be a standby. */
+  private boolean isLeftToOthers(State state, Seen seen) {
+    return isCheck
+        && seen.tried != NEVER
+        && state.byNode.stream().anyMatch(other -> other.latest != null);
   }
 
   private long confirmable(State state, Seen seen) {
@@ -161,7 +178,9 @@ final class Observations {
       State state = states[read];
       Seen seen = state.byNode.get(node);
       if (seen.latest == null) {
-        others.add(read);
+        if (!isLeftToOthers(state, seen)) {
+          others.add(read);
+        }
       } else if (!state.isSettled) {
         boolean isLastChance = now >= closing && seen.begun < closing;
         if (unsettled.size() < SAMPLE || hasChanged || isLastChance) {

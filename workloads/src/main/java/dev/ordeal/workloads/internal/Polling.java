@@ -2,6 +2,7 @@ package dev.ordeal.workloads.internal;
 
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Observations.Response;
 import java.util.ArrayList;
@@ -58,13 +59,32 @@ public final class Polling implements Goal {
    * @param reads chooses the reads from what happened before the final phase
    */
   public static Factory of(Function<Written, List<FinalRead>> reads) {
-    return (history, schedule) -> {
-      var all = reads.apply(new Written(history, schedule.window().start()));
-      var first = new Poller(-1, 0, 0, all.stream().limit(1).map(read -> read.op().f()).toList());
-      var round = new Round(new Observations(all, schedule), Long.MIN_VALUE);
+    return new Reads(reads, false);
+  }
+
+  /**
+   * The generator of some reads.
+   *
+   * @param isCheck whether they run between two faults
+   */
+  record Reads(Function<Written, List<FinalRead>> chosen, boolean isCheck) implements Factory {
+    Reads ofCheck() {
+      return new Reads(chosen, true);
+    }
+
+    @Override
+    public Goal create(History history, Schedule schedule) {
+      var all = chosen.apply(new Written(history, schedule.window().start()));
+      var due = isCheck ? ReadSample.of(all, history) : all;
+      var owed = due.stream().limit(isCheck ? 0 : 1).map(read -> read.op().f()).toList();
+      var round = new Round(new Observations(due, schedule, isCheck), Long.MIN_VALUE);
       return new Polling(
-          all, round, List.of(), Collections.nCopies(schedule.clients(), first), null);
-    };
+          due,
+          round,
+          List.of(),
+          Collections.nCopies(schedule.clients(), new Poller(-1, 0, 0, owed)),
+          null);
+    }
   }
 
   @Override
@@ -150,8 +170,8 @@ public final class Polling implements Goal {
     int slot = slot(event.process());
     Poller poller = pollers.get(slot);
     String f = invocation.f();
-    Poller after =
-        event.type() == Op.Type.OK ? poller.succeeded(f) : poller.failed(f, event.time());
+    boolean isOwed = event.type() != Op.Type.OK && !round.observations.isCheck();
+    Poller after = isOwed ? poller.failed(f, event.time()) : poller.succeeded(f);
     var response =
         new Response(poller.read(), schedule.node(event.process()), invocation.time(), event);
     return new Polling(

@@ -17,6 +17,7 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -215,7 +216,10 @@ public record Blame(
             && origin(anomaly, session).orElse(seen).equals(seen));
   }
 
-  /** Without observers, the checks between the experiments may all have missed the damage. */
+  /**
+   * Without observers, the checks between the experiments may all have missed the damage. The one
+   * whose check has failed comes first.
+   */
   private static List<Attempt> suspects(Anomaly anomaly, Session session) {
     Attempt seen = at(anomaly.breaks(), session);
     int from =
@@ -223,6 +227,8 @@ public record Blame(
     return session.attempts().stream()
         .filter(one -> one.position() >= from && one.position() <= seen.position())
         .filter(one -> !one.experiment().equals(BASELINE))
+        .sorted(
+            Comparator.comparing(one -> !(one.equals(seen) && one.ending() == Ending.UNFINISHED)))
         .toList();
   }
 

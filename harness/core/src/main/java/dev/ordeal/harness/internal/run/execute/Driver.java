@@ -170,8 +170,7 @@ final class Driver {
   /** Runs the main phase, the final heal and the final phase, and returns the last one's window. */
   private FinalWindow loadAndRecover(Interpreter interpreter) throws InterruptedException {
     FinalHeal heal = FinalPhases.settings(settings, cluster);
-    var checks =
-        new StepChecks(settings, history, heal, nodes, cluster.capability(VirtualTime.class));
+    var checks = new StepChecks(settings, history, heal, nodes, cluster);
     var main =
         new StepGate(new MainPhase(settings, cluster, history).generator(), checks, releases);
     // Heal before waiting for operations in flight: no fault may outlast the trial's time.

@@ -15,7 +15,11 @@ import dev.ordeal.checkers.internal.judge.IncrementalChecker;
 import dev.ordeal.checkers.internal.rules.RecoveryRule;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.time.CpuShare;
@@ -40,16 +44,25 @@ final class StepChecks {
   private final NodeWatch nodes;
   private final UnaryOperator<Duration> stretch;
   private final CheckerPace pace;
+  private final Optional<Generator> reads;
 
   /** The size of the history when it last had no violation. */
   private int checked;
+
+  private boolean isViolated;
 
   StepChecks(
       TrialSettings settings,
       HistoryBuilder history,
       FinalHeal heal,
       NodeWatch nodes,
-      Optional<VirtualTime> virtual) {
+      Cluster cluster) {
+    var virtual = cluster.capability(VirtualTime.class);
+    this.reads =
+        settings.workload().finalGenerator() instanceof Rereadable phase
+                && cluster.capability(ExperimentQueue.class).isPresent()
+            ? Optional.of(phase.reads())
+            : Optional.empty();
     this.settings = settings;
     this.history = history;
     this.heal = heal;
@@ -72,13 +85,17 @@ final class StepChecks {
 
   /** Returns whether a check is a tentative final phase. */
   boolean pausesLoad() {
-    return settings.workload().generator() instanceof Resumable
-        && settings.workload().finalGenerator() instanceof Resumable;
+    return Resumable.is(settings.workload());
   }
 
-  /** Returns the event that begins the check of a step. */
-  RunEvent.RecoveryCheck request(InjectionId step) {
-    return new RunEvent.RecoveryCheck(step, pausesLoad() ? Optional.of(heal) : Optional.empty());
+  /** Returns whether a check under load is followed by the final reads. */
+  boolean rereads() {
+    return reads.isPresent();
+  }
+
+  /** Returns the event that begins a check of a step, with or without load. */
+  RunEvent.RecoveryCheck request(InjectionId step, boolean isPaused) {
+    return new RunEvent.RecoveryCheck(step, Optional.of(heal).filter(any -> isPaused));
   }
 
   /** Returns how long clients may take to succeed again. */
@@ -90,7 +107,10 @@ final class StepChecks {
     return FaultTimeline.of(history.build(), settings.faults().kinds());
   }
 
-  RecoveryCheck begin(long now) {
+  RecoveryCheck begin(long now, boolean isRereading) {
+    if (isRereading) {
+      return new TentativeFinalPhase(deadline(), reads.orElseThrow());
+    }
     return pausesLoad()
         ? finalPhase()
         : new ServingCheck(history.build(), heal.nodes().size(), now + timeout().toNanos());
@@ -134,14 +154,27 @@ final class StepChecks {
             || !isInvalid(history::build));
   }
 
-  private boolean hasCertainViolation() {
+  /**
+   * Returns whether the history would be invalid if it ended with the reads that have just ended.
+   */
+  boolean areReadsInvalid() {
+    return bounded(() -> isInvalid(history.build()));
+  }
+
+  /** Returns whether a violation ends the run at once, because none is accepted. */
+  boolean endsAtViolation() {
+    return settings.accepted().isEmpty();
+  }
+
+  /** Returns whether the history has a violation that no wait can undo. */
+  boolean hasCertainViolation() {
     if (!(settings.workload().checker() instanceof IncrementalChecker checker)) {
-      return false;
+      return rereads() && checked > 0 && hasViolationUnderLoad();
     }
     History soFar = history.build();
-    boolean isViolated = bounded(() -> checker.hasCertainViolation(soFar, checked));
-    checked = isViolated ? checked : soFar.size();
-    return isViolated;
+    boolean isCertain = bounded(() -> checker.hasCertainViolation(soFar, checked));
+    checked = isCertain ? checked : soFar.size();
+    return isCertain;
   }
 
   /**
@@ -149,12 +182,15 @@ final class StepChecks {
    * history may depend on the final phase, and is not asked again.
    */
   boolean hasViolationUnderLoad() {
-    if (!isInvalid(this::aborted)) {
+    if (isViolated) {
+      return true;
+    } else if (!isInvalid(this::aborted)) {
       checked = history.size();
       return false;
     }
     pace.stop();
-    return checked > 0;
+    isViolated = checked > 0;
+    return isViolated;
   }
 
   private History aborted() {
@@ -178,11 +214,12 @@ final class StepChecks {
         history.size(),
         () -> {
           History whole = soFar.get();
-          return bounded(
-              () ->
-                  Deadline.NONE.judge(settings.workload().checker(), whole).validity()
-                      == Validity.INVALID);
+          return bounded(() -> isInvalid(whole));
         });
+  }
+
+  private boolean isInvalid(History whole) {
+    return Deadline.NONE.judge(settings.workload().checker(), whole).validity() == Validity.INVALID;
   }
 
   private boolean bounded(Callable<Boolean> findsViolation) {

@@ -9,12 +9,14 @@ import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.Unrecovered;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.FailedStep;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.Op;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * recovered. It ends the main phase if the system does not, or if the history already has a
  * violation. A later restart therefore cannot hide the damage of an earlier fault. If a fault has
  * left connections behind, a {@link Release} ends them once a check has passed without touching
- * them, and the check is repeated.
+ * them, and the check is repeated. In a list of experiments, the final reads follow a check under
+ * load.
  *
  * <p>This generator is mutable, and must be the outermost one of the main phase.
  */
@@ -41,6 +44,8 @@ final class StepGate implements Generator {
     CLOSED
   }
 
+  private static final long FIRST_SEARCH = Duration.ofSeconds(2).toNanos();
+
   private final StepChecks checks;
   private final Releases releases;
   private final LoadPause pause = new LoadPause();
@@ -51,6 +56,12 @@ final class StepGate implements Generator {
   private InjectionId step = InjectionId.NONE;
   private long timeout;
   private boolean hasFailed;
+
+  /** Whether the check under load has passed, and the final reads follow. */
+  private boolean isRereading;
+
+  private long begun;
+  private long nextSearch;
 
   private Optional<FinalWindow> finalPhase = Optional.empty();
 
@@ -98,7 +109,7 @@ final class StepGate implements Generator {
       pause.end();
       timeout = context.time() + checks.timeout().toNanos();
       FaultTimeline timeline = checks.timeline();
-      if (!timeline.failedHeals().isEmpty()) {
+      if (timeline.failedHeals().stream().anyMatch(heal -> !wasRepeated(heal, timeline))) {
         return giveUp(context);
       }
       // While another part of the plan has an active fault, the system need not work.
@@ -108,6 +119,11 @@ final class StepGate implements Generator {
       }
     }
     return advanced(next, context, Long.MAX_VALUE);
+  }
+
+  private static boolean wasRepeated(FailedStep heal, FaultTimeline timeline) {
+    return !heal.id().isEmpty()
+        && timeline.faults().stream().anyMatch(one -> one.id().equals(heal.id()) && one.isHealed());
   }
 
   private Next advanced(Next next, Context context, long latest) {
@@ -124,16 +140,26 @@ final class StepGate implements Generator {
   }
 
   private Next drain(Context context) {
-    if (checks.pausesLoad() && context.free().size() < context.processes().size()) {
+    boolean isPaused = checks.pausesLoad() || isRereading;
+    if (isPaused && context.free().size() < context.processes().size()) {
       return context.time() < timeout ? new Pending(timeout, this) : giveUp(context);
     }
-    return mark(checks.request(step), Stage.BEGINNING, context);
+    return mark(checks.request(step, isPaused), Stage.BEGINNING, context);
   }
 
   private Next check(Context context) {
     WatchedCheck running = Objects.requireNonNull(check);
+    if (running.check().needsLoad() && findsViolation(context.time())) {
+      check = null;
+      stage = Stage.CLOSED;
+      return new Exhausted();
+    }
     Next next = running.next(context);
-    if (next instanceof Exhausted && checks.pausesLoad() && running.hasPassedWhileWaiting()) {
+    if (next instanceof Exhausted && isRereading) {
+      return concludeReads((TentativeFinalPhase) running.check(), context);
+    } else if (next instanceof Exhausted
+        && checks.pausesLoad()
+        && running.hasPassedWhileWaiting()) {
       check = null;
       timeout = context.time() + checks.timeout().toNanos();
       stage = Stage.DRAINING;
@@ -152,10 +178,40 @@ final class StepGate implements Generator {
     return next.withRest(any -> this);
   }
 
+  /** A system that has already violated its guarantee need not recover. Searches become rarer. */
+  private boolean findsViolation(long now) {
+    if (now < nextSearch || !checks.rereads() || !checks.endsAtViolation()) {
+      return false;
+    }
+    nextSearch = now + (now - begun);
+    return checks.hasCertainViolation();
+  }
+
+  /** The reads may wait for more than the checker demands, so missing their goal is no failure. */
+  private Next concludeReads(TentativeFinalPhase phase, Context context) {
+    isRereading = false;
+    check = null;
+    if (phase.window().isCutShort() || (!phase.hasPassed() && checks.areReadsInvalid())) {
+      finalPhase = Optional.of(phase.window()).filter(any -> checks.endsAtViolation());
+      stage = Stage.CLOSED;
+    } else if (phase.window().isSlow() || !phase.wasServed()) {
+      return giveUp(context);
+    } else {
+      stage = checks.hasViolationUnderLoad() ? Stage.CLOSED : Stage.OPEN;
+    }
+    return next(context);
+  }
+
   private Next conclude(RecoveryCheck over, Context context) {
     if (!(over instanceof TentativeFinalPhase phase)) {
       if (!over.hasPassed()) {
         return giveUp(context);
+      } else if (checks.rereads()) {
+        check = null;
+        isRereading = true;
+        timeout = context.time() + checks.timeout().toNanos();
+        stage = Stage.DRAINING;
+        return drain(context);
       }
       stage = checks.hasViolationUnderLoad() ? Stage.CLOSED : Stage.OPEN;
     } else if (checks.mayContinueAfter(phase)) {
@@ -194,16 +250,23 @@ final class StepGate implements Generator {
 
   @Override
   public Generator update(Context context, Op event) {
-    work = work.update(check == null ? context : check.check().update(context, event), event);
+    Context seen = check == null ? context : check.check().update(context, event);
+    if (!isRereading || check == null) {
+      work = work.update(seen, event);
+    } else if (event.isNemesis()) {
+      work = work.update(context, event);
+    }
     pause.record(event);
     if (!event.isNemesis() || !event.type().completes()) {
       return this;
     }
     RunEvent decoded = EventCodec.decode(event);
-    if (decoded instanceof CheckBegun begun) {
-      hasFailed = begun.isNodeDown() || EventCodec.failure(event).isPresent();
+    if (decoded instanceof CheckBegun result) {
+      begun = context.time();
+      nextSearch = begun + FIRST_SEARCH;
+      hasFailed = result.isNodeDown() || EventCodec.failure(event).isPresent();
       calls = calls == null ? releases.watch(checks.timeout(), context.time()) : calls;
-      check = new WatchedCheck(checks.begin(context.time()), calls, true);
+      check = new WatchedCheck(checks.begin(context.time(), isRereading), calls, true);
       stage = Stage.CHECKING;
     } else if (decoded instanceof Released) {
       check = null;

@@ -12,6 +12,7 @@ import dev.ordeal.history.Op;
 final class TentativeFinalPhase implements RecoveryCheck {
   private final FinalDeadline deadline;
   private Generator generator;
+  private boolean wasServed;
 
   TentativeFinalPhase(FinalDeadline deadline, Generator finalGenerator) {
     this.deadline = deadline;
@@ -33,6 +34,7 @@ final class TentativeFinalPhase implements RecoveryCheck {
   @Override
   public Context update(Context context, Op event) {
     generator = generator.update(context, event);
+    wasServed |= event.type() == Op.Type.OK;
     return deadline.inPhase(context);
   }
 
@@ -44,6 +46,11 @@ final class TentativeFinalPhase implements RecoveryCheck {
   @Override
   public boolean hasPassed() {
     return deadline.hasPassed();
+  }
+
+  /** Returns whether any of its operations has succeeded. */
+  boolean wasServed() {
+    return wasServed;
   }
 
   FinalWindow window() {
