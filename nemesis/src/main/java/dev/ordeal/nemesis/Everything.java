@@ -2,20 +2,22 @@ package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.nemesis.internal.catalogue.EverythingRounds;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The plan that covers the faults that a correct system should tolerate. It waits for the system to
  * recover after each, and so adapts to the system's recovery time.
  *
- * <p>On a stack, it is a finite list of experiments, each with its own result; see {@link
- * dev.ordeal.harness.Trial#allExperiments}. The trial's time caps that list. On other backends, it
- * repeats a fixed series of rounds. The verdict lists the faults that the cluster does not support.
+ * <p>On a stack, or with {@link dev.ordeal.harness.Trial#allExperiments}, it is a finite list of
+ * experiments, each with its own result. The trial's time caps that list. Otherwise it repeats a
+ * fixed series of rounds. The verdict lists the faults that the cluster does not support.
  *
  * <p>As a part of another plan, it runs its experiments on one stack, with one verdict, until one
  * fails. A check is then skipped while another part has an active fault.
@@ -56,9 +58,12 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
 
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
-    return cluster
-        .capability(Services.class)
-        .flatMap(stack -> StackExperiments.of(this, cluster, leftOut))
+    return Optional.of(cluster)
+        .filter(
+            any ->
+                cluster.capability(Services.class).isPresent()
+                    || cluster.capability(ExperimentQueue.class).isPresent())
+        .flatMap(any -> StackExperiments.of(this, cluster, leftOut))
         .<Plan>map(list -> new StackPlan(this, list))
         .orElseGet(() -> NamedPlan.super.fittedTo(cluster, leftOut));
   }

@@ -72,7 +72,7 @@ public sealed interface Plan extends FaultPlan
    * wait for the system to recover. Faults that the cluster does not support are left out, and the
    * verdict lists them.
    *
-   * <p>{@link Everything} describes the plan on a stack. On other backends, it waits after each
+   * <p>{@link Everything} describes the list of experiments. Otherwise the plan waits after each
    * round, for at most 20 s, until each function that accounts for at least 10% of the successes
    * has succeeded again. If that is after the round's planned end, it pauses for half of the delay,
    * at most 5 s, so that the system can acknowledge writes that the next round may lose.

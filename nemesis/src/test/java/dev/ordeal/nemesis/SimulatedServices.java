@@ -76,13 +76,22 @@ final class SimulatedServices {
             method.getName().equals("obstacle") && ((Node) args[0]).name().equals("n4")
                 ? Optional.of("n4 has none")
                 : method.invoke(disks, args);
+    var busy = new BusyTraffic(Map.of(), Map.of());
+    var ofReplicas = Set.of(new Link("n1", "n2"), new Link("n2", "n1"));
+    InvocationHandler exceptReplicas =
+        (self, method, args) ->
+            method.getName().equals("ever")
+                ? busy.ever().stream()
+                    .filter(one -> !ofReplicas.contains(one))
+                    .collect(Collectors.toSet())
+                : method.invoke(busy, args);
     return new Lacking(
         cluster,
         Map.of(
             Services.class, Optional.of(SERVICES),
             // The idle workload always succeeds, so one of its nodes must never be down.
             Roles.class, Optional.of(new Roles(Map.of(), Set.of("n1", "n2", "n5"))),
-            Traffic.class, Optional.of(new BusyTraffic(Map.of(), Map.of())),
+            Traffic.class, Optional.of(proxy(Traffic.class, exceptReplicas)),
             Disks.class, Optional.of(proxy(Disks.class, exceptCache)),
             Processes.class, Optional.of(proxy(Processes.class, slowStart)),
             Jvms.class, Optional.of(proxy(Jvms.class, exceptDb)),

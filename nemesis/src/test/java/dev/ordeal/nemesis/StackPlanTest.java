@@ -10,17 +10,21 @@ import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.history.Op;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +88,58 @@ class StackPlanTest {
             "app: pause n2")
         .endsWith("app->pay: silence the open connections")
         .doesNotContain("pay: kill");
+  }
+
+  @Test
+  void only_replicas_that_exchange_traffic_are_cut_off_from_each_other() throws IOException {
+    var ofPeers = Optional.of(new BusyTraffic(Map.of(), Map.of()));
+    Run cluster = run("everything", 1, all -> new Lacking(all, Map.of(Traffic.class, ofPeers)));
+    Run replicas = run("everything", 1);
+
+    assertThat(cluster.experiments())
+        .extracting(ExperimentResult::name)
+        .contains("app: drop the data to n1", "app: isolate n2 for 65 s");
+    assertThat(replicas.experiments())
+        .extracting(ExperimentResult::name)
+        .contains("app: kill n1")
+        .doesNotContain("app: drop the data to n1", "app: isolate n2 for 65 s");
+  }
+
+  @Test
+  void a_node_that_cannot_start_during_a_partition_is_started_after_it() throws IOException {
+    var nodes = new Member("db", "processes", List.of("n2", "n3", "n4"), List.of(), false, false);
+    var failures = new AtomicInteger();
+    Run run =
+        SimulatedServices.run(
+            folder,
+            Plan.parse("everything"),
+            2000,
+            testbed -> {
+              Cluster cluster = SimulatedServices.of(testbed, Duration.ZERO);
+              var processes = cluster.capability(Processes.class).orElseThrow();
+              InvocationHandler needsAllPeers =
+                  (self, method, args) -> {
+                    if (method.getName().equals("startTogether")
+                        && !((List<?>) args[0]).isEmpty()
+                        && testbed.isPartitioned()) {
+                      failures.incrementAndGet();
+                      throw new IllegalStateException("it was not ready");
+                    }
+                    return method.invoke(processes, args);
+                  };
+              return new Lacking(
+                  cluster,
+                  Map.of(
+                      Services.class,
+                      Optional.of(new Services(List.of(nodes))),
+                      Roles.class,
+                      Optional.of(new Roles(Map.of(), Set.of("n1"))),
+                      Processes.class,
+                      Optional.of(SimulatedServices.proxy(Processes.class, needsAllPeers))));
+            });
+
+    run.assertValid();
+    assertThat(failures).hasPositiveValue();
   }
 
   @Test

@@ -129,6 +129,14 @@ final class Testbed implements AutoCloseable {
     return delivered;
   }
 
+  /** Returns whether a link between two running nodes delivers no message. */
+  boolean isPartitioned() {
+    var alive = alive();
+    var open = deliveringLinks();
+    return links().stream()
+        .anyMatch(one -> alive.containsAll(List.of(one.from(), one.to())) && !open.contains(one));
+  }
+
   /** Sends this number of messages from one node to another. */
   void sendMessage(String from, String to, int times) {
     for (int time = 0; time < times; time++) {

@@ -36,10 +36,9 @@ import java.util.function.Function;
  * one line of the history. To stay within its limit, a very large verdict keeps only its first 100
  * anomalies, and states that.
  *
- * <p>A run of the default plan on a stack has one session for each start of the stack, and each is
- * itself a stored run in {@code sessions/<n>}. The conclusion, text and report cover all of them.
- * The history is that of the session with the first anomaly, or with a finding, or else of the
- * longest.
+ * <p>A list of experiments has one session for each start of the stack, and each is itself a stored
+ * run in {@code sessions/<n>}. The conclusion, text and report cover all of them. The history is
+ * that of the session with the first anomaly, or with a finding, or else of the longest.
  */
 public final class StoredRun {
   private final Path directory;

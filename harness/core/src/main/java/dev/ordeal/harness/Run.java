@@ -89,8 +89,10 @@ public final class Run {
   }
 
   static Run of(Trial trial, ExperimentRunner list) {
-    return observed(
-        trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
+    Run run =
+        observed(trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
+    list.shrinker(run.experiments()).ifPresent(plan -> plan.shrink(run));
+    return run;
   }
 
   private static Run observed(Trial trial, Function<Consumer<Run>, TrialRun.Result> execution) {
@@ -119,8 +121,8 @@ public final class Run {
   }
 
   /**
-   * Returns the result of each experiment, beginning with the baseline; empty unless the default
-   * plan ran on a stack.
+   * Returns the result of each experiment, beginning with the baseline; empty unless the trial ran
+   * a list of experiments.
    */
   public List<ExperimentResult> experiments() {
     return experiments;

@@ -255,10 +255,11 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial that runs the whole list of experiments of the default plan on its
-   * stack, however long that takes. Only a {@link #time(Duration)} that is set explicitly caps the
-   * list. Each experiment has {@linkplain Run#experiments its own result}. After a failure, the
-   * list continues on a fresh stack, on which the {@linkplain #setup setup hooks} run again.
+   * Returns a copy of this trial that runs the whole list of experiments of the default plan, on
+   * any backend, however long that takes. Only a {@link #time(Duration)} that is set explicitly
+   * caps the list. Each experiment has {@linkplain Run#experiments its own result}. After a
+   * failure, the list continues on a fresh stack, on which the {@linkplain #setup setup hooks} run
+   * again.
    */
   public Trial allExperiments() {
     Trial planned = faults == NoFaults.PLAN ? faults(PlanReader.plan("everything")) : this;
@@ -355,8 +356,8 @@ public final class Trial {
    * continues for up to twice the time, or four times on a busy machine or if {@code
    * Plan.dependenciesOf} has required faults left. {@code -Dordeal.time} overrides this setting.
    *
-   * <p>For the default plan on a stack, the time caps the list of experiments. Starts and restarts
-   * do not count, and each link and service gets one experiment in any case.
+   * <p>The time caps a list of experiments. Starts and restarts do not count, and each link and
+   * service gets one experiment in any case.
    */
   public Trial time(Duration newTime) {
     return with(trial -> trial.time = Optional.of(newTime));
@@ -457,7 +458,7 @@ public final class Trial {
    */
   public Run run() {
     TrialSettings settings = settings();
-    if (ExperimentRunner.applies(settings)) {
+    if (ExperimentRunner.applies(settings, experiments)) {
       var only = RunProperties.selecting(RunProperties.of(seed, configured), again);
       var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
       return Run.of(this, new ExperimentRunner(settings, experiments.configured(), cap, only));

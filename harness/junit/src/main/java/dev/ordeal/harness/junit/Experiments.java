@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Reports each experiment of a stack's default plan as a JUnit test of its own.
+ * Reports each experiment of the default plan as a JUnit test of its own.
  *
  * <pre>{@code
  * @TestFactory Stream<DynamicTest> orders(Trial trial) {
@@ -52,8 +52,7 @@ public final class Experiments {
    * calling method fails too, unless the verdict may be retried and the last test has reported it.
    * Without {@link OrdealExtension}, it fails when the stream is closed.
    *
-   * @throws IllegalStateException if the trial does not run on a stack, or has another plan than
-   *     the default one
+   * @throws IllegalStateException if the trial has another plan than the default one
    */
   public static Stream<DynamicTest> of(Trial trial) {
     Run run = trial.allExperiments().run();

@@ -14,16 +14,38 @@ import java.util.Set;
  * @param connections the most connections that one node had to another
  * @param settling how long the other threads need to make their lasting changes
  * @param idleLinks the names of the links that have never carried traffic
+ * @param peers the services whose nodes exchange traffic
+ * @param led the services whose leader was found
+ * @param called the services that the clients use through their links
+ * @param seed that of the random experiments
  */
 public record Discoveries(
     List<SeenRequest> requests,
     List<PointFault> points,
     int connections,
     Duration settling,
-    Set<String> idleLinks) {
+    Set<String> idleLinks,
+    Set<String> peers,
+    Set<String> led,
+    Set<String> called,
+    long seed) {
   /** What is known from the topology alone. */
-  public static final Discoveries NONE =
-      new Discoveries(List.of(), List.of(), 0, Duration.ofSeconds(1), Set.of());
+  public static final Discoveries NONE = ofClusters(Set.of());
+
+  /** Returns what a run sees of some clusters with leaders, and of nothing else. */
+  static Discoveries ofClusters(Set<String> services) {
+    return new Discoveries(
+        List.of(), List.of(), 0, Duration.ofSeconds(1), Set.of(), services, services, services, 0);
+  }
+
+  /**
+   * Returns whether a service is a cluster. Replicas without a dependency must communicate. If they
+   * seem not to, they bypass the links, which the partitions then report.
+   */
+  public static boolean isCluster(Member service, Set<String> peers) {
+    return service.nodes().size() > 1
+        && (service.dependencies().isEmpty() || peers.contains(service.name()));
+  }
 
   /** Returns the requests that a service sends under load. */
   List<SeenRequest> from(Member service) {

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
@@ -74,6 +75,22 @@ public final class FaultFit {
     return alike.size() == 1
         ? leftOut(first.fault.words(), String.valueOf(first.failure.getMessage()))
         : "The faults " + kinds + " were left out: " + first.reason() + ".";
+  }
+
+  boolean hasServices() {
+    return cluster.capability(Services.class).isPresent();
+  }
+
+  /** Returns whether an exclusion names some nodes of a service. */
+  boolean distinguishes(List<String> nodes) {
+    return exclusions.stream()
+        .flatMap(
+            one ->
+                Stream.concat(
+                    shapes(one).stream().flatMap(shape -> shape.named().stream()),
+                    Stream.ofNullable(one.aim().get(Parameters.TARGETS))))
+        .flatMap(names -> Stream.of(names.split("[,+]")))
+        .anyMatch(nodes::contains);
   }
 
   boolean allows(Fault fault) {

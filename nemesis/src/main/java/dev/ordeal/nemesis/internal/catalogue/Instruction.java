@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -11,6 +12,9 @@ import java.util.Set;
 public sealed interface Instruction {
   /** The longest wait for an event that the experiment can do without. */
   Duration BRIEFLY = Duration.ofSeconds(3);
+
+  /** The longest wait for a leader. It outlasts a timeout of one minute. */
+  Duration FAILOVER = LinkExperiments.LONG;
 
   /** How a fault is injected. */
   enum Mode {
@@ -41,6 +45,31 @@ public sealed interface Instruction {
 
   /** Begins to watch for a thread to reach a point, after letting some calls through. */
   record Arm(PointFault point, int skipped) implements Instruction {}
+
+  /**
+   * Begins to watch for the leader of a service. In the faults that follow, the leader then swaps
+   * names with one node.
+   *
+   * @param role the node whose name it gets
+   * @param isSuccessor whether it must differ from the leader that was found last
+   */
+  record Elect(List<String> nodes, String role, boolean isSuccessor) implements Instruction {}
+
+  /**
+   * Waits for operations that begin from now on, unless the preceding wait for an event timed out.
+   */
+  record AwaitClients(Goal goal, Duration timeout) implements Instruction {}
+
+  /** What a wait for the clients needs. */
+  enum Goal {
+    /** Each frequent function has succeeded. */
+    SUCCESS,
+    /** At each node, each function has completed in any way. */
+    ATTEMPT
+  }
+
+  /** Waits for the injections and heals that are in flight. */
+  record Join() implements Instruction {}
 
   /**
    * Waits for the watched event. The timeout is prolonged until the clients have completed some

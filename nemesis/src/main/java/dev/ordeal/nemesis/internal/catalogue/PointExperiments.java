@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The experiments at the I/O points of a JVM. Calls to other services get them only if no proxy can
- * name their requests, because a line number changes with every edit.
+ * name their requests, because a line number changes with every edit. The faults of a cluster cover
+ * the calls to its peers.
  */
 record PointExperiments(ServiceExperiments application) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -30,7 +31,10 @@ record PointExperiments(ServiceExperiments application) {
         !sent.isEmpty() && sent.stream().noneMatch(one -> one.role() == Role.OPAQUE);
     return application.seen().points().stream()
         .filter(one -> application.nodes().contains(one.point().node().name()))
-        .filter(one -> one.isLocal() || !(areRequestsNamed || one.point().isAtStart()))
+        .filter(
+            one ->
+                one.isLocal()
+                    || !(areRequestsNamed || one.point().isAtStart() || application.isCluster()))
         .map(this::at);
   }
 

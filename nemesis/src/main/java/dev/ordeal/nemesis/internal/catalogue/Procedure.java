@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param event the request or point at which it is placed; empty if its name has none
  * @param isOfApplication whether its target is an application
+ * @param isOfCluster see {@link Experiment#isOfCluster}
  * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
  *     watch begins
  */
@@ -35,6 +37,7 @@ public record Procedure(
     String form,
     String event,
     boolean isOfApplication,
+    boolean isOfCluster,
     boolean pausesLoad,
     List<Instruction> instructions)
     implements Experiment {
@@ -42,11 +45,12 @@ public record Procedure(
   static final int FEW = 5;
 
   static Procedure of(String target, String form, String event) {
-    return new Procedure(target, form, event, false, false, List.of());
+    return new Procedure(target, form, event, false, false, false, List.of());
   }
 
-  Procedure ofApplication(boolean isApplication) {
-    return new Procedure(target, form, event, isApplication, pausesLoad, instructions);
+  Procedure ofService(boolean isApplication, boolean isCluster) {
+    return new Procedure(
+        target, form, event, isApplication, isCluster && !isDiscovered(), pausesLoad, instructions);
   }
 
   Procedure then(Instruction... more) {
@@ -54,7 +58,7 @@ public record Procedure(
   }
 
   private Procedure with(List<Instruction> all) {
-    return new Procedure(target, form, event, isOfApplication, pausesLoad, all);
+    return new Procedure(target, form, event, isOfApplication, isOfCluster, pausesLoad, all);
   }
 
   Procedure inject(Fault fault, Mode... modes) {
@@ -95,7 +99,8 @@ public record Procedure(
   }
 
   Procedure idle(Duration time) {
-    return new Procedure(target, form, event, isOfApplication, true, instructions).lasting(time);
+    return new Procedure(target, form, event, isOfApplication, isOfCluster, true, instructions)
+        .lasting(time);
   }
 
   Procedure times(int count, UnaryOperator<Procedure> part) {
@@ -108,7 +113,8 @@ public record Procedure(
     boolean isWatched = true;
     for (Instruction one : instructions) {
       boolean isKept = one instanceof Await ? isWatched : fault(one).stream().allMatch(isAllowed);
-      isWatched = one instanceof Count || one instanceof Arm ? isKept : isWatched;
+      isWatched =
+          one instanceof Count || one instanceof Arm || one instanceof Elect ? isKept : isWatched;
       if (isKept) {
         kept.add(one);
       } else if (one instanceof Await await && await.isRequired()) {
@@ -144,6 +150,11 @@ public record Procedure(
         .toList();
   }
 
+  /** Returns whether its faults name roles, and not nodes. */
+  public boolean needsLeader() {
+    return instructions.stream().anyMatch(Elect.class::isInstance);
+  }
+
   /** Returns whether this ends processes, whose restart takes an unknown time. */
   public boolean restarts() {
     return faults().stream()
@@ -163,6 +174,11 @@ public record Procedure(
   @Override
   public boolean isDiscovered() {
     return !event.isEmpty();
+  }
+
+  @Override
+  public boolean isRandom() {
+    return form.startsWith(RandomMixes.FORM);
   }
 
   @Override

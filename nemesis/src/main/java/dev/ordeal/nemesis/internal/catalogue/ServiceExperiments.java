@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  */
 record ServiceExperiments(
     Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
-  private static final Duration MOMENT = ofSeconds(1);
+  static final Duration MOMENT = ofSeconds(1);
+  static final Duration STROBE = ofSeconds(2);
   private static final Duration PAUSE = ofSeconds(5);
   private static final int STEPS = 2;
 
@@ -36,7 +37,7 @@ record ServiceExperiments(
   private static final Duration SIGNAL_REACTION = ofMillis(300);
 
   Targets all() {
-    return nodes.equals(service.nodes())
+    return nodes.equals(service.nodes()) && fit.hasServices()
         ? Targets.named(service.name())
         : Targets.named(nodes.toArray(String[]::new));
   }
@@ -46,10 +47,30 @@ record ServiceExperiments(
   }
 
   Procedure of(String form, String event) {
-    return Procedure.of(service.name(), form, event).ofApplication(isApplication);
+    return Procedure.of(service.name(), form, event).ofService(isApplication, isCluster());
   }
 
-  private Procedure loaded(String form) {
+  boolean isCluster() {
+    return nodes.size() > 1 && Discoveries.isCluster(service, seen.peers());
+  }
+
+  /**
+   * Returns whether the {@link ClusterExperiments} name roles. Any node may get a role, so none may
+   * be spared a fault that the others meet.
+   */
+  boolean hasRoles() {
+    return isCluster()
+        && seen.led().contains(service.name())
+        && nodes.equals(service.nodes())
+        && !fit.distinguishes(nodes);
+  }
+
+  /** Returns the nodes that get experiments under their own names. */
+  private Stream<String> visited() {
+    return hasRoles() && keepsWrites() ? Stream.of() : nodes.stream();
+  }
+
+  Procedure loaded(String form) {
     return of(form, "").underLoad(Duration.ZERO, Procedure.FEW);
   }
 
@@ -57,7 +78,7 @@ record ServiceExperiments(
     return nodes.size() == 1 ? verb : verb + " " + node;
   }
 
-  private boolean keepsWrites() {
+  boolean keepsWrites() {
     return service.lossWindow().isZero();
   }
 
@@ -110,7 +131,7 @@ record ServiceExperiments(
   }
 
   private Stream<Procedure> eachNode(String verb, Function<Targets, Fault> fault) {
-    return nodes.stream().map(node -> ending(on(verb, node), fault.apply(one(node))));
+    return visited().map(node -> ending(on(verb, node), fault.apply(one(node))));
   }
 
   /**
@@ -211,7 +232,7 @@ record ServiceExperiments(
         nodes.size() == 1
             ? pause(PAUSE).stream()
             : changes.isEmpty()
-                ? nodes.stream()
+                ? visited()
                     .map(
                         node ->
                             loaded(on("pause", node)).inject(Fault.pause(one(node))).lasting(PAUSE))
@@ -221,7 +242,7 @@ record ServiceExperiments(
                             holding("pause before", one, one.hold().atMost(1))
                                 .inject(Fault.pause(all()), Mode.AT_EVENT)
                                 .lasting(PAUSE));
-    return Stream.concat(brief, pause(LinkExperiments.LONG).stream());
+    return hasRoles() ? brief : Stream.concat(brief, pause(LinkExperiments.LONG).stream());
   }
 
   /** The rarest change is the most likely to be that of a leased job. */
@@ -266,37 +287,33 @@ record ServiceExperiments(
   }
 
   Stream<Procedure> clockJumps() {
-    return nodes.stream()
+    return visited()
         .map(
             node ->
                 loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
-                    .inject(Fault.strobeClock(one(node), ofSeconds(5), ofMillis(100)))
-                    .lasting(ofSeconds(2)));
+                    .inject(strobe(one(node)))
+                    .lasting(STROBE));
+  }
+
+  static Fault strobe(Targets nodes) {
+    return Fault.strobeClock(nodes, ofSeconds(5), ofMillis(100));
   }
 
   Stream<Procedure> leaves() {
-    return nodes.stream()
+    return visited()
         .map(
             node ->
                 loaded("remove the member " + node).inject(Fault.leave(one(node))).lasting(MOMENT));
   }
 
-  /**
-   * Cuts each replica off from some services, or else from the others, in turn, so that one is the
-   * leader.
-   */
-  Stream<Procedure> partitions(Duration length, List<String> services) {
+  /** Cuts each replica off from some services in turn. */
+  Stream<Procedure> isolations(Duration length, List<String> services) {
     return nodes.stream()
-        .filter(any -> nodes.size() > 1)
+        .filter(any -> nodes.size() > 1 && !isCluster())
         .map(
-            alone -> {
-              var others =
-                  services.isEmpty()
-                      ? nodes.stream().filter(node -> !node.equals(alone)).toList()
-                      : services;
-              return loaded("isolate " + alone + " for " + TimeText.of(length))
-                  .inject(Fault.partition(Shape.pair(alone, String.join("+", others))))
-                  .lasting(length);
-            });
+            alone ->
+                loaded("isolate " + alone + " for " + TimeText.of(length))
+                    .inject(Fault.partition(Shape.pair(alone, String.join("+", services))))
+                    .lasting(length));
   }
 }

@@ -12,13 +12,14 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
-import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.nemesis.Failover;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,14 +38,14 @@ import java.util.stream.Stream;
 final class StackCatalogue {
   private final Cluster cluster;
   private final FaultFit fit;
+  private final long seed;
   private final List<LinkExperiments> links = new ArrayList<>();
   private final List<LinkExperiments> idleLinks = new ArrayList<>();
   private final List<ServiceExperiments> services = new ArrayList<>();
   private final List<ServiceExperiments> applications = new ArrayList<>();
   private final List<ServiceExperiments> dependencies = new ArrayList<>();
 
-  /** The services whose replicas are expected to communicate, because they have no dependency. */
-  private final List<ServiceExperiments> replicated = new ArrayList<>();
+  private final List<ClusterExperiments> clusters = new ArrayList<>();
 
   /**
    * Lists the services and links.
@@ -54,7 +55,8 @@ final class StackCatalogue {
   StackCatalogue(Cluster cluster, List<String> spared, FaultFit fit, Discoveries seen) {
     this.cluster = cluster;
     this.fit = fit;
-    var stack = cluster.capability(Services.class).orElseThrow();
+    this.seed = seen.seed();
+    var stack = ClusterNames.asStack(cluster);
     var serving = Roles.serving(cluster).stream().map(Node::name).toList();
     Predicate<Member> isTested = one -> !one.isJob() && !spared.containsAll(one.nodes());
     for (Member member : stack.all().stream().filter(isTested).toList()) {
@@ -81,8 +83,8 @@ final class StackCatalogue {
           || stack.all().stream().anyMatch(one -> one.dependencies().contains(member.name()))) {
         dependencies.add(service);
       }
-      if (member.dependencies().isEmpty()) {
-        replicated.add(service);
+      if (service.isCluster()) {
+        clusters.add(new ClusterExperiments(service, separable(service)));
       }
     }
   }
@@ -97,6 +99,7 @@ final class StackCatalogue {
   /** Returns the experiments that the cluster supports, the cheap and productive ones first. */
   List<Procedure> experiments() {
     var all = new ArrayList<Procedure>();
+    all.addAll(whole(ClusterExperiments::outages));
     all.addAll(all(links, LinkExperiments::lostResponses));
     all.addAll(all(links, LinkExperiments::httpErrors));
     all.addAll(all(links, LinkExperiments::resets));
@@ -105,7 +108,9 @@ final class StackCatalogue {
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
     // One experiment is enough to report that a link is not in use.
     all.addAll(all(idleLinks, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
-    all.addAll(all(replicated, one -> one.partitions(SHORT, List.of())));
+    all.addAll(all(clusters, one -> one.isolations(SHORT)));
+    all.addAll(whole(ClusterExperiments::overlaps));
+    all.addAll(whole(ClusterExperiments::partitions));
     all.addAll(all(links, one -> fit.isExcluded(one.slow()) ? Stream.of() : one.races()));
     all.addAll(all(services, ServiceExperiments::stops));
     all.addAll(optional());
@@ -121,13 +126,15 @@ final class StackCatalogue {
             one -> one.disturbedRestart(linksOf(one).map(LinkExperiments::link).toList())));
     applications.forEach(one -> all.addAll(new PointExperiments(one).all().toList()));
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
-    all.addAll(all(replicated, one -> one.partitions(MEDIUM, List.of())));
+    all.addAll(all(clusters, one -> one.isolations(MEDIUM)));
     all.addAll(all(applications, this::isolations));
+    all.addAll(whole(ClusterExperiments::others));
     all.addAll(
         all(
             links,
             one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
-    all.addAll(all(replicated, one -> one.partitions(LONG, List.of())));
+    all.addAll(all(clusters, one -> one.isolations(LONG)));
+    all.addAll(whole(one -> new RandomMixes(one, seed).all()));
     return all.isEmpty() ? ofClients() : all;
   }
 
@@ -137,12 +144,33 @@ final class StackCatalogue {
 
   /** A replica that cannot reach its dependencies loses its leases, but keeps running. */
   private Stream<Procedure> isolations(ServiceExperiments application) {
-    var cut =
-        linksOf(application)
-            .filter(one -> fit.offers(Fault.partition(one.link())))
-            .map(one -> one.to().name())
-            .toList();
-    return cut.isEmpty() ? Stream.of() : application.partitions(MEDIUM, cut);
+    var cut = separable(application);
+    return cut.isEmpty() ? Stream.of() : application.isolations(MEDIUM, cut);
+  }
+
+  /** Returns the dependencies from which a service can be cut off. */
+  private List<String> separable(ServiceExperiments service) {
+    return linksOf(service)
+        .filter(one -> fit.offers(Fault.partition(one.link())))
+        .map(one -> one.to().name())
+        .toList();
+  }
+
+  /** Returns the experiments of clusters for which each main fault is available. */
+  private List<Procedure> whole(Function<ClusterExperiments, Stream<Procedure>> experiments) {
+    return offered(
+        clusters.stream()
+            .flatMap(experiments)
+            .filter(one -> one.mainFaults().stream().allMatch(fit::offers)));
+  }
+
+  /** Returns the names of the clusters for which each node is visited, because none is a leader. */
+  List<String> withoutLeader() {
+    return clusters.stream()
+        .map(one -> one.service().service())
+        .filter(one -> Leaders.of(cluster).among(one.nodes()).isEmpty())
+        .map(Member::name)
+        .toList();
   }
 
   /** Only the links of its clients can be disturbed if a lone service runs elsewhere. */

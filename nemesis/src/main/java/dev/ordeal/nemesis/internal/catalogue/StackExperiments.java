@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,14 +63,32 @@ public record StackExperiments(
           "A failover of %s was left out: declare it with .failsOver() if production has a standby."
               .formatted(String.join(", ", single)));
     }
+    var leaderless = catalogue.withoutLeader();
+    if (!leaderless.isEmpty()) {
+      leftOut.accept(
+          ("Faults at the leader of %s were left out, and each node is isolated for over a minute"
+                  + " instead. If it has a leader, .leader(...) saves that time.")
+              .formatted(String.join(", ", leaderless)));
+    }
     var custom = custom(cluster, catalogue, leftOut);
     var faults = new LinkedHashSet<Fault>();
-    Stream.concat(known.stream(), custom.stream()).forEach(one -> faults.addAll(one.faults()));
+    Stream.of(known, custom, ofClusters(cluster, spared, fit))
+        .flatMap(List::stream)
+        .forEach(one -> faults.addAll(one.faults()));
     faults.addAll(catalogue.holds());
     sweep.ifPresent(one -> faults.addAll(one.faults()));
     return Optional.of(
         new StackExperiments(
             cluster, spared, fit, custom, sweep, new ExperimentEvents(), List.copyOf(faults)));
+  }
+
+  /** Returns the experiments that the baseline adds if it finds peers and leaders. */
+  private static List<Procedure> ofClusters(Cluster cluster, List<String> spared, FaultFit fit) {
+    var services =
+        ClusterNames.asStack(cluster).all().stream()
+            .map(Services.Member::name)
+            .collect(Collectors.toSet());
+    return new StackCatalogue(cluster, spared, fit, Discoveries.ofClusters(services)).experiments();
   }
 
   /** A plan that combines this one with others schedules the user's faults itself. */
@@ -133,7 +152,7 @@ public record StackExperiments(
   }
 
   private static boolean isProcess(Node node, Cluster cluster) {
-    return cluster.capability(Services.class).orElseThrow().all().stream()
+    return ClusterNames.asStack(cluster).all().stream()
         .anyMatch(one -> one.kind().equals("processes") && one.nodes().contains(node.name()));
   }
 

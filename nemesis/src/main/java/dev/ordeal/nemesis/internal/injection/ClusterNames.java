@@ -22,6 +22,13 @@ public final class ClusterNames {
         .toList();
   }
 
+  /** Returns the services of a stack, or else one service {@code cluster} with all nodes. */
+  public static Services asStack(Cluster cluster) {
+    var whole =
+        new Services.Member("cluster", cluster.backend(), all(cluster), List.of(), false, false);
+    return cluster.capability(Services.class).orElse(new Services(List.of(whole)));
+  }
+
   /** Returns the end of an error message that lists the services, if there are any. */
   public static String services(Cluster cluster) {
     return cluster

@@ -2,15 +2,18 @@ package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Discoveries;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +23,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Finds the requests and points at which experiments are placed. Only the baseline contributes
@@ -40,19 +45,34 @@ final class Discovery {
   private final StackExperiments plan;
   private final Services stack;
   private final long start;
+  private final long seed;
   private final Map<SeenRequest, Long> before;
   private final Set<String> earlyPoints = new HashSet<>();
   private List<SeenRequest> recurring = List.of();
   private final List<SeenRequest> absent = new ArrayList<>();
   private final Set<List<String>> absentEvents = new HashSet<>();
   private int kinds = -1;
+  private final Set<String> peers = new HashSet<>();
+  private final Set<String> searched = new HashSet<>();
+  private final Set<String> led = new HashSet<>();
 
-  Discovery(Cluster cluster, StackExperiments plan, long now) {
+  /** Only the latest round counts, because a client may use its link just to find the others. */
+  private Set<String> called = Set.of();
+
+  private Optional<Traffic.Ear> ofRound;
+
+  Discovery(Cluster cluster, StackExperiments plan, long now, long seed) {
+    this.seed = seed;
     this.cluster = cluster;
     this.plan = plan;
-    this.stack = cluster.capability(Services.class).orElseThrow();
+    this.stack = ClusterNames.asStack(cluster);
     this.start = now;
     this.before = counts();
+    this.ofRound = listen();
+  }
+
+  private Optional<Traffic.Ear> listen() {
+    return cluster.capability(Traffic.class).map(traffic -> traffic.since(Duration.ZERO));
   }
 
   /** Begins the inventory of what this run could test. */
@@ -126,6 +146,16 @@ final class Discovery {
    */
   boolean endRound(long now) {
     recurring = requests(2, now);
+    cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of()).stream()
+        .filter(link -> !link.from().equals(link.to()))
+        .filter(link -> service(link.from()).equals(service(link.to())))
+        .forEach(link -> peers.add(service(link.from())));
+    called =
+        ofRound.map(Traffic.Ear::heard).orElse(Set.of()).stream()
+            .filter(link -> link.from().equals(Network.CLIENTS))
+            .map(link -> service(link.to()))
+            .collect(Collectors.toSet());
+    ofRound = listen();
     var points = plan.events().points();
     points.forEach(one -> earlyPoints.add(one.point().name()));
     int known = kinds;
@@ -172,7 +202,24 @@ final class Discovery {
         points,
         connections,
         Collections.min(List.of(settling, LONGEST_SETTLING)),
-        idleLinks());
+        idleLinks(),
+        Set.copyOf(peers),
+        Set.copyOf(led),
+        called,
+        seed);
+  }
+
+  /** Returns a cluster whose leader can be queried, unless this method has returned it before. */
+  Optional<Member> nextToSearch() {
+    return stack.all().stream()
+        .filter(one -> !one.isExempt() && Discoveries.isCluster(one, peers))
+        .filter(one -> Leaders.of(cluster).among(one.nodes()).isPresent())
+        .filter(one -> searched.add(one.name()))
+        .findFirst();
+  }
+
+  void foundLeaderOf(Member service) {
+    led.add(service.name());
   }
 
   private Set<String> idleLinks() {

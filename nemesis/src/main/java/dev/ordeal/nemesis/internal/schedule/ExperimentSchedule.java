@@ -10,6 +10,8 @@ import dev.ordeal.checkers.internal.events.RunEvent.ListPoints;
 import dev.ordeal.checkers.internal.events.RunEvent.Missed;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Context;
@@ -28,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -55,6 +58,7 @@ final class ExperimentSchedule {
   private final ExperimentQueue queue;
   private final Discovery discovery;
   private final Survey survey;
+  private final ClientWatch clients;
   private final boolean ownsList;
   private final boolean mayOverrun;
   private final long start;
@@ -63,15 +67,18 @@ final class ExperimentSchedule {
   private final Set<String> tested = new HashSet<>();
   private boolean mayHide = true;
   private int begun;
+  private int searches;
   private long countedUntil;
 
-  private ExperimentSchedule(StackExperiments plan, Scope scope, long now) {
+  private ExperimentSchedule(StackExperiments plan, Scope scope, Context context) {
+    long now = context.time();
     var shared = plan.cluster().capability(ExperimentQueue.class);
     this.plan = plan;
     this.scope = scope;
     this.queue = shared.orElseGet(() -> new LocalQueue(scope, plan.events()));
-    this.discovery = new Discovery(plan.cluster(), plan, now);
+    this.discovery = new Discovery(plan.cluster(), plan, now, context.seed());
     this.survey = discovery.survey();
+    this.clients = new ClientWatch(Roles.serving(plan.cluster()).size());
     queue.takeInventory(survey::items);
     this.ownsList = queue.needsList();
     this.mayOverrun = shared.isPresent() || scope.mayOverrun();
@@ -81,14 +88,15 @@ final class ExperimentSchedule {
   }
 
   static Generator of(NamedPlan source, StackExperiments plan, Scope scope) {
-    return decided(now -> new ExperimentSchedule(plan, scope, now).opening(source.exempt()));
+    return decided(
+        context -> new ExperimentSchedule(plan, scope, context).opening(source.exempt()));
   }
 
-  private static Generator decided(LongFunction<Generator> decision) {
+  private static Generator decided(Function<Context, Generator> decision) {
     var made = new ArrayList<Generator>();
     return context -> {
       if (made.isEmpty()) {
-        made.add(decision.apply(context.time()));
+        made.add(decision.apply(context));
       }
       return made.get(0).next(context);
     };
@@ -118,12 +126,13 @@ final class ExperimentSchedule {
           EventCodec.decode(event, RecoveryCheck.class)
               .flatMap(RecoveryCheck::finalPhase)
               .isEmpty();
+      clients.record(event);
       return new Then(first.update(context, event), sequel);
     }
   }
 
   private Generator then(Generator first, LongFunction<Generator> sequel) {
-    return new Then(first, decided(sequel));
+    return new Then(first, decided(context -> sequel.apply(context.time())));
   }
 
   private static Generator mark(RunEvent.Request event) {
@@ -144,7 +153,7 @@ final class ExperimentSchedule {
 
   private Generator baseline(int round) {
     Place at = scope.place().at("baseline").at(round - 1);
-    Generator load = new ProcedureRun(List.of(ROUND), plan, at, fault -> fault);
+    Generator load = run(at, ROUND);
     Generator check =
         queue.checksBaseline() ? mark(new Recovered(at.step())) : Generators.nothing();
     return then(
@@ -152,15 +161,44 @@ final class ExperimentSchedule {
             round == 1 ? Generators.any(load, AfterSuccess.awaitMainFunctions(start)) : load,
             check),
         now -> {
-          if (ownsList) {
-            boolean isSettled = discovery.endRound(now) || round >= MOST_ROUNDS;
-            if (!queue.suffices(list(now), isSettled, Duration.ofNanos(now - start))) {
-              return baseline(round + 1);
-            }
+          if (!ownsList) {
+            return firstExperiment(now);
           }
-          countedUntil = mayOverrun ? now : start;
-          return following(now);
+          boolean isSettled = discovery.endRound(now) || round >= MOST_ROUNDS;
+          return findLeaders(
+              now,
+              later ->
+                  queue.suffices(list(later), isSettled, Duration.ofNanos(later - start))
+                      ? firstExperiment(later)
+                      : baseline(round + 1));
         });
+  }
+
+  /** Any simulation can be asked for its leader, so there a missing one is not awaited for long. */
+  private Generator findLeaders(long now, LongFunction<Generator> sequel) {
+    Member service = discovery.nextToSearch().orElse(null);
+    if (service == null) {
+      return sequel.apply(now);
+    }
+    ProcedureRun search =
+        run(
+            scope.place().at(InjectionId.EXPERIMENT).at("leader").at(searches++),
+            new Instruction.Elect(service.nodes(), service.nodes().get(0), false),
+            new Instruction.Await(
+                scope.isReal() ? Instruction.FAILOVER : Instruction.BRIEFLY, 0, true));
+    return then(
+        search,
+        later -> {
+          if (!search.lacksEvent()) {
+            discovery.foundLeaderOf(service);
+          }
+          return findLeaders(later, sequel);
+        });
+  }
+
+  private Generator firstExperiment(long now) {
+    countedUntil = mayOverrun ? now : start;
+    return following(now);
   }
 
   /** The user may name an experiment that stood in for one whose event did not occur. */
@@ -190,8 +228,11 @@ final class ExperimentSchedule {
   }
 
   private Generator trailingLoad() {
-    var wait = new Instruction.Wait(queue.trailingLoad(), 0);
-    return new ProcedureRun(List.of(wait), plan, scope.place(), fault -> fault);
+    return run(scope.place(), new Instruction.Wait(queue.trailingLoad(), 0));
+  }
+
+  private ProcedureRun run(Place at, Instruction... instructions) {
+    return new ProcedureRun(List.of(instructions), plan, at, clients, fault -> fault);
   }
 
   private Generator experiment(Procedure procedure) {
@@ -213,6 +254,7 @@ final class ExperimentSchedule {
             procedure.instructions(),
             plan,
             at.at(number - 1),
+            clients,
             number == 1 ? fault -> fault : DependencyStages::certain);
     return then(
         run,
@@ -222,6 +264,9 @@ final class ExperimentSchedule {
           }
           if (run.results().stream().anyMatch(result -> result.probe().isConfirmed())) {
             return check(at);
+          } else if (run.lacksEvent() && procedure.needsLeader()) {
+            var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
+            return then(mark(missed), later -> check(at));
           } else if (run.lacksEvent()) {
             countedUntil = mayOverrun ? now : countedUntil;
             return unreached(procedure, at);
@@ -243,7 +288,8 @@ final class ExperimentSchedule {
             .filter(
                 one ->
                     one.target().equals(procedure.target()) && one.kind().equals(procedure.kind()))
-            .filter(one -> one.isOfApplication() && one.length().compareTo(LONGEST_REPEATED) < 0)
+            .filter(one -> one.isOfApplication() && !one.isOfCluster())
+            .filter(one -> one.length().compareTo(LONGEST_REPEATED) < 0)
             .toList());
     return then(
         mark(new Missed(at.step(), "", "", "its request or point did not occur again")),

@@ -17,9 +17,12 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
@@ -52,9 +55,17 @@ final class ProcedureRun implements Generator {
   private final StackExperiments plan;
   private final Place place;
   private final UnaryOperator<Fault> strength;
+  private final ClientWatch clients;
+  private final Cast cast = new Cast();
 
   /** The injections that are not healed, oldest first. */
   private final Map<InjectionId, Fault> active = new LinkedHashMap<>();
+
+  /**
+   * The faults whose heal began under another fault, and has not succeeded. A node may be unable to
+   * start during a partition, so they are healed again at the end.
+   */
+  private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
   private final Set<InjectionId> main = new HashSet<>();
   private final Map<InjectionId, String> inFlight = new HashMap<>();
@@ -67,6 +78,9 @@ final class ProcedureRun implements Generator {
   private long since = -1;
   private int completions;
   private boolean lacksEvent;
+  private boolean hasTimedOut;
+  private boolean isRetrying;
+  private @Nullable Elect election;
 
   /**
    * Prepares one execution.
@@ -77,7 +91,9 @@ final class ProcedureRun implements Generator {
       List<Instruction> instructions,
       StackExperiments plan,
       Place place,
+      ClientWatch clients,
       UnaryOperator<Fault> strength) {
+    this.clients = clients;
     this.todo = new ArrayDeque<>(instructions);
     this.plan = plan;
     this.place = place;
@@ -100,12 +116,21 @@ final class ProcedureRun implements Generator {
       if (todo.isEmpty()) {
         active.values().forEach(fault -> todo.add(new Heal(fault, true)));
       }
+      if (todo.isEmpty() && inFlight.isEmpty() && !obstructed.isEmpty()) {
+        active.putAll(obstructed);
+        obstructed.clear();
+        isRetrying = true;
+        continue;
+      }
       if (todo.isEmpty() || inFlight.containsKey(awaited)) {
         return inFlight.isEmpty() ? new Exhausted() : new Pending(Long.MAX_VALUE, this);
       }
       if (since < 0) {
         since = context.time();
         completions = 0;
+        if (todo.element() instanceof AwaitClients) {
+          clients.begin();
+        }
       }
       long due = due(todo.element(), context);
       if (due > context.time()) {
@@ -126,6 +151,10 @@ final class ProcedureRun implements Generator {
       return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
     } else if (next instanceof Await await && !watch.isEmpty()) {
       return inFlight.isEmpty() ? after(await.timeout(), await.operations()) : Long.MAX_VALUE;
+    } else if (next instanceof AwaitClients await) {
+      return hasTimedOut || clients.hasReached(await.goal()) ? 0 : after(await.timeout(), 0);
+    } else if (next instanceof Join) {
+      return inFlight.isEmpty() ? 0 : Long.MAX_VALUE;
     }
     return next instanceof Heal heal && inFlight.containsKey(injections(heal.fault()).get(0))
         ? Long.MAX_VALUE
@@ -145,11 +174,15 @@ final class ProcedureRun implements Generator {
   }
 
   private void execute(Instruction next, Context context) {
+    hasTimedOut = next instanceof Await && !watch.isEmpty();
     if (next instanceof Inject inject) {
       inject(inject, context);
     } else if (next instanceof Heal heal) {
       InjectionId id = injections(heal.fault()).get(0);
       active.remove(id);
+      if (!active.isEmpty() && !isRetrying) {
+        obstructed.put(id, heal.fault());
+      }
       offer(FaultOps.of(heal.fault()).healing(id), heal.isAwaited());
     } else if (next instanceof Count count) {
       var all = injections(count.fault());
@@ -160,6 +193,10 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof Arm arm) {
       watch(EVENT, arm.point().point().name());
       plan.events().expectPoint(watch, arm.point(), arm.skipped());
+    } else if (next instanceof Elect elect) {
+      watch(EVENT, elect.isSuccessor() ? "the leader changes" : "there is a leader");
+      plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
+      election = elect;
     } else if (next instanceof Await await && !watch.isEmpty()) {
       offer(new Unwatch(watch).op(), true);
       watch = InjectionId.NONE;
@@ -171,7 +208,7 @@ final class ProcedureRun implements Generator {
   }
 
   private void inject(Inject inject, Context context) {
-    var fault = FaultOps.of(strength.apply(inject.fault())).exempting(plan.spared());
+    var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
     if (!inject.modes().contains(Mode.AUXILIARY)) {
@@ -184,6 +221,7 @@ final class ProcedureRun implements Generator {
 
   private void watch(String name, String condition) {
     watch = place.id(name, ops);
+    election = null;
     offer(new Watch(watch, condition, "the experiment").op(), true);
   }
 
@@ -201,6 +239,9 @@ final class ProcedureRun implements Generator {
       if (event.type().completes() && hit.id().equals(watch)) {
         watch = InjectionId.NONE;
         node = hit.node().orElse(null);
+        if (election != null && node != null) {
+          cast.elect(election, node);
+        }
       }
     } else if (event.type().completes()) {
       completed(event);
@@ -214,6 +255,9 @@ final class ProcedureRun implements Generator {
   private void completed(Op event) {
     InjectionId id = OwnOps.completed(inFlight, event);
     inFlight.remove(id);
+    if (EventCodec.failure(event).isEmpty()) {
+      obstructed.remove(id);
+    }
     if (main.contains(id)) {
       results.add(EventCodec.result(event.value()));
     }

@@ -4,7 +4,9 @@ import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
@@ -24,6 +26,9 @@ import java.util.function.Supplier;
  */
 public final class ExperimentEvents {
   private static final Duration POLL = Duration.ofMillis(20);
+
+  /** The user's query may open a connection to each node. */
+  private static final Duration LEADER_POLL = Duration.ofMillis(200);
 
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
   private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
@@ -81,6 +86,21 @@ public final class ExperimentEvents {
           watch.closes(polling::end);
           polling.begin(Duration.ZERO);
         });
+  }
+
+  /** Registers the event that one of some nodes of a service claims to lead it. */
+  public void expectLeader(InjectionId id, List<String> service, List<String> candidates) {
+    byId.put(
+        id,
+        (cluster, watch) ->
+            LeaderCondition.poll(
+                cluster,
+                watch,
+                cluster.capability(VirtualTime.class).isPresent() ? POLL : LEADER_POLL,
+                () ->
+                    Leaders.of(cluster).among(service).orElseThrow().get().stream()
+                        .filter(node -> candidates.contains(node.name()))
+                        .findFirst()));
   }
 
   /** Registers the event that a thread is held at a point, after some calls were let through. */

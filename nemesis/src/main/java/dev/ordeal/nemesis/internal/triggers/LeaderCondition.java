@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The condition that the cluster has a leader, or a new one.
@@ -32,16 +33,29 @@ public record LeaderCondition(String words, boolean onChange) implements Conditi
   @Override
   public void watch(Cluster cluster, Watch watch) {
     var leader = new Leader(cluster.capability(Leadership.class).orElseThrow(), onChange);
+    poll(cluster, watch, BETWEEN_LOOKS, leader::look);
+  }
+
+  /** Fires a watch once a query finds a leader. One that fails, as under a fault, finds none. */
+  static void poll(Cluster cluster, Watch watch, Duration pause, Supplier<Optional<Node>> query) {
     var looking =
         new BackgroundTask(
             cluster,
             "watch",
             () -> {
-              leader.look().ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
-              return Optional.of(BETWEEN_LOOKS);
+              result(query).ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
+              return Optional.of(pause);
             });
     watch.closes(looking::end);
     looking.begin(Duration.ZERO);
+  }
+
+  private static Optional<Node> result(Supplier<Optional<Node>> query) {
+    try {
+      return query.get();
+    } catch (RuntimeException notNow) {
+      return Optional.empty();
+    }
   }
 
   /** Tracks the leader across polls. */
@@ -57,22 +71,13 @@ public record LeaderCondition(String words, boolean onChange) implements Conditi
 
     /** Returns the current leader, if it satisfies the condition. */
     Optional<Node> look() {
-      var leader = query();
+      var leader = leadership.leader();
       if (leader.isEmpty()) {
         return leader;
       }
       var before = last;
       last = leader.map(Node::name);
       return onChange && (before.isEmpty() || before.equals(last)) ? Optional.empty() : leader;
-    }
-
-    /** A query that fails, for example because of a fault, counts as finding no leader. */
-    private Optional<Node> query() {
-      try {
-        return leadership.leader();
-      } catch (RuntimeException notNow) {
-        return Optional.empty();
-      }
     }
   }
 }

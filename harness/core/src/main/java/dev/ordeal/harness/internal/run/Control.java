@@ -65,7 +65,7 @@ public final class Control {
   }
 
   /** Returns why a cluster can have no control, if it cannot be started again. */
-  static Optional<String> obstacle(TrialSettings settings, Cluster cluster) {
+  public static Optional<String> obstacle(TrialSettings settings, Cluster cluster) {
     var serving = Roles.serving(cluster).stream().map(Node::name).toList();
     boolean isRunning =
         cluster.backend().equals("running")

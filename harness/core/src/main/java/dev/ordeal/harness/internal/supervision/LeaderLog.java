@@ -2,6 +2,9 @@ package dev.ordeal.harness.internal.supervision;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
 import dev.ordeal.results.internal.environment.Daemons;
@@ -13,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Polls a cluster of real nodes for its leader, and writes {@link DiagnosisFiles#LEADERS} for the
@@ -27,28 +32,30 @@ public final class LeaderLog implements AutoCloseable {
 
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** The capability to find the leader without traffic on the links of the clients. */
-  public interface Source {
-
-    /** Returns the nodes that currently claim to lead. */
-    List<Node> claimants();
-  }
-
   /** Begins to poll, if the cluster has a leader. Call this when the history's time is zero. */
   public void start(Cluster cluster, Path directory) {
     long origin = RunClock.nanoTime();
     var file = directory.resolve(DiagnosisFiles.LEADERS);
-    cluster
-        .capability(Source.class)
-        .ifPresent(source -> Daemons.start("ordeal-leaders", () -> poll(source, origin, file)));
+    List<List<String>> services =
+        cluster
+            .capability(Services.class)
+            .map(stack -> stack.all().stream().map(Services.Member::nodes).toList())
+            .orElse(List.of(cluster.nodes().stream().map(Node::name).toList()));
+    var queries =
+        cluster.capability(Leaders.class).stream()
+            .flatMap(leaders -> services.stream().flatMap(nodes -> leaders.among(nodes).stream()))
+            .toList();
+    if (!queries.isEmpty() && cluster.capability(VirtualTime.class).isEmpty()) {
+      Daemons.start("ordeal-leaders", () -> poll(queries, origin, file));
+    }
   }
 
-  private void poll(Source source, long origin, Path file) {
+  private void poll(List<Supplier<List<Node>>> queries, long origin, Path file) {
     List<String> last = List.of();
     try {
       for (long pause = 0; !closed.await(pause, TimeUnit.NANOSECONDS); ) {
         long before = RunClock.nanoTime();
-        List<String> current = claimants(source);
+        List<String> current = queries.stream().flatMap(LeaderLog::claimants).sorted().toList();
         long now = RunClock.nanoTime();
         if (!current.equals(last)) {
           append(file, (now - origin + " " + String.join(" ", current)).strip());
@@ -62,11 +69,11 @@ public final class LeaderLog implements AutoCloseable {
   }
 
   /** A query that fails, for example because of a fault, counts as finding no leader. */
-  private static List<String> claimants(Source source) {
+  private static Stream<String> claimants(Supplier<List<Node>> query) {
     try {
-      return source.claimants().stream().map(Node::name).sorted().toList();
+      return query.get().stream().map(Node::name);
     } catch (RuntimeException | AssertionError notNow) {
-      return List.of();
+      return Stream.of();
     }
   }
 

@@ -23,6 +23,7 @@ import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.TmpfsMounts;
@@ -38,7 +39,6 @@ import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.DataArchiving;
 import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
-import dev.ordeal.harness.internal.supervision.LeaderLog;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.results.internal.secrets.SecretBytes;
@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +92,7 @@ public final class ServiceCluster implements Cluster {
         .withAny(LinkRequests.class, () -> parts.wiring().mesh().requests())
         .withAny(LeftoverConnections.class, () -> parts.wiring().mesh().requests())
         .withAny(LinkMonitor.Source.class, this::proxied)
-        .withAny(LeaderLog.Source.class, this::claimants)
+        .<Leaders>with(Leaders.class, () -> this::leaders)
         .withAny(Leadership.class, () -> leaderWait().map(LeaderWait::leadership));
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
@@ -256,10 +257,6 @@ public final class ServiceCluster implements Cluster {
     return nodes.stream().filter(node -> service.nodeNames().contains(node.name())).toList();
   }
 
-  private Optional<LeaderLog.Source> claimants() {
-    return leaderWait().map(of -> () -> of.host().claimants(of.nodes()));
-  }
-
   private Optional<LeaderWait> leaderWait() {
     return first(
         host -> {
@@ -274,6 +271,15 @@ public final class ServiceCluster implements Cluster {
 
   private <T> Optional<T> first(Function<ServiceHost, Optional<T>> offer) {
     return parts.hosts().stream().flatMap(host -> offer.apply(host).stream()).findFirst();
+  }
+
+  private Optional<Supplier<List<Node>>> leaders(List<String> ofService) {
+    if (ofService.isEmpty()) {
+      return Optional.empty();
+    }
+    ServiceHost host = host(ofService.get(0));
+    List<Node> own = nodesOf(host.spec());
+    return host.leadership(own).map(any -> () -> host.claimants(own));
   }
 
   private Optional<Network> network() {

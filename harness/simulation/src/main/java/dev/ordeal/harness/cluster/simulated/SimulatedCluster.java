@@ -17,6 +17,7 @@ import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.Assertions;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.Messages;
 import dev.ordeal.harness.cluster.internal.capabilities.Points;
 import dev.ordeal.harness.internal.Capabilities;
@@ -98,6 +99,7 @@ final class SimulatedCluster implements Cluster {
         .with(Logs.class, () -> (node, line) -> member(node).follow(line))
         .with(Processes.class, () -> processes)
         .with(Supervision.class, () -> restarts)
+        .with(Leaders.class, () -> processes)
         .with(Leadership.class, () -> processes);
   }
 

@@ -3,10 +3,13 @@ package dev.ordeal.harness.cluster.simulated;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Kills, starts, pauses and resumes simulated nodes, and finds their leader. */
-final class SimulatedProcesses implements Processes, Leadership {
+final class SimulatedProcesses implements Processes, Leadership, Leaders {
   private final SimulatedCluster cluster;
 
   SimulatedProcesses(SimulatedCluster cluster) {
@@ -67,12 +70,16 @@ final class SimulatedProcesses implements Processes, Leadership {
   /** Returns the first running node, in node order, that considers itself the leader. */
   @Override
   public Optional<Node> leader() {
-    for (Node node : cluster.nodes()) {
-      var incarnation = cluster.member(node).incarnation();
-      if (incarnation != null && incarnation.leads()) {
-        return Optional.of(node);
-      }
-    }
-    return Optional.empty();
+    return cluster.nodes().stream().filter(this::leads).findFirst();
+  }
+
+  @Override
+  public Optional<Supplier<List<Node>>> among(List<String> nodes) {
+    return Optional.of(() -> cluster.nodes().stream().filter(this::leads).toList());
+  }
+
+  private boolean leads(Node node) {
+    var incarnation = cluster.member(node).incarnation();
+    return incarnation != null && incarnation.leads();
   }
 }

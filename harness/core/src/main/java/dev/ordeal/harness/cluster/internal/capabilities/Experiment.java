@@ -19,6 +19,16 @@ public interface Experiment {
   /** Returns whether it is placed at a request, a point or a change that a run has discovered. */
   boolean isDiscovered();
 
+  /** Returns whether it disturbs the nodes of a replicated system, at no particular request. */
+  default boolean isOfCluster() {
+    return false;
+  }
+
+  /** Returns whether its faults depend on the seed, so that its name does not explain a failure. */
+  default boolean isRandom() {
+    return false;
+  }
+
   /** Returns how long it takes if its events come at once, without restarts and its check. */
   Duration length();
 

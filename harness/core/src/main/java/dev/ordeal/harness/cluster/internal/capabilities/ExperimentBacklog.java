@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The experiments that are still due, and their order. Each kind of fault comes once on each target
  * before any repeats. The faults that end with their event follow, then each other form once, then
- * its other events, and last the long faults. Not thread-safe.
+ * its other events, then the long faults, and last the random ones. Not thread-safe.
  */
 public final class ExperimentBacklog {
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -36,7 +36,8 @@ public final class ExperimentBacklog {
     INSTANT,
     FORMS,
     EVENTS,
-    LONG
+    LONG,
+    RANDOM
   }
 
   /** Creates an empty backlog, whose experiments may be limited to some trial time. */
@@ -56,7 +57,8 @@ public final class ExperimentBacklog {
             ? Round.INSTANT
             : isNewForm ? Round.FORMS : Round.EVENTS;
     Round early = isNewKind ? Round.KINDS : repeat;
-    rounds.put(one.name(), one.length().compareTo(LONG) >= 0 ? Round.LONG : early);
+    Round planned = one.length().compareTo(LONG) >= 0 ? Round.LONG : early;
+    rounds.put(one.name(), one.isRandom() ? Round.RANDOM : planned);
     return true;
   }
 
@@ -87,7 +89,7 @@ public final class ExperimentBacklog {
             .filter(one -> cap.isPresent() && !isDeferred.test(one))
             .map(this::round)
             .findFirst()
-            .orElse(Round.LONG);
+            .orElse(Round.RANDOM);
     return fitting.stream().filter(one -> round(one).compareTo(last) <= 0).toList();
   }
 
@@ -115,7 +117,7 @@ public final class ExperimentBacklog {
     tested.remove(one.target());
     left().stream()
         .filter(next -> next.target().equals(one.target()) && next.kind().equals(one.kind()))
-        .filter(next -> round(one) == Round.KINDS && round(next) != Round.LONG)
+        .filter(next -> round(one) == Round.KINDS && round(next).compareTo(Round.LONG) < 0)
         .findFirst()
         .ifPresent(next -> rounds.put(next.name(), Round.KINDS));
   }

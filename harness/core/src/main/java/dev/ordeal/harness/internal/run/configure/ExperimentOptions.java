@@ -115,8 +115,7 @@ public record ExperimentOptions(
           "trial "
               + trial
               + " has no list of experiments, which allExperiments, accept, exclude, failFast and"
-              + " copies need: run it .on(Stack.of(...)) with allExperiments(), and with no plan"
-              + " other than Plan.everything()");
+              + " copies need: add allExperiments(), and use no plan other than Plan.everything()");
     }
   }
 

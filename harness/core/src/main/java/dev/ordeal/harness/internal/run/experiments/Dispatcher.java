@@ -47,6 +47,7 @@ final class Dispatcher {
   private final Set<String> repeated = new HashSet<>();
   private Optional<String> stop = Optional.empty();
   private Optional<String> whyNoFreshStack = Optional.empty();
+  private Predicate<Experiment> runsAlone = any -> false;
   private final boolean isCapped;
   private boolean hasList;
   private int longOnes;
@@ -142,10 +143,14 @@ final class Dispatcher {
     whyNoFreshStack = whyNoFreshStack.or(() -> Optional.of(why));
   }
 
+  synchronized boolean hasFreshStacks() {
+    return whyNoFreshStack.isEmpty();
+  }
+
   /**
    * Returns the work of another session, if there is any.
    *
-   * @param unresolved the experiments that must run alone
+   * @param unresolved the experiments that must run alone, the most suspect first
    * @param prefersLong whether it runs beside another, so that long faults should overlap
    */
   synchronized Optional<Assignment> assign(List<String> unresolved, boolean prefersLong) {
@@ -155,14 +160,26 @@ final class Dispatcher {
       return Optional.of(Assignment.ANY).filter(any -> stop.isEmpty());
     }
     boolean mayRepeat = repeated.isEmpty() || (stop.isEmpty() && backlog.fits(Duration.ZERO));
-    for (Experiment one : backlog.all()) {
-      if (mayRepeat && unresolved.contains(one.name()) && repeated.add(one.name())) {
+    var suspects =
+        unresolved.stream()
+            .flatMap(name -> backlog.all().stream().filter(one -> one.name().equals(name)));
+    for (Experiment one : suspects.toList()) {
+      if (mayRepeat && repeated.add(one.name())) {
         return Optional.of(new Assignment(Optional.of(one), true));
       }
     }
     return first(stop.isPresent() ? List.of() : backlog.due(NEEDS_START), prefersLong)
         .map(backlog::take)
-        .map(one -> new Assignment(Optional.of(one), one instanceof FirstStartCrash));
+        .map(one -> new Assignment(Optional.of(one), needsOwnSession(one)));
+  }
+
+  /** Gives each of some experiments a session of its own, if there can be fresh stacks. */
+  synchronized void separate(Predicate<Experiment> some) {
+    runsAlone = some;
+  }
+
+  private synchronized boolean needsOwnSession(Experiment one) {
+    return NEEDS_START.test(one) || (whyNoFreshStack.isEmpty() && runsAlone.test(one));
   }
 
   /**
@@ -198,9 +215,11 @@ final class Dispatcher {
     }
     Repair reached = earlier.isEmpty() ? Repair.RESTART : earlier.get(earlier.size() - 1).repair();
     var due =
-        (mayHide ? backlog.dueAfter(reached, NEEDS_START) : backlog.due(NEEDS_START))
+        (mayHide
+                ? backlog.dueAfter(reached, this::needsOwnSession)
+                : backlog.due(this::needsOwnSession))
             .stream()
-                .filter(one -> stop.isEmpty() && !NEEDS_START.test(one))
+                .filter(one -> stop.isEmpty() && !needsOwnSession(one))
                 .filter(
                     one ->
                         earlier.isEmpty()
@@ -216,7 +235,7 @@ final class Dispatcher {
    * asks for speed instead.
    */
   boolean awaitsLateDamage(Experiment one) {
-    return !acceptances(one).isEmpty() || !(isCapped || isNamed(one));
+    return !needsOwnSession(one) && (!acceptances(one).isEmpty() || !(isCapped || isNamed(one)));
   }
 
   /** Returns the waivers that the acceptances of some experiments imply. */

@@ -35,8 +35,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Runs the default plan on a stack as a list of experiments. A session ends when the system does
- * not pass a check, and the next one continues the list on a fresh stack.
+ * Runs the default plan as a list of experiments. A session ends when the system does not pass a
+ * check, and the next one continues the list on a fresh stack.
  */
 public final class ExperimentRunner {
   private final TrialSettings settings;
@@ -101,14 +101,17 @@ public final class ExperimentRunner {
     oldState = new OldState(stacks, control);
   }
 
-  /** Returns whether a trial runs the default plan, and nothing else, on a stack. */
-  public static boolean applies(TrialSettings settings) {
+  /**
+   * Returns whether a trial runs the default plan, and nothing else, as a list of experiments. On
+   * other backends than a stack, it must request that.
+   */
+  public static boolean applies(TrialSettings settings, ExperimentOptions options) {
     boolean isStack =
         settings
             .cluster()
             .map(open -> open.capability(Services.class).isPresent())
             .orElseGet(() -> settings.backend().orElseThrow().name().equals("services"));
-    return isStack
+    return (isStack || options.isWhole())
         && settings.faults().nemesis() instanceof ExperimentQueue.Source plan
         && plan.isListOfExperiments();
   }
@@ -149,6 +152,25 @@ public final class ExperimentRunner {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /** Returns the plan if it should shrink the finished run, because only random mixes failed. */
+  public Optional<ExperimentQueue.Source> shrinker(List<ExperimentResult> results) {
+    var random = dispatcher.list().stream().filter(Experiment::isRandom).map(Experiment::name);
+    var failed =
+        results.stream()
+            .filter(one -> one.status() == Status.FAILED)
+            .map(ExperimentResult::name)
+            .toList();
+    boolean isWanted =
+        !failed.isEmpty()
+            && random.toList().containsAll(failed)
+            && dispatcher.hasFreshStacks()
+            && selection.only().isEmpty()
+            && !settings.isQuiet();
+    return isWanted && settings.faults().nemesis() instanceof ExperimentQueue.Source plan
+        ? Optional.of(plan)
+        : Optional.empty();
   }
 
   private synchronized void startCopies() {

@@ -116,6 +116,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
         .report()
         .filter(report -> assignment.crash().isPresent() && report.crashes().isEmpty())
         .ifPresent(report -> attempts.skip(report.omission()));
+    shared.dispatcher.separate(shared.stacks::needsOwnStack);
     deadThreads.follow(
         start.cluster(),
         shared.settings.folder().map(RunFolder::logs).orElseGet(() -> site.get().logs()));

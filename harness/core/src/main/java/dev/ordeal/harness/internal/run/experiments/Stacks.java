@@ -8,8 +8,13 @@ import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
+import dev.ordeal.harness.internal.phases.Rereadable;
+import dev.ordeal.harness.internal.phases.Resumable;
+import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.start.StartSurvey;
@@ -38,6 +43,7 @@ final class Stacks {
   private volatile List<FirstStartCrash> crashes = List.of();
   private volatile boolean hasOpened;
   private volatile boolean isIsolated;
+  private volatile boolean isSimulated;
 
   /**
    * Prepares the stacks of one run.
@@ -53,6 +59,18 @@ final class Stacks {
   /** Returns the experiments of the first start. */
   List<FirstStartCrash> crashes() {
     return crashes;
+  }
+
+  /**
+   * Returns whether an experiment runs on a fresh stack. In a simulation that costs nothing, and
+   * its rerun is then exact. A random mix must be all that is shrunk. Another experiment of a
+   * cluster needs one if only a final phase can check its data.
+   */
+  boolean needsOwnStack(Experiment one) {
+    boolean isChecked =
+        Resumable.is(settings.workload())
+            || settings.workload().finalGenerator() instanceof Rereadable;
+    return isSimulated || one.isRandom() || (one.isOfCluster() && !isChecked);
   }
 
   /** Returns whether no service outlives a session, and the workload expects old data anyway. */
@@ -120,7 +138,12 @@ final class Stacks {
   }
 
   private void inspect(Cluster cluster) {
-    var obstacle = cluster.capability(Isolation.class).flatMap(Isolation::obstacle);
+    isSimulated = cluster.capability(VirtualTime.class).isPresent();
+    var obstacle =
+        cluster
+            .capability(Isolation.class)
+            .map(Isolation::obstacle)
+            .orElseGet(() -> Control.obstacle(settings, cluster));
     isIsolated = obstacle.isEmpty();
     obstacle.ifPresent(this::requireOneCopy);
     if (mayMisreadOldData() && !sharesOnlyStubs(cluster)) {

@@ -1,0 +1,28 @@
+package dev.ordeal.harness.cluster.internal.capabilities;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Leadership;
+import dev.ordeal.harness.cluster.Node;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Finds the leaders of single services. Unlike {@link Leadership}, it may see a new leader beside a
+ * deposed one that does not know it yet.
+ */
+public interface Leaders {
+  /** Returns a query for those of a service's nodes that claim to lead, if there is one. */
+  Optional<Supplier<List<Node>>> among(List<String> nodes);
+
+  /** Returns the leaders of any cluster. */
+  static Leaders of(Cluster cluster) {
+    return cluster
+        .capability(Leaders.class)
+        .orElse(
+            nodes ->
+                cluster
+                    .capability(Leadership.class)
+                    .map(declared -> () -> declared.leader().stream().toList()));
+  }
+}

@@ -1,0 +1,361 @@
+package dev.ordeal.nemesis.internal.catalogue;
+
+import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.MEDIUM;
+import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.SHORT;
+import static dev.ordeal.nemesis.internal.catalogue.ServiceExperiments.MOMENT;
+import static java.time.Duration.ofMillis;
+
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
+import dev.ordeal.nemesis.internal.literals.TimeText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The experiments of a service whose nodes exchange traffic. They follow the faults of Jepsen's
+ * published analyses. If the leader is known, the first node stands for it, and the second for a
+ * follower. Otherwise each node is visited. No partition cuts the links of the clients.
+ *
+ * @param dependencies the services from which an isolated node is cut off too
+ */
+record ClusterExperiments(ServiceExperiments service, List<String> dependencies) {
+  /** The longest wait for the clients of a node that may not respond at all. */
+  private static final Duration ATTEMPTS = Duration.ofSeconds(5);
+
+  /** Latencies that exceed a request, a heartbeat, and a short lease. */
+  private static final List<Duration> LATENCIES =
+      List.of(ofMillis(100), ofMillis(400), ofMillis(1600));
+
+  static final Duration LATENCY = ofMillis(200);
+  private static final int TURNS = 4;
+
+  /** A node, or the role for which it stands. */
+  private record Subject(String name, String node, boolean leads) {
+    Targets targets() {
+      return Targets.named(node);
+    }
+  }
+
+  List<String> nodes() {
+    return service.nodes();
+  }
+
+  /** Returns the most nodes that the others outnumber, and at least one. */
+  int minority() {
+    return Math.max(1, (nodes().size() - 1) / 2);
+  }
+
+  private Subject first() {
+    String node = nodes().get(0);
+    return new Subject(service.hasRoles() ? "the leader" : node, node, service.hasRoles());
+  }
+
+  private Stream<Subject> roles() {
+    return service.hasRoles()
+        ? Stream.of(first(), new Subject("a follower", nodes().get(1), false))
+        : Stream.of();
+  }
+
+  private Stream<Subject> subjects() {
+    return service.hasRoles()
+        ? roles()
+        : nodes().stream().map(node -> new Subject(node, node, false));
+  }
+
+  /** Returns the leader, or else each node, because any may be the leader. */
+  private Stream<Subject> leaders() {
+    return service.hasRoles() ? Stream.of(first()) : subjects();
+  }
+
+  private String others(List<String> some) {
+    return String.join("+", nodes().stream().filter(node -> !some.contains(node)).toList());
+  }
+
+  Shape apart(List<String> some) {
+    return Shape.pair(String.join("+", some), others(some));
+  }
+
+  Shape to(String node) {
+    return Shape.link(others(List.of(node)), node);
+  }
+
+  Shape from(String node) {
+    return Shape.link(node, others(List.of(node)));
+  }
+
+  /** Returns the links that a pattern selects among the nodes in this order. */
+  static Shape among(List<String> order, Shape pattern) {
+    return Shape.of(
+        pattern.grudge(order, new SplittableRandom(0)).deaf().entrySet().stream()
+            .filter(deaf -> !deaf.getValue().isEmpty())
+            .map(deaf -> Shape.link(String.join("+", deaf.getValue()), deaf.getKey()).word())
+            .collect(Collectors.joining("&")));
+  }
+
+  Fault isolation(String node) {
+    var rest = Stream.concat(Stream.of(others(List.of(node))), dependencies.stream());
+    return Fault.partition(Shape.pair(node, rest.collect(Collectors.joining("+"))));
+  }
+
+  /** Returns a power loss if the service has disks that can lose writes, and otherwise a kill. */
+  Fault crash(List<String> some) {
+    Targets targets = Targets.named(some.toArray(String[]::new));
+    return hasDisks() ? Fault.powerLoss(targets) : Fault.kill(targets);
+  }
+
+  private boolean hasDisks() {
+    return service.fit().supports(service.slowSync());
+  }
+
+  Procedure begin(String form) {
+    Procedure loaded = service.loaded(form);
+    return service.hasRoles()
+        ? loaded.then(
+            new Elect(nodes(), nodes().get(0), false), new Await(Instruction.FAILOVER, 0, true))
+        : loaded;
+  }
+
+  /** Waits until the clients succeed again, and then until those of each node have tried. */
+  static Procedure served(Procedure begun) {
+    return begun.then(
+        new AwaitClients(Goal.SUCCESS, MEDIUM), new AwaitClients(Goal.ATTEMPT, ATTEMPTS));
+  }
+
+  private Procedure succeeded(Procedure begun, String role, Duration timeout) {
+    return begun.then(new Elect(nodes(), role, true), new Await(timeout, 0, false));
+  }
+
+  /** Lasts until the system has done what it can about a fault of a node. */
+  private Procedure outlasted(Procedure begun, Subject subject, Duration failover) {
+    return served(subject.leads ? succeeded(begun, nodes().get(1), failover) : begun);
+  }
+
+  private Procedure outage(String form, Subject subject, Fault fault) {
+    return outlasted(
+        begin(form.formatted(subject.name)).inject(fault), subject, Instruction.FAILOVER);
+  }
+
+  /** A leader need not be replaced under such a fault, so the wait for that is shorter. */
+  private Procedure impairment(String form, Subject subject, Fault fault) {
+    return outlasted(
+        begin(form.formatted(subject.name)).inject(fault).lasting(MOMENT), subject, MEDIUM);
+  }
+
+  private Stream<Procedure> ifKeepingWrites(Stream<Procedure> crashes) {
+    return service.keepsWrites() ? crashes : Stream.of();
+  }
+
+  /** Returns the faults that make one role unavailable. A follower must have time to notice. */
+  Stream<Procedure> outages() {
+    return roles()
+        .flatMap(
+            one ->
+                Stream.concat(
+                    Stream.of(
+                        one.leads
+                            ? outage("isolate %s", one, isolation(one.node))
+                            : served(
+                                begin("isolate a follower")
+                                    .inject(isolation(one.node))
+                                    .lasting(MEDIUM)),
+                        outage("pause %s", one, Fault.pause(one.targets()))),
+                    ifKeepingWrites(Stream.of(outage("kill %s", one, Fault.kill(one.targets()))))));
+  }
+
+  /** Without roles, no event shows when an isolation has had its effect. */
+  Stream<Procedure> isolations(Duration length) {
+    return nodes().stream()
+        .filter(any -> !service.hasRoles())
+        .map(
+            node ->
+                begin("isolate " + node + " for " + TimeText.of(length))
+                    .inject(isolation(node))
+                    .lasting(length));
+  }
+
+  /** Returns the pairs of faults that lose data if a write was acknowledged too early. */
+  Stream<Procedure> overlaps() {
+    var cutOff =
+        leaders()
+            .flatMap(
+                one ->
+                    Stream.of(
+                        killedBehind("kill %s while the others lag", one, from(one.node)),
+                        killedBehind("kill %s while it awaits responses", one, to(one.node))));
+    return ifKeepingWrites(
+        Stream.concat(
+            nodes().size() > 2 ? leaders().map(this::laggingQuorum) : Stream.of(), cutOff));
+  }
+
+  /** Most systems elect no other leader this soon. The data that the cut has held is discarded. */
+  private Procedure killedBehind(String form, Subject subject, Shape links) {
+    Fault cut = Fault.partition(links);
+    return outlasted(
+        begin(form.formatted(subject.name))
+            .inject(cut)
+            .lasting(ofMillis(300))
+            .inject(Fault.kill(subject.targets()))
+            .heal(cut),
+        subject,
+        Instruction.FAILOVER);
+  }
+
+  /**
+   * A minority misses some writes. One more node then crashes, and the others are cut off, so that
+   * the new majority has those writes only if that node has kept them.
+   */
+  private Procedure laggingQuorum(Subject subject) {
+    var order = new ArrayList<>(nodes());
+    Collections.rotate(order, -order.indexOf(subject.node));
+    List<String> leaving = order.subList(0, minority());
+    List<String> lagging = order.subList(order.size() - minority(), order.size());
+    Fault lag = Fault.partition(apart(lagging));
+    Fault crash = crash(order.subList(minority(), order.size() - minority()));
+    Procedure behind =
+        begin("replace %s by lagging and crashed nodes".formatted(subject.name))
+            .support(service.slowSync())
+            .inject(lag)
+            .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
+            .underLoad(MOMENT, Procedure.FEW);
+    return outlasted(
+        behind.inject(crash).inject(Fault.partition(apart(leaving))).heal(lag).heal(crash),
+        subject,
+        Instruction.FAILOVER);
+  }
+
+  /** Returns the partitions other than the isolation of a node. */
+  Stream<Procedure> partitions() {
+    int size = nodes().size();
+    var all = new ArrayList<Procedure>();
+    if (size > 3) {
+      Fault halves = Fault.partition(apart(nodes().subList(0, size / 2)));
+      all.add(outage("split into halves", first(), halves));
+    }
+    subjects()
+        .forEach(
+            one -> {
+              all.add(impairment("drop the data to %s", one, Fault.partition(to(one.node))));
+              all.add(impairment("drop the data from %s", one, Fault.partition(from(one.node))));
+            });
+    if (size > 2) {
+      var sides =
+          Shape.pair(
+              String.join("+", nodes().subList(0, minority())),
+              String.join("+", nodes().subList(minority(), size - 1)));
+      all.add(impairment("partition with a bridge", first(), partial(sides)));
+      all.add(
+          impairment(
+              "partition into a ring", first(), partial(among(nodes(), Shape.MAJORITIES_RING))));
+    }
+    leaders().forEach(one -> all.add(flapping(one)));
+    if (service.hasRoles()) {
+      all.add(turnover());
+    }
+    return all.stream();
+  }
+
+  /** Two followers need not exchange traffic, and without roles, any nodes may be followers. */
+  private Fault partial(Shape links) {
+    return service.hasRoles() ? Fault.partition(links) : Fault.partition(links).withoutTraffic();
+  }
+
+  private Procedure flapping(Subject subject) {
+    Fault cut = isolation(subject.node);
+    return begin("flap the links of " + subject.name)
+        .times(
+            TURNS,
+            turn ->
+                turn.inject(cut)
+                    .then(new Instruction.WaitAtRandom(SHORT))
+                    .heal(cut)
+                    .then(new Instruction.WaitAtRandom(SHORT.dividedBy(TURNS))));
+  }
+
+  /** Each deposed leader returns just as its successor is cut off, so that logs diverge. */
+  private Procedure turnover() {
+    Procedure all = begin("isolate each new leader").inject(isolation(nodes().get(0)));
+    for (int turn = 1; turn < TURNS; turn++) {
+      String role = nodes().get(turn % 2);
+      all =
+          succeeded(all, role, Instruction.FAILOVER)
+              .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
+              .inject(isolation(role))
+              .heal(isolation(nodes().get(1 - turn % 2)));
+    }
+    return served(succeeded(all, nodes().get(TURNS % 2), Instruction.FAILOVER));
+  }
+
+  /** Returns the other crashes, and the faults of latency, clocks and membership. */
+  Stream<Procedure> others() {
+    var all = new ArrayList<Procedure>();
+    subjects()
+        .forEach(
+            one ->
+                all.add(
+                    impairment(
+                        "slow down %s", one, Fault.slow(apart(List.of(one.node)), LATENCY))));
+    if (nodes().size() > 2) {
+      Fault slow = Fault.slow(among(nodes(), Shape.MAJORITIES_RING), LATENCY);
+      all.add(served(begin("slow down some links").inject(slow).lasting(MEDIUM)));
+    }
+    if (service.seen().called().contains(service.service().name())) {
+      all.add(slowClients());
+    }
+    ifKeepingWrites(crashes()).forEach(all::add);
+    return all.stream();
+  }
+
+  /** A lease may expire while the request of its holder is on its way. */
+  private Procedure slowClients() {
+    Procedure all = begin("delay the requests of the clients");
+    for (Duration latency : LATENCIES) {
+      Fault slow = Fault.slow(Shape.link(Network.CLIENTS, String.join("+", nodes())), latency);
+      all = all.inject(slow).lasting(latency.multipliedBy(Procedure.FEW)).heal(slow);
+    }
+    return all;
+  }
+
+  private Stream<Procedure> crashes() {
+    var all = new ArrayList<Procedure>();
+    if (nodes().size() > 2) {
+      var majority = nodes().subList(0, nodes().size() / 2 + 1).toArray(String[]::new);
+      all.add(
+          begin("kill a majority")
+              .inject(Fault.kill(Targets.named(majority)))
+              .then(new AwaitClients(Goal.ATTEMPT, ATTEMPTS)));
+    }
+    if (hasDisks()) {
+      subjects()
+          .forEach(
+              one ->
+                  all.add(
+                      begin("cut the power of " + one.name)
+                          .support(service.slowSync())
+                          .underLoad(MOMENT, Procedure.FEW)
+                          .inject(Fault.powerLoss(one.targets()))));
+    }
+    roles()
+        .forEach(
+            one -> {
+              all.add(begin("restart " + one.name).inject(Fault.kill(one.targets())));
+              all.add(outage("stop %s gracefully", one, Fault.stop(one.targets())));
+              all.add(
+                  begin("strobe the clock of " + one.name)
+                      .inject(ServiceExperiments.strobe(one.targets()))
+                      .lasting(ServiceExperiments.STROBE));
+              all.add(served(begin("remove " + one.name).inject(Fault.leave(one.targets()))));
+            });
+    return all.stream();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.injection.Parameters;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Assigns nodes to the roles of an experiment, whose faults are written as if the first node of its
+ * service were the leader. This class is mutable.
+ */
+final class Cast {
+  /** What separates names in targets and shapes. */
+  private static final String SEPARATOR = "[,+|&]|->";
+
+  /** A permutation of the service's nodes, once it has a leader. */
+  private final Map<String, String> nodes = new HashMap<>();
+
+  private Optional<String> leader = Optional.empty();
+
+  /** Returns the nodes whose claim to lead ends a watch. */
+  List<String> candidates(Elect watch) {
+    return watch.nodes().stream()
+        .filter(node -> !(watch.isSuccessor() && leader.equals(Optional.of(node))))
+        .toList();
+  }
+
+  /** Gives the leader its role, and its former role to the node that had that. */
+  void elect(Elect watch, String node) {
+    watch.nodes().forEach(one -> nodes.putIfAbsent(one, one));
+    String displaced = nodes.getOrDefault(watch.role(), watch.role());
+    nodes.replaceAll((role, actor) -> actor.equals(node) ? displaced : actor);
+    nodes.put(watch.role(), node);
+    leader = Optional.of(node);
+  }
+
+  /** Returns a fault that names the nodes of its roles. */
+  Fault apply(Fault written) {
+    if (nodes.isEmpty()) {
+      return written;
+    }
+    var aim = new LinkedHashMap<>(written.aim());
+    for (String key : List.of(Parameters.TARGETS, Parameters.SHAPE)) {
+      aim.computeIfPresent(key, (any, text) -> renamed(text));
+    }
+    return new Fault(written.inject(), written.heal(), aim);
+  }
+
+  private String renamed(String text) {
+    String names = nodes.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
+    return Pattern.compile("(?<=^|%s)(?:%s)(?=$|%s)".formatted(SEPARATOR, names, SEPARATOR))
+        .matcher(text)
+        .replaceAll(role -> Matcher.quoteReplacement(nodes.getOrDefault(role.group(), "")));
+  }
+}

@@ -1,0 +1,170 @@
+package dev.ordeal.systems.experiments;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import dev.ordeal.checkers.ExperimentResult;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.history.History;
+import dev.ordeal.results.RunStore;
+import dev.ordeal.results.run.Outcome;
+import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Systems;
+import dev.ordeal.systems.ring.RingClient;
+import dev.ordeal.workloads.Stores;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the list of experiments on simulated clusters. */
+@Execution(CONCURRENT)
+@Tag("ci")
+class ClusterListTest {
+  private static final String ISOLATION = "cluster: isolate the leader";
+
+  @TempDir private Path folder;
+  private Trial trial;
+
+  @BeforeEach
+  void store() {
+    trial =
+        Trial.named("list")
+            .seed(1)
+            .store(RunStore.at(folder.resolve("runs")).withoutReports())
+            .quiet();
+  }
+
+  private static List<String> names(String system, Trial trial) {
+    Run baseline = ExampleCluster.simulated(system, trial).exclude("*", "only listed").run();
+    assertThat(baseline.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    return baseline.experiments().stream().skip(1).map(ExperimentResult::name).toList();
+  }
+
+  private static Trial only(Trial list, String... wanted) {
+    Trial narrowed = list;
+    for (String name : names("raft", list)) {
+      narrowed = List.of(wanted).contains(name) ? narrowed : narrowed.exclude(name, "not needed");
+    }
+    return narrowed;
+  }
+
+  private static List<String> with(Status status, Run run) {
+    return run.experiments().stream()
+        .filter(one -> one.status() == status)
+        .map(ExperimentResult::name)
+        .toList();
+  }
+
+  private Cluster open(String system) {
+    return Clusters.simulated(3, Systems.named(system, Map.of()))
+        .open(new Site(1, folder, folder.resolve("data")));
+  }
+
+  private static Trial on(Cluster open, Trial trial) {
+    return trial
+        .on(open)
+        .workload(Stores.of(RingClient.connector()).pace(100, 50).durable())
+        .allExperiments();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lock-lease", "ring-sloppy", "2pc-forgetful"})
+  void the_list_finds_the_bugs_of_the_core_systems(String system) {
+    Run run = ExampleCluster.simulated(system, trial).failFast().run();
+
+    assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INVALID);
+    assertThat(with(Status.FAILED, run)).hasSize(1).doesNotContain("baseline");
+  }
+
+  @Test
+  void experiments_name_roles_if_there_is_a_leader_and_otherwise_nodes() {
+    assertThat(names("raft", trial))
+        .contains(ISOLATION, "cluster: kill a follower")
+        .noneMatch(name -> name.matches(".*\\bn\\d.*"))
+        .endsWith("cluster: random mix 3");
+    assertThat(names("ring-atomic", trial))
+        .contains("cluster: isolate n4 for 12 s", "cluster: split into halves")
+        .noneMatch(name -> name.contains("leader"));
+  }
+
+  @Test
+  void an_isolation_hits_the_leader_and_ends_soon_after_another_leads() {
+    Trial isolation = only(ExampleCluster.simulated("raft", trial), ISOLATION);
+    var isolated = new HashSet<String>();
+    for (int seed = 1; seed <= 4; seed++) {
+      History history = isolation.seed(seed).run().assertValid().history();
+
+      var leaders = Events.all(history, RunEvent.Hit.class).toList();
+      AppliedFault cut = FaultTimeline.inferred(history).faults().get(0);
+      String deposed = leaders.get(0).event().node().orElseThrow();
+      assertThat(cut.request().parameters().get("shape")).startsWith(deposed + "|");
+      assertThat(leaders.get(1).event().node()).isPresent().get().isNotEqualTo(deposed);
+      assertThat(cut.healing().time() - leaders.get(1).op().time())
+          .isBetween(0L, ofSeconds(6).toNanos());
+      isolated.add(deposed);
+    }
+    assertThat(isolated).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void an_experiment_has_the_same_history_alone_as_in_the_list() {
+    Trial list = ExampleCluster.simulated("backup-later", trial).failFast();
+
+    Run alone = only(list, ISOLATION).run();
+    Run whole = list.run();
+
+    assertThat(with(Status.FAILED, whole)).containsExactly(ISOLATION);
+    assertThat(whole.history().stream().toList()).isEqualTo(alone.history().stream().toList());
+  }
+
+  @Test
+  void on_a_shared_cluster_a_loss_fails_the_check_of_its_own_experiment() {
+    try (Cluster open = open("backup-later")) {
+      Run run = on(open, trial).run();
+
+      assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INVALID);
+      assertThat(with(Status.FAILED, run)).hasSize(1);
+      assertThat(with(Status.PASSED, run)).doesNotContain("cluster: random mix 1");
+      assertThat(
+              FinalHeal.isTentative(run.history(), FinalHeal.position(run.history()).orElseThrow()))
+          .isTrue();
+    }
+  }
+
+  @Test
+  void the_reads_of_a_check_do_not_grow_with_the_list() {
+    try (Cluster open = open("raft")) {
+      History history = on(open, trial).time(ofSeconds(60)).run().assertValid().history();
+
+      var reads = new ArrayList<Long>();
+      for (PassedCheck check : PassedCheck.in(history)) {
+        reads.add(
+            history.invocations().filter(at -> at > check.began() && at < check.ended()).count());
+      }
+      int heal = FinalHeal.position(history).orElseThrow();
+      long ofFinalPhase = history.invocations().filter(at -> at > heal).count();
+      assertThat(reads).hasSizeGreaterThan(10).allMatch(count -> count > 0);
+      assertThat(reads.get(reads.size() - 1)).isLessThan(ofFinalPhase / 4);
+    }
+  }
+}
