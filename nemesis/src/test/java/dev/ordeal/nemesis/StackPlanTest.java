@@ -143,6 +143,14 @@ class StackPlanTest {
   }
 
   @Test
+  void excluding_a_partition_of_the_leader_excludes_those_of_any_node() throws IOException {
+    assertThat(run("everything but partition leader", 1).experiments())
+        .extracting(ExperimentResult::name)
+        .contains("db: kill")
+        .noneMatch(name -> name.contains("isolate") || name.contains("refuse"));
+  }
+
+  @Test
   void each_experiment_is_checked() throws IOException {
     Run run = run("everything", 400);
     var marks = Set.of("step", "recovery-check", "recovered");

@@ -120,8 +120,7 @@ public final class FaultFit {
     }
     String word = exclusion.aim().get(Parameters.TARGETS);
     if (word == null) {
-      return shapes(exclusion).stream()
-              .anyMatch(shape -> shape.isRandom() && shape.named().isEmpty())
+      return shapes(exclusion).stream().anyMatch(this::maySelectAnyLink)
           || links(exclusion).containsAll(links(fault));
     }
     Targets own = Targets.of(fault.aim().getOrDefault(Parameters.TARGETS, word));
@@ -131,6 +130,14 @@ public final class FaultFit {
               .containsAll(ClusterNames.nodes(some.names(), cluster));
     }
     return !(Targets.of(word) instanceof Targets.It) || own instanceof Targets.It;
+  }
+
+  /** Any node may become the leader. */
+  private boolean maySelectAnyLink(Shape shape) {
+    String leader = Targets.leader().word();
+    return (shape.isRandom() && shape.named().isEmpty())
+        || (shape.named().contains(leader)
+            && !ClusterNames.all(cluster).containsAll(Services.nodesNamed(cluster, leader)));
   }
 
   /** Returns the links of a fault, together with their reverses. */

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.cluster.CustomFaults;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.nemesis.Everything;
@@ -137,7 +138,9 @@ public record StackExperiments(
             .toList();
     obstacles.forEach(why -> leftOut.accept("Faults at I/O points were left out: " + why + "."));
     if (jvms.length == 0) {
-      if (!nodes.isEmpty() && obstacles.isEmpty()) {
+      if (!nodes.isEmpty()
+          && obstacles.isEmpty()
+          && cluster.capability(VirtualTime.class).isEmpty()) {
         leftOut.accept("Faults at I/O points were left out: no application is a JVM process.");
       }
       return Optional.empty();

@@ -36,6 +36,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
   private static final Set<Cause> CONSEQUENCES =
       Set.of(
           Cause.INTERRUPTED,
+          Cause.FAULT_NOT_APPLIED,
           Cause.NODE_NOT_RECOVERED,
           Cause.NOTHING_AFTER_FAULT,
           Cause.NOT_MEASURED,
