@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The loopback addresses that nodes may advertise to their clients. All senders on this machine
@@ -38,7 +39,17 @@ public final class AdvertisedAddresses implements AutoCloseable {
   private final Map<List<String>, HostPort> addresses = new HashMap<>();
   private final List<Router> routers = new ArrayList<>();
   private final Map<String, Long> unattributed = new ConcurrentHashMap<>();
+  private final Object readingLock = new Object();
+  private @Nullable Reading latest;
   private volatile boolean isClosed;
+
+  /** The sockets of this machine at one moment, with those of the services that were needed. */
+  private record Reading(
+      long began, LocalSockets local, Map<ServiceHost, Map<String, NodeSockets>> byService) {
+    Map<String, NodeSockets> of(ServiceHost host) {
+      return byService.computeIfAbsent(host, any -> host.sockets(local));
+    }
+  }
 
   AdvertisedAddresses(ClusterParts parts) {
     this.parts = parts;
@@ -87,18 +98,33 @@ public final class AdvertisedAddresses implements AutoCloseable {
   private Optional<String> sender(Socket client, String to) {
     boolean isOpen = false;
     for (int reading = 0; reading < READINGS; reading++) {
-      var local = new LocalSockets(Platform.current());
-      if (!local.failure().isEmpty()) {
-        return onlySender(to).or(() -> unknownSender(to));
+      long arrival = System.nanoTime();
+      synchronized (readingLock) {
+        Reading shared = readingAfter(arrival);
+        if (!shared.local.failure().isEmpty()) {
+          return onlySender(to).or(() -> unknownSender(to));
+        }
+        var socket = shared.local.clientOf(client).filter(one -> one.key() != 0);
+        var owner = socket.flatMap(one -> owner(one, shared, to));
+        if (owner.isPresent()) {
+          return owner;
+        }
+        isOpen = socket.isPresent();
       }
-      var socket = local.clientOf(client).filter(one -> one.key() != 0);
-      var owner = socket.flatMap(one -> owner(one, local, to));
-      if (owner.isPresent()) {
-        return owner;
-      }
-      isOpen = socket.isPresent();
     }
     return isOpen ? unknownSender(to) : senderOfClosed(client, to);
+  }
+
+  /**
+   * Connections that arrive during one reading share the next. Otherwise a burst of reconnections
+   * would slow each reading down until the connections time out, and are opened again.
+   */
+  private Reading readingAfter(long arrival) {
+    if (latest == null || latest.began - arrival <= 0) {
+      latest =
+          new Reading(System.nanoTime(), new LocalSockets(Platform.current()), new HashMap<>());
+    }
+    return latest;
   }
 
   private Optional<String> unknownSender(String to) {
@@ -165,24 +191,23 @@ public final class AdvertisedAddresses implements AutoCloseable {
   }
 
   /** An application in this JVM cannot be told from the clients, and takes precedence. */
-  private Optional<String> owner(TcpSocket socket, LocalSockets local, String to) {
-    if (local.ofThisJvm().sockets().contains(socket)) {
-      return nodes(Runner.Kind.RUNNING, local, one -> one.view() == NodeSockets.View.TEST_JVM)
+  private Optional<String> owner(TcpSocket socket, Reading reading, String to) {
+    if (reading.local.ofThisJvm().sockets().contains(socket)) {
+      return nodes(Runner.Kind.RUNNING, reading, one -> one.view() == NodeSockets.View.TEST_JVM)
           .filter(from -> parts.wiring().carries(new Link(from, to)))
           .findFirst()
           .or(() -> Optional.of(Network.CLIENTS));
     }
     Predicate<NodeSockets> isOwner = node -> node.sockets().contains(socket);
-    return nodes(Runner.Kind.PROCESSES, local, isOwner)
+    return nodes(Runner.Kind.PROCESSES, reading, isOwner)
         .findFirst()
-        .or(() -> nodes(Runner.Kind.RUNNING, local, isOwner).findFirst());
+        .or(() -> nodes(Runner.Kind.RUNNING, reading, isOwner).findFirst());
   }
 
-  private Stream<String> nodes(
-      Runner.Kind kind, LocalSockets local, Predicate<NodeSockets> isWanted) {
+  private Stream<String> nodes(Runner.Kind kind, Reading reading, Predicate<NodeSockets> isWanted) {
     return parts.hosts().stream()
         .filter(host -> host.spec().kind() == kind)
-        .flatMap(host -> host.sockets(local).entrySet().stream())
+        .flatMap(host -> reading.of(host).entrySet().stream())
         .filter(node -> isWanted.test(node.getValue()))
         .map(Map.Entry::getKey);
   }
