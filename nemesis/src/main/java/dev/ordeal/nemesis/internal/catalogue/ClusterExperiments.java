@@ -349,7 +349,9 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         .forEach(
             one -> {
               all.add(begin("restart " + one.name).inject(Fault.kill(one.targets())));
-              all.add(outage("stop %s gracefully", one, Fault.stop(one.targets())));
+              all.add(
+                  begin("stop %s gracefully".formatted(one.name))
+                      .inject(Fault.deploy(one.targets())));
               all.add(
                   begin("strobe the clock of " + one.name)
                       .inject(ServiceExperiments.strobe(one.targets()))
