@@ -42,8 +42,8 @@ public final class ObjectSource implements ContainerRunner.Source {
         || options.contains(NodeSettings.Option.PACKETS)) {
       throw new SetupFailure(
           ("the service %s is one Testcontainers object, which cannot have replicas, withDisks(),"
-               + " withClocks() or packets(): pass Service.container a supplier of new objects"
-               + " instead")
+                  + " withClocks() or packets(): pass Service.container a supplier of new objects"
+                  + " instead")
               .formatted(spec.name()));
     } else if (restore != null) {
       throw new SetupFailure(
