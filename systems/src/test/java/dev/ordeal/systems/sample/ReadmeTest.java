@@ -103,7 +103,11 @@ class ReadmeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"start/first-trial.md, orders", "extending/workloads.md, custom-workload"})
+  @CsvSource({
+    "start/cluster.md, cluster",
+    "start/first-trial.md, orders",
+    "extending/workloads.md, custom-workload"
+  })
   void a_tutorial_shows_parts_of_the_pom_of_its_example(String page, String example) {
     String pom = withoutSpaces(read(ROOT.resolve("examples/" + example + "/pom.xml")));
     assertThat(CODE.matcher(read(ROOT.resolve("docs/" + page))).results())

@@ -143,8 +143,11 @@ record Example(Path folder, BuildTool tool) {
         .isNotEmpty()
         .hasSize((int) tests);
     if (sources(suffix).contains("@TestFactory")) {
-      assertThat(failures.keySet())
-          .anyMatch(name -> name.contains("app->db: lose the response to COMMIT"));
+      String experiment =
+          sources(suffix).contains("Etcd.CLUSTER")
+              ? "etcd: isolate the leader"
+              : "app->db: lose the response to COMMIT";
+      assertThat(failures.keySet()).anyMatch(name -> name.contains(experiment));
     }
     assertThat(failures)
         .allSatisfy(

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExamplesIT {
   private static final List<String> APPLICATIONS = List.of("booking", "shop");
 
-  /** The manual's tutorials take their code from these, so every CI build runs them. */
+  /**
+   * The manual's tutorials take their code from these, so every CI build runs them. The trials of
+   * {@code cluster} take minutes, so CI only compiles that example.
+   */
   private static final List<String> TUTORIALS = List.of("custom-workload", "orders", "simulation");
 
   static List<String> others() throws IOException {
@@ -60,7 +63,7 @@ class ExamplesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"counter", "shop"})
+  @ValueSource(strings = {"cluster", "counter", "shop"})
   void an_example_that_the_guide_quotes_compiles(String name)
       throws IOException, InterruptedException {
     Example.copy(name).assertCompiles();
@@ -74,6 +77,9 @@ class ExamplesIT {
     }
     if (tests.contains("Service.postgres")) {
       Programs.assumeInstalled();
+    }
+    if (tests.contains("Etcd.CLUSTER")) {
+      Programs.assumeEtcd();
     }
     example.assertTestsPass(Map.of());
   }

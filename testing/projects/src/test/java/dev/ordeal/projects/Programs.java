@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the Debian programs that the shop example needs. */
+/** Finds the Debian programs that the examples need. */
 final class Programs {
   private static final Path POSTGRES = Path.of("/usr/lib/postgresql");
 
@@ -19,6 +19,12 @@ final class Programs {
     assumeTrue(
         findPostgres().isPresent() && Files.isExecutable(Path.of("/usr/bin/redis-server")),
         "needs PostgreSQL and Redis: apt-get install postgresql redis-server");
+  }
+
+  /** Skips the test unless etcd is installed. */
+  static void assumeEtcd() {
+    assumeTrue(
+        Files.isExecutable(Path.of("/usr/bin/etcd")), "needs etcd: apt-get install etcd-server");
   }
 
   /** Returns the folder of a PostgreSQL server, which contains {@code bin} and {@code lib}. */
