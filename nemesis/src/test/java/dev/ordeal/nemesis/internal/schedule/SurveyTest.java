@@ -42,7 +42,8 @@ class SurveyTest {
     send("clients", "POST /", Role.COMMIT, 9);
     survey.list(
         List.of(
-            new Procedure("app", "kill before", "INSERT orders to db", true, false, false, List.of())));
+            new Procedure(
+                "app", "kill before", "INSERT orders to db", true, false, false, List.of())));
     send("app-1", "INSERT errors", Role.COMMIT, 9, "errors");
 
     assertThat(survey.items())
