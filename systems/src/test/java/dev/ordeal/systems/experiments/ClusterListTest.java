@@ -127,6 +127,15 @@ class ClusterListTest {
   }
 
   @Test
+  void the_verdict_says_if_no_other_node_took_over() {
+    Run withStandby = only(ExampleCluster.simulated("raft", trial), ISOLATION).run();
+    Run without = only(ExampleCluster.simulated("2pc-durable", trial.pace(0.05)), ISOLATION).run();
+
+    assertThat(withStandby.assertValid().text()).doesNotContain("outages of the leader");
+    assertThat(without.assertValid().text()).contains("outages of the leader");
+  }
+
+  @Test
   void an_experiment_has_the_same_history_alone_as_in_the_list() {
     Trial list = ExampleCluster.simulated("backup-later", trial).failFast();
 

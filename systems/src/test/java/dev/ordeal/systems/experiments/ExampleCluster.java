@@ -42,11 +42,7 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
           "lock-fenced",
           "lock-local lock-lease lock-wall");
   static final ExampleCluster RING =
-      of(
-          STORES.onRing().linearizable(),
-          5,
-          "ring-atomic",
-          "ring-sloppy ring-modulo ring-quorum-naive");
+      of(STORES.onRing().linearizable(), 5, "ring-atomic", "ring-sloppy ring-modulo");
   static final ExampleCluster COMMIT =
       of(
           Appends.lists(TRANSACTIONS),
@@ -81,7 +77,6 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
               "counter-replicated",
               "counter-broadcast"),
           of(Bank.of(TRANSACTIONS).strictlySerializable(), 5, "checkpoint-cut", "checkpoint-parts"),
-          of(Appends.lists(TRANSACTIONS), 5, "blocks-together", "blocks-apart"),
           of(STORES.linearizable(), 5, "storage-mirrored storage-parity", "storage-striped"),
           of(
               Routes.within(

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,8 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     Procedure loaded = service.loaded(form);
     return service.hasRoles()
         ? loaded.then(
-            new Elect(nodes(), nodes().get(0), false), new Await(Instruction.FAILOVER, 0, true))
+            new Elect(nodes(), nodes().get(0), Leader.ANY),
+            new Await(Instruction.FAILOVER, 0, true))
         : loaded;
   }
 
@@ -132,24 +134,24 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         new AwaitClients(Goal.SUCCESS, MEDIUM), new AwaitClients(Goal.ATTEMPT, ATTEMPTS));
   }
 
-  private Procedure succeeded(Procedure begun, String role, Duration timeout) {
-    return begun.then(new Elect(nodes(), role, true), new Await(timeout, 0, false));
+  /** A leader need not be replaced under some faults, so the wait for a rival is shorter. */
+  private Procedure succeeded(Procedure begun, String role, Leader wanted) {
+    Duration timeout = wanted == Leader.SUCCESSOR ? Instruction.FAILOVER : MEDIUM;
+    return begun.then(new Elect(nodes(), role, wanted), new Await(timeout, 0, false));
   }
 
   /** Lasts until the system has done what it can about a fault of a node. */
-  private Procedure outlasted(Procedure begun, Subject subject, Duration failover) {
-    return served(subject.leads ? succeeded(begun, nodes().get(1), failover) : begun);
+  private Procedure outlasted(Procedure begun, Subject subject, Leader wanted) {
+    return served(subject.leads ? succeeded(begun, nodes().get(1), wanted) : begun);
   }
 
   private Procedure outage(String form, Subject subject, Fault fault) {
-    return outlasted(
-        begin(form.formatted(subject.name)).inject(fault), subject, Instruction.FAILOVER);
+    return outlasted(begin(form.formatted(subject.name)).inject(fault), subject, Leader.SUCCESSOR);
   }
 
-  /** A leader need not be replaced under such a fault, so the wait for that is shorter. */
   private Procedure impairment(String form, Subject subject, Fault fault) {
     return outlasted(
-        begin(form.formatted(subject.name)).inject(fault).lasting(MOMENT), subject, MEDIUM);
+        begin(form.formatted(subject.name)).inject(fault).lasting(MOMENT), subject, Leader.RIVAL);
   }
 
   private Stream<Procedure> ifKeepingWrites(Stream<Procedure> crashes) {
@@ -208,7 +210,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
             .inject(Fault.kill(subject.targets()))
             .heal(cut),
         subject,
-        Instruction.FAILOVER);
+        Leader.SUCCESSOR);
   }
 
   /**
@@ -231,7 +233,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     return outlasted(
         behind.inject(crash).inject(Fault.partition(apart(leaving))).heal(lag).heal(crash),
         subject,
-        Instruction.FAILOVER);
+        Leader.SUCCESSOR);
   }
 
   /** Returns the partitions other than the isolation of a node. */
@@ -288,12 +290,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     for (int turn = 1; turn < TURNS; turn++) {
       String role = nodes().get(turn % 2);
       all =
-          succeeded(all, role, Instruction.FAILOVER)
+          succeeded(all, role, Leader.SUCCESSOR)
               .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
               .inject(isolation(role))
               .heal(isolation(nodes().get(1 - turn % 2)));
     }
-    return served(succeeded(all, nodes().get(TURNS % 2), Instruction.FAILOVER));
+    return served(succeeded(all, nodes().get(TURNS % 2), Leader.SUCCESSOR));
   }
 
   /** Returns the other crashes, and the faults of latency, clocks and membership. */

@@ -51,9 +51,17 @@ public sealed interface Instruction {
    * names with one node.
    *
    * @param role the node whose name it gets
-   * @param isSuccessor whether it must differ from the leader that was found last
    */
-  record Elect(List<String> nodes, String role, boolean isSuccessor) implements Instruction {}
+  record Elect(List<String> nodes, String role, Leader wanted) implements Instruction {}
+
+  /** The leader that ends a watch. */
+  enum Leader {
+    ANY,
+    /** Another than the one that was found last, which may survive its fault. */
+    RIVAL,
+    /** Likewise, but the verdict mentions it if there is none. */
+    SUCCESSOR
+  }
 
   /**
    * Waits for operations that begin from now on, unless the preceding wait for an event timed out.

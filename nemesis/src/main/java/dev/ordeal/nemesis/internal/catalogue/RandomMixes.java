@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +73,8 @@ record RandomMixes(ClusterExperiments cluster, long seed) {
   private Procedure withLeader(Procedure begun) {
     return cluster.service().hasRoles()
         ? begun.then(
-            new Elect(cluster.nodes(), cluster.nodes().get(0), false), new Await(MEDIUM, 0, false))
+            new Elect(cluster.nodes(), cluster.nodes().get(0), Leader.ANY),
+            new Await(MEDIUM, 0, false))
         : begun;
   }
 

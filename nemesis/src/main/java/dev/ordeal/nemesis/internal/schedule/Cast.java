@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ final class Cast {
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
     return watch.nodes().stream()
-        .filter(node -> !(watch.isSuccessor() && leader.equals(Optional.of(node))))
+        .filter(node -> watch.wanted() == Leader.ANY || !leader.equals(Optional.of(node)))
         .toList();
   }
 

@@ -183,7 +183,7 @@ final class ExperimentSchedule {
     ProcedureRun search =
         run(
             scope.place().at(InjectionId.EXPERIMENT).at("leader").at(searches++),
-            new Instruction.Elect(service.nodes(), service.nodes().get(0), false),
+            new Instruction.Elect(service.nodes(), service.nodes().get(0), Instruction.Leader.ANY),
             new Instruction.Await(
                 scope.isReal() ? Instruction.FAILOVER : Instruction.BRIEFLY, 0, true));
     return then(

@@ -23,6 +23,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
@@ -194,7 +195,9 @@ final class ProcedureRun implements Generator {
       watch(EVENT, arm.point().point().name());
       plan.events().expectPoint(watch, arm.point(), arm.skipped());
     } else if (next instanceof Elect elect) {
-      watch(EVENT, elect.isSuccessor() ? "the leader changes" : "there is a leader");
+      watch(
+          elect.wanted() == Leader.SUCCESSOR ? InjectionId.FAILOVER_WATCH : EVENT,
+          elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
       plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
       election = elect;
     } else if (next instanceof Await await && !watch.isEmpty()) {

@@ -17,6 +17,9 @@ public record InjectionId(String name) {
   /** Precedes the number of an experiment in a position. */
   public static final String EXPERIMENT = "experiment";
 
+  /** The text of a watch for a new leader, after a fault that the old one cannot survive. */
+  public static final String FAILOVER_WATCH = "failover";
+
   /** The text of a watch until whose end the clients begin only one operation. */
   public static final String SPARSE_WATCH = "event of one operation";
 

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.Events.Recorded;
 import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.ProbeReason;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
@@ -29,6 +30,10 @@ public final class StepRule {
       new Gap(
           Cause.FAULT_NOT_APPLIED,
           "The time ended before the plan had tested each link and service to the end.");
+
+  private static final String NO_FAILOVER =
+      "Some outages of the leader ended after a minute without a new one. If the system should fail"
+          + " over, check the leader query, or shorten the system's timeouts.";
 
   private StepRule() {}
 
@@ -59,6 +64,9 @@ public final class StepRule {
     }
     Events.all(history, RunEvent.Missed.class)
         .forEach(one -> finding(one.event()).ifPresent(gaps::add));
+    if (lacksFailover(history)) {
+      notes.add(NO_FAILOVER);
+    }
     return Evidence.missing(gaps).and(Evidence.noting(NoteKind.UNTESTED, notes));
   }
 
@@ -78,6 +86,11 @@ public final class StepRule {
             ? Gap.of(Cause.FAULT_UNCONFIRMED, missed.kind(), text)
             : Gap.of(Cause.LINK_UNTESTED, missed.link(), text);
     return Optional.of(gap).filter(any -> !missed.kind().isEmpty());
+  }
+
+  private static boolean lacksFailover(History history) {
+    return Events.all(history, RunEvent.Unwatch.class)
+        .anyMatch(one -> one.event().id().text().equals(InjectionId.FAILOVER_WATCH));
   }
 
   /** Returns whether the system failed a check of its recovery, which ended the load. */
