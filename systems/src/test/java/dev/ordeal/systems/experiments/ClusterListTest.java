@@ -4,8 +4,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FinalHeal;
@@ -14,6 +17,7 @@ import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.history.History;
@@ -133,6 +137,33 @@ class ClusterListTest {
 
     assertThat(withStandby.assertValid().text()).doesNotContain("outages of the leader");
     assertThat(without.assertValid().text()).contains("outages of the leader");
+  }
+
+  @Test
+  void a_witness_within_the_baseline_counts_against_the_experiment_that_it_needs() {
+    Workload store = Stores.of(RingClient.connector()).pace(50, 5).durable();
+    Checker losesFirst =
+        history ->
+            FaultTimeline.inferred(history).faults().isEmpty()
+                ? Verdict.valid()
+                : Verdict.of(
+                    List.of(
+                        Anomaly.of(
+                            "gone",
+                            "a write is gone",
+                            history.oks("write").findFirst().orElseThrow())));
+    var custom =
+        new Workload(
+            "custom",
+            store.connector(),
+            store.generator(),
+            store.finalGenerator(),
+            "gone",
+            losesFirst);
+
+    Run run = only(ExampleCluster.simulated("raft", trial), ISOLATION).workload(custom).run();
+
+    assertThat(with(Status.FAILED, run)).containsExactly(ISOLATION);
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -131,9 +132,12 @@ public record StackExperiments(
             .filter(node -> agents.filter(all -> all.obstacle(node).isEmpty()).isPresent())
             .map(Node::name)
             .toArray(String[]::new);
+    // One node speaks for its replicas.
+    var services = new HashSet<Optional<Services.Member>>();
     var obstacles =
         nodes.stream()
             .filter(node -> isProcess(node, cluster))
+            .filter(node -> services.add(ClusterNames.asStack(cluster).of(node.name())))
             .flatMap(node -> agents.flatMap(all -> all.obstacle(node)).stream())
             .toList();
     obstacles.forEach(why -> leftOut.accept("Faults at I/O points were left out: " + why + "."));

@@ -116,7 +116,10 @@ public record Blame(
     Anomaly first =
         alike.stream().filter(one -> isWithinOne(one, session)).findFirst().orElse(alike.get(0));
     Attempt seen = at(first.breaks(), session);
-    if (experiments(session).size() <= 1
+    if (seen.experiment().equals(BASELINE) && needsFault(first, session, log, verdicts)) {
+      Attempt only = session.attempts().get(session.attempts().size() - 1);
+      return new Blame(only.experiment(), session, only, alike, "", Optional.empty());
+    } else if (experiments(session).size() <= 1
         || isWithinOne(first, session)
         || isAcceptedForAll(first, session, log)) {
       boolean isLate =
@@ -167,6 +170,24 @@ public record Blame(
         alike,
         detail,
         untried.stream().findFirst());
+  }
+
+  /**
+   * Returns whether the only experiment of a session must have caused an anomaly, although its
+   * witness lies in the baseline: a session without any did not have it.
+   */
+  private static boolean needsFault(
+      Anomaly anomaly, Session session, ExperimentLog log, Map<Integer, Verdict> verdicts) {
+    var faultFree =
+        log.sessions().stream()
+            .filter(one -> experiments(one).isEmpty() && verdicts.containsKey(one.number()))
+            .toList();
+    return experiments(session).size() == 1
+        && !isObserved(anomaly)
+        && !faultFree.isEmpty()
+        && faultFree.stream()
+            .flatMap(one -> anomalies(one, verdicts).stream())
+            .noneMatch(Symptom.of(anomaly)::covers);
   }
 
   /** A check can miss a duplicate that comes later, but not an effect that is missing. */

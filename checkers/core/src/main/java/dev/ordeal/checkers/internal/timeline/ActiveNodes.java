@@ -1,8 +1,9 @@
 package dev.ordeal.checkers.internal.timeline;
 
-import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -10,13 +11,16 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the nodes that serve a function concurrently with other nodes, as in an active-active
  * cluster. A node is <em>active</em> for a function if its successful operations alternate with
  * those of other nodes. A standby is therefore not active, and neither is a leader that is the only
- * node to serve clients. If the user has declared the standbys, exactly the other nodes are active.
+ * node to serve clients without faults. If the user has declared the standbys, exactly the other
+ * nodes are active.
  */
 public final class ActiveNodes {
   /** The {@linkplain #function function} of transactions that write. */
@@ -29,16 +33,34 @@ public final class ActiveNodes {
   /** Reads a history in which process p uses the node at p modulo {@code nodes}, which may be 0. */
   public ActiveNodes(History history, int nodes) {
     FinalHeal.in(history).ifPresent(this::declare);
+    if (nodes == 0) {
+      return;
+    }
     var clients = ClientNodes.unnamed(nodes);
+    var early = new FaultFreeService(history, clients);
+    // A list of experiments begins once the system serves, and its baseline may be brief.
+    if (Events.next(history, 0, RunEvent.Recovered.class) < history.size()) {
+      byFunction.putAll(early.ofSeveral());
+    }
+    // Two nodes that serve one of these under a fault are a leader and a deposed one.
+    Set<String> ofLeader = early.ofLeader();
+    var faults =
+        Optional.of(history)
+            .filter(any -> !ofLeader.isEmpty())
+            .map(all -> FaultTimeline.inferred(all).windows());
     // These describe the time since the last injection or heal.
     var lastOk = new HashMap<String, Integer>();
     var alternations = new HashMap<String, int[]>();
-    for (int at = 0; nodes > 0 && at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS && !EventCodec.isMark(history.f(at))) {
+    for (int at = 0; at < history.size(); at++) {
+      if (FaultFreeService.isFaultOrHeal(history, at)) {
         lastOk.clear();
         alternations.clear();
       } else if (history.type(at) == Op.Type.OK && Observers.isLoad(history, at)) {
         String f = function(history, at);
+        long time = history.time(at);
+        if (ofLeader.contains(f) && faults.orElseThrow().meet(time, time)) {
+          continue;
+        }
         int node = clients.indexOf(history.process(at));
         Integer before = lastOk.put(f, node);
         int[] counts = alternations.computeIfAbsent(f, any -> new int[nodes]);

@@ -108,6 +108,18 @@ class DispatcherTest {
   }
 
   @Test
+  void a_separated_experiment_gets_a_session_of_its_own_unless_there_is_no_fresh_stack() {
+    Dispatcher dispatcher =
+        dispatcher(ExperimentOptions.DEFAULT, Optional.empty(), Optional.empty());
+    dispatcher.separate(one -> one.kind().equals("kill"));
+
+    assertThat(session(dispatcher, false)).doesNotContain("kill1", "kill2");
+    assertThat(dispatcher.assign(List.of(), false).orElseThrow().isSolitary()).isTrue();
+    dispatcher.haveNoFreshStack("it is open");
+    assertThat(session(dispatcher, false)).containsExactly("kill2");
+  }
+
+  @Test
   void shards_run_each_experiment_once_and_share_the_long_ones() {
     var all = new ArrayList<String>();
     for (String shard : List.of("1/2", "2/2")) {

@@ -232,10 +232,11 @@ final class Dispatcher {
 
   /**
    * Returns whether late damage of an experiment gets the recovery time to appear. A cap or a rerun
-   * asks for speed instead.
+   * asks for speed instead. Of the experiments with their own sessions, the mixes wait for all.
    */
   boolean awaitsLateDamage(Experiment one) {
-    return !needsOwnSession(one) && (!acceptances(one).isEmpty() || !(isCapped || isNamed(one)));
+    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !one.isRandom());
+    return !acceptances(one).isEmpty() || !isBrief;
   }
 
   /** Returns the waivers that the acceptances of some experiments imply. */
