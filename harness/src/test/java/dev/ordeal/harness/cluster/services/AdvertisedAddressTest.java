@@ -51,7 +51,7 @@ class AdvertisedAddressTest {
 
       Callers.request(cluster, "app-2", "hold " + address);
       assertThat(cluster.capability(Traffic.class).orElseThrow().pastTheNetwork()).isEmpty();
-      assertThat(unattributed(cluster)).isZero();
+      assertThat(unattributed(cluster, "db")).isZero();
     }
   }
 
@@ -79,7 +79,7 @@ class AdvertisedAddressTest {
 
       assertThat(unknownSender.waitFor(1, TimeUnit.MINUTES)).isTrue();
       assertThat(unknownSender.getInputStream()).hasContent("db");
-      assertThat(unattributed(cluster)).isOne();
+      assertThat(unattributed(cluster, "db")).isOne();
     }
   }
 
@@ -89,7 +89,7 @@ class AdvertisedAddressTest {
         Callers.open(
             Stack.of(Callers.process("app").dependsOn(DB, Callers.process("other"))), folder)) {
       Callers.assertProxied(cluster, "app", Callers.request(cluster, "db", "env SELF"), "db");
-      assertThat(unattributed(cluster)).isZero();
+      assertThat(unattributed(cluster, "db")).isZero();
     }
   }
 
@@ -127,9 +127,24 @@ class AdvertisedAddressTest {
         await().atMost(1, TimeUnit.MINUTES).until(() -> Files.exists(file));
       }
 
-      assertThat(unattributed(cluster)).isZero();
+      assertThat(unattributed(cluster, "db")).isZero();
       assertThat(cluster.capability(Traffic.class).orElseThrow().ever())
           .contains(new Link("app-1", "db"));
+    }
+  }
+
+  @Test
+  void such_connections_between_peers_are_delivered_and_are_no_bypass() throws IOException {
+    assumeTrue(whyNoOwners().isEmpty(), whyNoOwners());
+    try (var cluster = Callers.open(Stack.of(DB.replicas(2)), folder)) {
+      var command = "tell " + Callers.request(cluster, "db-1", "env SELF") + " write ";
+      for (int i = 0; i < 5; i++) {
+        var file = folder.resolve("told-" + i);
+        Callers.request(cluster, "db-2", command + file);
+        await().atMost(1, TimeUnit.MINUTES).until(() -> Files.exists(file));
+      }
+
+      assertThat(unattributed(cluster, "db-1")).isZero();
     }
   }
 
@@ -137,11 +152,11 @@ class AdvertisedAddressTest {
     return new LocalSockets(Platform.current()).failure();
   }
 
-  private static long unattributed(Cluster cluster) {
+  private static long unattributed(Cluster cluster, String node) {
     return cluster
         .capability(LinkMonitor.Source.class)
         .map(ProxiedLinks.class::cast)
         .orElseThrow()
-        .unattributed("db");
+        .unattributed(node);
   }
 }

@@ -2,7 +2,7 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.sockets.LeaderQueries;
+import dev.ordeal.harness.internal.sockets.DirectCalls;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class LeaderClaims implements LeaderSearch {
   private static final Duration RIVALS = Duration.ofMillis(500);
 
   private final Leadership.Claim claim;
-  private final LeaderQueries times;
+  private final DirectCalls times;
   private final Map<String, Query> latest = new HashMap<>();
   private final Map<String, String> responses = new HashMap<>();
 
@@ -79,7 +79,7 @@ final class LeaderClaims implements LeaderSearch {
     }
   }
 
-  LeaderClaims(Leadership.Claim claim, LeaderQueries times) {
+  LeaderClaims(Leadership.Claim claim, DirectCalls times) {
     this.times = times;
     this.claim = claim;
   }

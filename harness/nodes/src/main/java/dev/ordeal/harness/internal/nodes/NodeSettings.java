@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.nodes;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
-import dev.ordeal.harness.internal.sockets.LeaderQueries;
+import dev.ordeal.harness.internal.sockets.DirectCalls;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ public record NodeSettings(
     Duration startTimeout,
     Optional<Pattern> readyLine,
     Predicate<? super Node> readyWhen,
-    Optional<Function<LeaderQueries, LeaderSearch>> leader,
+    Optional<Function<DirectCalls, LeaderSearch>> leader,
     Optional<Pattern> leaderLine,
     Question probe,
     Set<Option> options) {
@@ -125,7 +125,7 @@ public record NodeSettings(
     return withLeaderSearch(queries -> new LeaderClaims(claim, queries));
   }
 
-  private NodeSettings withLeaderSearch(Function<LeaderQueries, LeaderSearch> leader) {
+  private NodeSettings withLeaderSearch(Function<DirectCalls, LeaderSearch> leader) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, Optional.of(leader), leaderLine, probe, options);
   }

@@ -35,6 +35,12 @@ public final class AdvertisedAddresses implements AutoCloseable {
   /** The kernel's table is not read atomically, so one reading can miss a socket. */
   private static final int READINGS = 3;
 
+  /**
+   * Stands for the unknown sender of a closed connection to a node that has peers. On a busy
+   * machine, those often give up early. Their data is dropped if any link to the node is cut.
+   */
+  private static final String CLOSED_PEER = "";
+
   private final ClusterParts parts;
   private final Map<List<String>, HostPort> addresses = new HashMap<>();
   private final List<Router> routers = new ArrayList<>();
@@ -78,12 +84,17 @@ public final class AdvertisedAddresses implements AutoCloseable {
     }
   }
 
-  /** Returns where a connection to a port of a node continues; empty once the cluster is closed. */
+  /** Returns where a connection to a port of a node continues; empty if it is dropped. */
   public Optional<HostPort> route(Socket client, String to, String port) {
     if (isClosed) {
       return Optional.empty();
     }
-    return sender(client, to)
+    Optional<String> sender = sender(client, to);
+    if (sender.equals(Optional.of(CLOSED_PEER))) {
+      return Optional.of(parts.host(to).address(to, port))
+          .filter(any -> !parts.wiring().isCutOff(to));
+    }
+    return sender
         .filter(from -> parts.wiring().carries(new Link(from, to)))
         .filter(from -> !from.equals(Network.CLIENTS) || parts.topology().servesClients(to))
         .map(from -> parts.wiring().entrance(from, to, port))
@@ -156,8 +167,10 @@ public final class AdvertisedAddresses implements AutoCloseable {
             .map(from -> from.equals(Network.CLIENTS) ? from : parts.topology().of(from).name())
             .distinct()
             .count();
-    boolean hasPeers = parts.topology().of(to).nodeNames().size() > 1;
-    return services == 1 && !hasPeers ? senders.stream().findFirst() : unknownSender(to);
+    if (parts.topology().of(to).nodeNames().size() > 1) {
+      return Optional.of(CLOSED_PEER);
+    }
+    return services == 1 ? senders.stream().findFirst() : unknownSender(to);
   }
 
   private static boolean hasData(Socket client) {

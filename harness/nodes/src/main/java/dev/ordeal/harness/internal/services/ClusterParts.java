@@ -6,7 +6,7 @@ import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.nodes.FileLogs;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
-import dev.ordeal.harness.internal.sockets.LeaderQueries;
+import dev.ordeal.harness.internal.sockets.DirectCalls;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ClusterParts {
   private final Agents agents;
   private final LinkTls tls;
   private final TrustFiles trust;
-  private final LeaderQueries leaderQueries = new LeaderQueries();
+  private final DirectCalls directCalls = new DirectCalls();
   private final LoopbackPorts ports = new LoopbackPorts();
   private final AdvertisedAddresses advertised = new AdvertisedAddresses(this);
   private final HostNames hostNames = new HostNames(this);
@@ -82,8 +82,8 @@ public final class ClusterParts {
     return addressing;
   }
 
-  LeaderQueries leaderQueries() {
-    return leaderQueries;
+  DirectCalls directCalls() {
+    return directCalls;
   }
 
   LinkTls tls() {

@@ -36,7 +36,7 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   protected ServiceHost(ServiceSpec spec, ClusterParts parts) {
     this.spec = spec;
     this.parts = parts;
-    this.leaderSearch = spec.nodes().leader().map(search -> search.apply(parts.leaderQueries()));
+    this.leaderSearch = spec.nodes().leader().map(search -> search.apply(parts.directCalls()));
   }
 
   public final ServiceSpec spec() {

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.internal.links.TcpProbes;
 import java.time.Duration;
 import java.util.Collection;
@@ -67,7 +68,12 @@ final class ServiceProbes implements Probes {
   @Override
   public Reply node(Node node, Duration timeout) {
     if (hasPort(node)) {
-      return tcp.node(node, timeout);
+      Runnable end = parts.directCalls().begin();
+      try {
+        return tcp.node(node, timeout);
+      } finally {
+        end.run();
+      }
     }
     long start = System.nanoTime();
     var response = parts.host(node.name()).portlessProbe().orElseThrow().apply(node);

@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.platform.Platform;
-import dev.ordeal.harness.internal.sockets.LeaderQueries;
+import dev.ordeal.harness.internal.sockets.DirectCalls;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
@@ -134,7 +134,7 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   }
 
   @Override
-  public LeaderQueries leaderQueries() {
-    return parts.leaderQueries();
+  public DirectCalls directCalls() {
+    return parts.directCalls();
   }
 }

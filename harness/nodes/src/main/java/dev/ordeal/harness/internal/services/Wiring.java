@@ -8,8 +8,10 @@ import dev.ordeal.harness.internal.links.LinkMeshes;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 
@@ -18,6 +20,7 @@ public final class Wiring implements Network {
   private final Topology topology;
   private final List<LinkServer> servers = new CopyOnWriteArrayList<>();
   private final Set<Link> disturbed = new CopyOnWriteArraySet<>();
+  private final Map<Imposed, Set<Link>> cuts = new ConcurrentHashMap<>();
 
   Wiring(Topology topology) {
     this.topology = topology;
@@ -124,12 +127,26 @@ public final class Wiring implements Network {
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     var proxied = proxied(links);
     disturbed.addAll(proxied);
-    return mesh().impose(proxied.isEmpty() ? links : proxied, disturbance);
+    Imposed imposed = mesh().impose(proxied.isEmpty() ? links : proxied, disturbance);
+    if (!(disturbance instanceof Disturbance.Severed)) {
+      return imposed;
+    }
+    cuts.put(imposed, links);
+    return () -> {
+      imposed.lift();
+      cuts.remove(imposed);
+    };
+  }
+
+  /** Returns whether a partition cuts any link to a node. */
+  boolean isCutOff(String node) {
+    return cuts.values().stream().flatMap(Set::stream).anyMatch(link -> link.to().equals(node));
   }
 
   @Override
   public void heal() {
     mesh().heal();
+    cuts.clear();
   }
 
   List<Link> takeDisturbed() {

@@ -58,7 +58,7 @@ public interface ProxiedLinks extends LinkMonitor.Source {
   }
 
   /** Returns the times at which the user's code was asked for the leader. */
-  default LeaderQueries leaderQueries() {
-    return new LeaderQueries();
+  default DirectCalls directCalls() {
+    return new DirectCalls();
   }
 }

@@ -87,7 +87,7 @@ public final class SocketWatch implements LinkMonitor {
   }
 
   private SocketWatch(ProxiedLinks links, Set<String> linkFaults) {
-    this.calls = new TestCalls(linkFaults::contains, links.leaderQueries()::times);
+    this.calls = new TestCalls(linkFaults::contains, links.directCalls()::times);
     this.links = links;
     this.linkFaults = linkFaults;
     links.requests().forEach((link, count) -> tally(link).earlierRequests = count);

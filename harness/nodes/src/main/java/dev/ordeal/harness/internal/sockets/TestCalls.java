@@ -34,7 +34,7 @@ final class TestCalls {
   private record Key(Caller caller, String f, int process) {}
 
   private final Predicate<String> isLinkFault;
-  private final Supplier<List<Interval>> leaderQueries;
+  private final Supplier<List<Interval>> directCalls;
   private final List<Call> completed = new ArrayList<>();
   private final Map<Key, Queue<Long>> starts = new HashMap<>();
   private Interval load = new Interval(OPEN, OPEN);
@@ -43,8 +43,8 @@ final class TestCalls {
     this(isLinkFault, List::of);
   }
 
-  TestCalls(Predicate<String> isLinkFault, Supplier<List<Interval>> leaderQueries) {
-    this.leaderQueries = leaderQueries;
+  TestCalls(Predicate<String> isLinkFault, Supplier<List<Interval>> directCalls) {
+    this.directCalls = directCalls;
     this.isLinkFault = isLinkFault;
   }
 
@@ -81,7 +81,7 @@ final class TestCalls {
   synchronized List<Call> all() {
     var all = new ArrayList<>(completed);
     all.add(new Call(Caller.OTHER, "setup", new Interval(Long.MIN_VALUE, load.start()), true));
-    leaderQueries.get().forEach(time -> all.add(new Call(Caller.OTHER, "leader", time, true)));
+    directCalls.get().forEach(time -> all.add(new Call(Caller.OTHER, "direct", time, true)));
     starts.forEach(
         (key, times) ->
             times.forEach(

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The times at which the user's code was asked for the leader. It may connect to the nodes
- * directly, like an observer, but the history does not show it. Thread-safe.
+ * The times of the probes of nodes, and of the queries for the leader. They connect to the nodes
+ * directly, like an observer, but the history does not show them. Thread-safe.
  */
-public final class LeaderQueries {
+public final class DirectCalls {
   /** A client library may close its connections in the background. */
   private static final long CLOSING = Duration.ofMillis(100).toNanos();
 
