@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
-import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.internal.links.TcpProbes;
 import java.time.Duration;
 import java.util.Collection;
