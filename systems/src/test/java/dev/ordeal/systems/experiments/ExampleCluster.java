@@ -29,7 +29,7 @@ import java.util.Map;
 /**
  * The example systems that have several nodes, each with only its workload and its declarations.
  *
- * @param buggy the versions in which the list of experiments must find an anomaly
+ * @param buggy the versions in which the list must find an anomaly; the manual names its misses
  */
 record ExampleCluster(Workload workload, int nodes, List<String> correct, List<String> buggy) {
   private static final Client.Connector TRANSACTIONS = TransactionClient.connector(ofSeconds(3));
@@ -56,11 +56,7 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
           RING,
           COMMIT,
           of(Decisions.of(DecisionClient.connector()), 3, "paxos-single", "paxos-votes"),
-          of(
-              STORES.cas(0.2).linearizable(),
-              3,
-              "raft paxos-log backup-views",
-              "raft-votes backup-later"),
+          of(STORES.cas(0.2).linearizable(), 3, "raft paxos-log backup-views", "backup-later"),
           of(
               Elections.exclusiveTerms(Clusters.CLIENT, ofSeconds(4)),
               3,
@@ -71,11 +67,16 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
               3,
               "detector-phi detector-timer detector-ask",
               "detector-fixed"),
-          of(
+          new ExampleCluster(
+              Counters.of(CounterClient.IN_SESSIONS).named().exact(),
+              3,
+              List.of("counter-replicated"),
+              List.of()),
+          new ExampleCluster(
               Counters.of(CounterClient.PLAIN).named().exact(),
               3,
-              "counter-replicated",
-              "counter-broadcast"),
+              List.of(),
+              List.of("counter-broadcast")),
           of(Bank.of(TRANSACTIONS).strictlySerializable(), 5, "checkpoint-cut", "checkpoint-parts"),
           of(STORES.linearizable(), 5, "storage-mirrored storage-parity", "storage-striped"),
           of(

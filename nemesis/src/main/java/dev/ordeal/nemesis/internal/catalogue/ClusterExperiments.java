@@ -337,6 +337,15 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
               .inject(Fault.kill(Targets.named(majority)))
               .then(new AwaitClients(Goal.ATTEMPT, ATTEMPTS)));
     }
+    // A node must also stay down until the others have noticed.
+    subjects()
+        .filter(one -> !one.leads)
+        .forEach(
+            one ->
+                all.add(
+                    begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
+                        .inject(Fault.kill(one.targets()))
+                        .lasting(MEDIUM)));
     if (hasDisks()) {
       subjects()
           .forEach(
