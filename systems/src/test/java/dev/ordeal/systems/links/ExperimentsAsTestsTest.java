@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.ViolationError;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -117,11 +118,11 @@ class ExperimentsAsTestsTest {
   }
 
   @Test
-  void a_backend_that_is_no_stack_is_rejected() {
+  void a_backend_that_supports_no_fault_is_rejected() {
     var trial = Trial.named("library").on(RunningBackend.inThisJvm()).workload(Forwarders.orders());
     assertThatThrownBy(() -> Experiments.of(trial))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("Stack.of");
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("there are no network links");
   }
 
   /** Returns what each test and each failed container has thrown. */
