@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The experiments of a service whose nodes exchange traffic. They follow the faults of Jepsen's
- * published analyses. If the leader is known, the first node stands for it, and the second for a
- * follower. Otherwise each node is visited. No partition cuts the links of the clients.
+ * The experiments of a service whose nodes exchange traffic. If the leader is known, the first node
+ * stands for it, and the second for a follower. Otherwise each node is visited. No partition cuts
+ * the links of the clients.
  *
  * @param dependencies the services from which an isolated node is cut off too
  */
@@ -200,15 +200,16 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
             nodes().size() > 2 ? leaders().map(this::laggingQuorum) : Stream.of(), cutOff));
   }
 
-  /** Most systems elect no other leader this soon. The data that the cut has held is discarded. */
+  /**
+   * Most systems elect no other leader before the kill. The cut outlasts it, because a heal would
+   * deliver the data that was held.
+   */
   private Procedure killedBehind(String form, Subject subject, Shape links) {
-    Fault cut = Fault.partition(links);
     return outlasted(
         begin(form.formatted(subject.name))
-            .inject(cut)
+            .inject(Fault.partition(links))
             .lasting(ofMillis(300))
-            .inject(Fault.kill(subject.targets()))
-            .heal(cut),
+            .inject(Fault.kill(subject.targets())),
         subject,
         Leader.SUCCESSOR);
   }
