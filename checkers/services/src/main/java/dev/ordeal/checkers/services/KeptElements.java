@@ -11,6 +11,7 @@ import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -65,7 +66,10 @@ record KeptElements(
     var findings = new Findings();
     for (OneCollection one : collections) {
       one.finalState.check(findings);
-      one.reads.forEach(each -> checkUnexpected(each, one.sources, findings));
+      var expected = new ExpectedElements(one.sources);
+      one.reads.stream()
+          .filter(each -> !expected.explain(each))
+          .forEach(each -> checkUnexpected(each, one.sources, findings));
     }
     if (isFresh && findings.isEmpty()) {
       collections.forEach(one -> one.reads.forEach(each -> behind(each, one.adds, findings)));
@@ -166,11 +170,18 @@ record KeptElements(
     }
     for (ClientOperation read : reads) {
       Budget.spend(1);
-      int shared = read.items().size();
-      if (!longest.items().subList(0, shared).equals(read.items())) {
+      List<?> own = read.items();
+      List<?> other = longest.items();
+      if (!other.subList(0, own.size()).equals(own)) {
+        int at = Arrays.mismatch(own.toArray(), other.toArray());
         String because =
-            "%s and %s disagree: neither result is a prefix of the other"
-                .formatted(read.who(), longest.who());
+            "%s and %s disagree: neither result is a prefix of the other; entry %d is %s in the first, and %s in the second"
+                .formatted(
+                    read.who(),
+                    longest.who(),
+                    at + 1,
+                    Notation.value(own.get(at)),
+                    Notation.value(other.get(at)));
         var witness = ClientOperation.witness(Stream.of(read, longest));
         findings.add(read, new Anomaly("incompatible-order", because, witness));
       }
