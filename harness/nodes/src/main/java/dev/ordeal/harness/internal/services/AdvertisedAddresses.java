@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,10 @@ public final class AdvertisedAddresses implements AutoCloseable {
   private final Map<List<String>, HostPort> addresses = new HashMap<>();
   private final List<Router> routers = new ArrayList<>();
   private final Map<String, Long> unattributed = new ConcurrentHashMap<>();
-  private final Object readingLock = new Object();
+
+  /** It is fair, so that a connection that needs another reading shares it with those that wait. */
+  private final Lock readingLock = new ReentrantLock(true);
+
   private @Nullable Reading latest;
   private volatile boolean isClosed;
 
@@ -110,7 +115,8 @@ public final class AdvertisedAddresses implements AutoCloseable {
     boolean isOpen = false;
     for (int reading = 0; reading < READINGS; reading++) {
       long arrival = System.nanoTime();
-      synchronized (readingLock) {
+      readingLock.lock();
+      try {
         Reading shared = readingAfter(arrival);
         if (!shared.local.failure().isEmpty()) {
           return onlySender(to).or(() -> unknownSender(to));
@@ -121,6 +127,8 @@ public final class AdvertisedAddresses implements AutoCloseable {
           return owner;
         }
         isOpen = socket.isPresent();
+      } finally {
+        readingLock.unlock();
       }
     }
     return isOpen ? unknownSender(to) : senderOfClosed(client, to);
@@ -133,7 +141,7 @@ public final class AdvertisedAddresses implements AutoCloseable {
   private Reading readingAfter(long arrival) {
     if (latest == null || latest.began - arrival <= 0) {
       latest =
-          new Reading(System.nanoTime(), new LocalSockets(Platform.current()), new HashMap<>());
+          new Reading(System.nanoTime(), LocalSockets.open(Platform.current()), new HashMap<>());
     }
     return latest;
   }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +41,21 @@ public final class LocalSockets {
 
   /** Reads the sockets. */
   public LocalSockets(Platform platform) {
+    this(platform, any -> true);
+  }
+
+  /**
+   * Reads the sockets, but may omit those in TIME_WAIT. With short connections, they are most of
+   * the table.
+   */
+  public static LocalSockets open(Platform platform) {
+    return new LocalSockets(platform, row -> !TcpSocket.isInTimeWait(row));
+  }
+
+  private LocalSockets(Platform platform, Predicate<String> isWanted) {
     this.proc = platform.proc();
     this.hasProc = proc.exists();
-    Tables tables = tablesOrNone(platform);
+    Tables tables = tablesOrNone(platform, isWanted);
     this.all = tables.tcp;
     this.listeners = all.stream().filter(TcpSocket::isListening).toList();
     this.udp = tables.udp;
@@ -52,10 +65,10 @@ public final class LocalSockets {
   /** The sockets with their owners. */
   record Tables(List<TcpSocket> tcp, List<TcpSocket> udp) {}
 
-  private Tables tablesOrNone(Platform platform) {
+  private Tables tablesOrNone(Platform platform, Predicate<String> isWanted) {
     if (hasProc) {
       return new Tables(
-          TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM)),
+          TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM).stream().filter(isWanted).toList()),
           TcpSocket.parse(SideChannels.udpTables(proc, THIS_JVM)));
     }
     try {

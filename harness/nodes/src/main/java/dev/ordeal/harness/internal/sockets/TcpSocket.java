@@ -39,6 +39,14 @@ public record TcpSocket(
     return TABLES.stream().flatMap(table -> proc.lines(pid + "/net/" + table).stream()).toList();
   }
 
+  /**
+   * Returns whether a line of proc(5) has that state. No other field has a leading zero and two
+   * digits.
+   */
+  static boolean isInTimeWait(String row) {
+    return row.contains(" 06 ");
+  }
+
   /** Returns the sockets in lines of proc(5). */
   public static List<TcpSocket> parse(List<String> lines) {
     return lines.stream()
