@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which nodes served and refused each function before the first fault. */
+/** Which nodes served and rejected each function before the first fault. */
 final class FaultFreeService {
   private final Map<String, BitSet> servers = new HashMap<>();
 
   /** For each function, the node of each error or rejection. */
-  private final Map<String, List<Integer>> refusals = new HashMap<>();
+  private final Map<String, List<Integer>> rejections = new HashMap<>();
 
   FaultFreeService(History history, ClientNodes clients) {
     for (int at = 0; at < history.size() && !isFaultOrHeal(history, at); at++) {
@@ -30,7 +30,7 @@ final class FaultFreeService {
         if (history.type(at) == Op.Type.OK) {
           servers.computeIfAbsent(f, any -> new BitSet()).set(node);
         } else if (cause != null && cause.isResponse()) {
-          refusals.computeIfAbsent(f, any -> new ArrayList<>()).add(node);
+          rejections.computeIfAbsent(f, any -> new ArrayList<>()).add(node);
         }
       }
     }
@@ -40,12 +40,13 @@ final class FaultFreeService {
     return history.process(at) == Op.NEMESIS && !EventCodec.isMark(history.f(at));
   }
 
-  /** Returns the functions that one node served, while others kept refusing them. */
+  /** Returns the functions that one node served, while others kept rejecting them. */
   Set<String> ofLeader() {
     var found = new HashSet<String>();
     servers.forEach(
         (f, nodes) -> {
-          var others = refusals.getOrDefault(f, List.of()).stream().filter(one -> !nodes.get(one));
+          var others =
+              rejections.getOrDefault(f, List.of()).stream().filter(one -> !nodes.get(one));
           if (nodes.cardinality() == 1 && others.count() >= Thresholds.ACTIVE_ALTERNATIONS) {
             found.add(f);
           }
@@ -53,12 +54,12 @@ final class FaultFreeService {
     return found;
   }
 
-  /** Returns the nodes of each function that several served, and none refused. */
+  /** Returns the nodes of each function that several served, and none rejected. */
   Map<String, BitSet> ofSeveral() {
     var found = new HashMap<>(servers);
     found
         .entrySet()
-        .removeIf(one -> one.getValue().cardinality() < 2 || refusals.containsKey(one.getKey()));
+        .removeIf(one -> one.getValue().cardinality() < 2 || rejections.containsKey(one.getKey()));
     return found;
   }
 }

@@ -17,7 +17,7 @@ public final class DirectCalls {
   private final List<Interval> completed = new ArrayList<>();
   private final Map<Object, Long> inFlight = new IdentityHashMap<>();
 
-  /** Records that a query begins, and returns the task that records its end. */
+  /** Records that a call begins, and returns the task that records its end. */
   public synchronized Runnable begin() {
     var query = new Object();
     inFlight.put(query, System.nanoTime());
@@ -31,7 +31,7 @@ public final class DirectCalls {
     }
   }
 
-  /** Returns the queries so far, including those in flight. */
+  /** Returns the calls so far, including those in flight. */
   synchronized List<Interval> times() {
     var all = new ArrayList<>(completed);
     inFlight.values().forEach(start -> all.add(new Interval(start, Long.MAX_VALUE)));

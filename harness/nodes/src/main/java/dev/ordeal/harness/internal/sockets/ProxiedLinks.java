@@ -57,7 +57,7 @@ public interface ProxiedLinks extends LinkMonitor.Source {
     return false;
   }
 
-  /** Returns the times at which the user's code was asked for the leader. */
+  /** Returns the times of the probes, and of the queries for the leader. */
   default DirectCalls directCalls() {
     return new DirectCalls();
   }

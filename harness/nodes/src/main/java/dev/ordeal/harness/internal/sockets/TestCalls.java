@@ -22,10 +22,7 @@ final class TestCalls {
     OBSERVER,
     /** The injection or heal of a link fault, which uses a node only after looking it up. */
     LINK_FAULT,
-    /**
-     * The setup, a query for the leader, or another operation of the nemesis. All may run the
-     * user's code.
-     */
+    /** The setup, a probe, a query for the leader, or another operation of the nemesis. */
     OTHER
   }
 
