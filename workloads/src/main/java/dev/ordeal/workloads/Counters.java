@@ -122,7 +122,7 @@ public final class Counters {
   private Workload workload(String checkerName, Checker checker) {
     Generator work = fromSeed((random, context) -> op(random, context)).stagger(PACE);
     Op increment = Op.invoke("increment", isNamed ? List.of(0L, 1L) : null);
-    Generator end = WriteProbe.following(Polling.of(this::finalReads), any -> increment);
+    Generator end = WriteProbe.following(Polling.repeatable(this::finalReads), any -> increment);
     return new Workload("counter", connector, work, end, checkerName, checker);
   }
 

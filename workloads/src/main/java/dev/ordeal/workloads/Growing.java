@@ -37,7 +37,7 @@ final class Growing {
 
   /** Polls until all nodes return the same elements, including every acknowledged one. */
   private static Goal.Factory finalReads(String read) {
-    return Polling.of(
+    return Polling.repeatable(
         written ->
             List.of(
                 FinalRead.until(Op.invoke(read), written::hasAllElements)

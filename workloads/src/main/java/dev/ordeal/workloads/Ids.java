@@ -35,7 +35,7 @@ public final class Ids {
         "ids",
         connector,
         invoke("generate").repeat().stagger(PACE),
-        Polling.of(any -> List.of(FinalRead.of(Op.invoke("generate")))),
+        Polling.repeatable(any -> List.of(FinalRead.of(Op.invoke("generate")))),
         "linearizable-unique-ids",
         Linearizable.of(new UniqueIds()));
   }

@@ -11,6 +11,7 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.services.ServiceCheckers;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Backlog.Guarantee;
@@ -57,6 +58,7 @@ public final class Jobs {
   /** With this pause, ten workers leave half of the jobs queued, where a fault can lose them. */
   private static final Duration LONG_PAUSE = Duration.ofMillis(200);
 
+  private static final double WORKERS = 10;
   private static final int LEFT = 8;
 
   private Jobs() {}
@@ -74,7 +76,7 @@ public final class Jobs {
    * the client of {@link Clients#jobs(java.util.Queue)}, whose dequeue removes a job permanently.
    */
   public static Workload durable(Client.Connector connector) {
-    Generator work = turn(LONG_PAUSE, Jobs::done);
+    Generator work = turn(context -> sleep(longPause(context)).next(context), Jobs::done);
     Goal.Factory end = Draining.of(Guarantee.DURABLE, Duration.ZERO);
     return workload(connector, work, end, ServiceCheckers.durableJobs());
   }
@@ -102,15 +104,24 @@ public final class Jobs {
   }
 
   private static Generator turn(Function<Op, Generator> work) {
-    return turn(PAUSE, work);
+    return turn(sleep(PAUSE), work);
   }
 
-  private static Generator turn(Duration pause, Function<Op, Generator> work) {
-    return sequence(sleep(pause), invoke("dequeue").whenOk(work));
+  private static Generator turn(Generator pause, Function<Op, Generator> work) {
+    return sequence(pause, invoke("dequeue").whenOk(work));
   }
 
+  /** A backlog must also build up with more workers, and at a lower pace. */
+  private static Duration longPause(Context context) {
+    double crowd = Math.max(1, context.processes().concurrency() / WORKERS);
+    return Duration.ofNanos(Math.round(LONG_PAUSE.toNanos() * crowd / context.load().pace()));
+  }
+
+  /** A worker abandons its job if a check between two faults lets it take another. */
   private static Generator done(Op taken) {
-    return taken.value() == null ? nothing() : invoke("ack", taken.value());
+    return taken.value() == null
+        ? nothing()
+        : invoke("ack", taken.value()).stopWhen(event -> event.f().equals("dequeue"));
   }
 
   /** Leaves some jobs unacknowledged, as a crashed worker would. */

@@ -170,7 +170,7 @@ public final class Stores {
         connector,
         probed(work),
         WriteProbe.following(
-            Polling.of(written -> finalReads(written, keys)),
+            Polling.repeatable(written -> finalReads(written, keys)),
             number -> Op.invoke("write", List.of(PROBED, number))),
         checkerName,
         checker);

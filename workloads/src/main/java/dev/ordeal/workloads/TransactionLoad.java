@@ -103,7 +103,7 @@ record TransactionLoad(
       Checker checker) {
     var decided = FinalRead.until(Op.invoke("doubts"), TransactionLoad::hasNoDoubts);
     Goal.Factory end =
-        Polling.of(
+        Polling.repeatable(
             written ->
                 Stream.concat(reads.apply(written), Stream.ofNullable(doubts ? decided : null))
                     .toList());

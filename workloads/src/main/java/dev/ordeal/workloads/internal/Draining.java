@@ -18,13 +18,19 @@ import org.jspecify.annotations.Nullable;
  * the queue has stayed empty on every node, because one empty response does not prove that a queue
  * is empty.
  *
+ * @param isCheck whether it runs between two faults, and so ends as soon as no job is outstanding
  * @param quiet for how long no job may arrive before the phase ends, in nanoseconds
  * @param lastJob when a job last arrived, or the phase began
  * @param progress when the backlog shrank
  * @param workers the state of each client
  */
 public record Draining(
-    long quiet, Backlog backlog, long lastJob, ProgressRate progress, List<Worker> workers)
+    boolean isCheck,
+    long quiet,
+    Backlog backlog,
+    long lastJob,
+    ProgressRate progress,
+    List<Worker> workers)
     implements Goal {
   /**
    * One client.
@@ -40,8 +46,13 @@ public record Draining(
    * @param again the redelivery timeout, during which a job may wrongly come again; may be zero
    */
   public static Factory of(Backlog.Guarantee guarantee, Duration again) {
+    return new Repeatable(of(guarantee, again, false), of(guarantee, again, true), true);
+  }
+
+  private static Factory of(Backlog.Guarantee guarantee, Duration again, boolean isCheck) {
     return (history, schedule) ->
         new Draining(
+            isCheck,
             schedule.window().stability() + again.toNanos(),
             Backlog.of(history, guarantee),
             schedule.window().start(),
@@ -56,7 +67,11 @@ public record Draining(
   }
 
   private boolean isDone(Worker worker) {
-    return worker.job == null && worker.empty >= lastJob + quiet && backlog.isAccountedFor();
+    boolean isDrained =
+        isCheck
+            ? workers.stream().anyMatch(any -> any.empty >= 0)
+            : worker.empty >= lastJob + quiet;
+    return worker.job == null && isDrained && backlog.isAccountedFor();
   }
 
   @Override
@@ -96,6 +111,7 @@ public record Draining(
         isDequeue && !isOk && invocation.time() >= lastJob + schedule.window().stability();
     Backlog left = isLate ? backlog : backlog.after(invocation.value(), completion);
     return new Draining(
+        isCheck,
         quiet,
         left,
         job == null ? lastJob : now,

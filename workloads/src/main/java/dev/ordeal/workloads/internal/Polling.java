@@ -62,16 +62,18 @@ public final class Polling implements Goal {
     return new Reads(reads, false);
   }
 
+  /** Returns a generator like that of {@link #of}, whose reads may also run between two faults. */
+  public static Factory repeatable(Function<Written, List<FinalRead>> reads) {
+    return new Repeatable(of(reads), new Reads(reads, true), false);
+  }
+
   /**
    * The generator of some reads.
    *
    * @param isCheck whether they run between two faults
    */
-  record Reads(Function<Written, List<FinalRead>> chosen, boolean isCheck) implements Factory {
-    Reads ofCheck() {
-      return new Reads(chosen, true);
-    }
-
+  private record Reads(Function<Written, List<FinalRead>> chosen, boolean isCheck)
+      implements Factory {
     @Override
     public Goal create(History history, Schedule schedule) {
       var all = chosen.apply(new Written(history, schedule.window().start()));

@@ -7,7 +7,6 @@ import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Probes.Duty;
@@ -45,15 +44,10 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
                 Set.of(),
                 write,
                 probes(history, schedule, write.apply(FIRST_NUMBER).f()));
-    return reads instanceof Polling.Reads polls ? new Repeatable(whole, polls.ofCheck()) : whole;
-  }
-
-  /** The load shows that writes work after a fault, so a check needs no probe. */
-  private record Repeatable(Factory whole, Generator reads) implements Factory, Rereadable {
-    @Override
-    public Goal create(History history, Schedule schedule) {
-      return whole.create(history, schedule);
-    }
+    // The load shows that writes work after a fault, so a check needs no probe.
+    return reads instanceof Repeatable polls
+        ? new Repeatable(whole, polls.reads(), polls.consumes())
+        : whole;
   }
 
   /** A write that has never succeeded is left out, because retrying it would show no recovery. */

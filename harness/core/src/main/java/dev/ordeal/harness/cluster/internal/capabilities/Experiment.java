@@ -19,14 +19,19 @@ public interface Experiment {
   /** Returns whether it is placed at a request, a point or a change that a run has discovered. */
   boolean isDiscovered();
 
+  /** Returns the group of the catalogue to which it belongs. */
+  default Group group() {
+    return Group.GENERAL;
+  }
+
   /** Returns whether it disturbs the nodes of a replicated system, at no particular request. */
   default boolean isOfCluster() {
-    return false;
+    return group() != Group.GENERAL;
   }
 
   /** Returns whether its faults depend on the seed, so that its name does not explain a failure. */
   default boolean isRandom() {
-    return false;
+    return group() == Group.MIX;
   }
 
   /** Returns how long it takes if its events come at once, without restarts and its check. */
@@ -34,6 +39,18 @@ public interface Experiment {
 
   /** Returns which damage it would repair. */
   Repair repair();
+
+  /** The groups of the catalogue. */
+  enum Group {
+    /** The experiments that any service or link can get. */
+    GENERAL,
+    /** Those of a cluster that move its leadership or a lease, where most violations occur. */
+    HANDOVER,
+    /** The other planned experiments of a cluster. */
+    CLUSTER,
+    /** The random mixes. */
+    MIX
+  }
 
   /** An experiment can repair, and so hide, the damage of those with a later constant. */
   enum Repair {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The experiments that are still due, and their order. Each kind of fault comes once on each target
  * before any repeats. The faults that end with their event follow, then each other form once, then
- * its other events, then the long faults, and last the random ones. Not thread-safe.
+ * its other events, then the long faults, and last the random ones. Without a cap, the handovers of
+ * a cluster precede all others. Not thread-safe.
  */
 public final class ExperimentBacklog {
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -32,6 +33,7 @@ public final class ExperimentBacklog {
 
   /** The parts of the list, in order. */
   public enum Round {
+    HANDOVERS,
     KINDS,
     INSTANT,
     FORMS,
@@ -58,7 +60,13 @@ public final class ExperimentBacklog {
             : isNewForm ? Round.FORMS : Round.EVENTS;
     Round early = isNewKind ? Round.KINDS : repeat;
     Round planned = one.length().compareTo(LONG) >= 0 ? Round.LONG : early;
-    rounds.put(one.name(), one.isRandom() ? Round.RANDOM : planned);
+    rounds.put(
+        one.name(),
+        switch (one.group()) {
+          case MIX -> Round.RANDOM;
+          case HANDOVER -> cap.isEmpty() && planned != Round.LONG ? Round.HANDOVERS : planned;
+          case GENERAL, CLUSTER -> planned;
+        });
     return true;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.Run;
@@ -29,6 +30,16 @@ public interface ExperimentQueue {
   /** Returns the symptoms that earlier stacks had even without faults. */
   default List<String> knownSymptoms() {
     return List.of();
+  }
+
+  /** Returns the lease that the workload declares, if it is known. */
+  default Optional<Lease> lease() {
+    return Optional.empty();
+  }
+
+  /** Returns whether the cluster gets only one experiment, which its final phase then checks. */
+  default boolean isSolitary() {
+    return false;
   }
 
   /** Returns false if the system is known to fail a check even without faults. */

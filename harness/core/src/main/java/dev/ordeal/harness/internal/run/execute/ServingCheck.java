@@ -19,6 +19,7 @@ import java.util.Set;
  */
 final class ServingCheck implements RecoveryCheck {
   private final ClientNodes nodes;
+  private final long from;
   private final long timeout;
   private final Set<Integer> silentNodes = new HashSet<>();
   private ClientsSucceed functions;
@@ -30,9 +31,11 @@ final class ServingCheck implements RecoveryCheck {
    * Begins a check.
    *
    * @param nodes the number of nodes that have their own clients
-   * @param timeout when to give up, in nanoseconds since the trial began
+   * @param from when successes begin to count, in nanoseconds since the trial began
+   * @param timeout when to give up, likewise
    */
-  ServingCheck(History history, int nodes, long timeout) {
+  ServingCheck(History history, int nodes, long from, long timeout) {
+    this.from = from;
     this.nodes = ClientNodes.unnamed(nodes);
     this.timeout = timeout;
     Requests served = Requests.in(history, this.nodes).load().succeeded();
@@ -54,7 +57,9 @@ final class ServingCheck implements RecoveryCheck {
   @Override
   public Context update(Context context, Op event) {
     if (event.type() == Op.Type.INVOKE && !Observers.isObservation(event.f())) {
-      fresh.add(event.process());
+      if (event.time() >= from) {
+        fresh.add(event.process());
+      }
     } else if (fresh.remove(event.process()) && event.type() == Op.Type.OK) {
       functions = functions.succeeded(event.f());
       silentNodes.remove(nodes.indexOf(event.process()));

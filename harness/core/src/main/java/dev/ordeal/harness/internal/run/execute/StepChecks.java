@@ -19,6 +19,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -45,6 +46,7 @@ final class StepChecks {
   private final UnaryOperator<Duration> stretch;
   private final CheckerPace pace;
   private final Optional<Generator> reads;
+  private final boolean isList;
 
   /** The size of the history when it last had no violation. */
   private int checked;
@@ -58,9 +60,11 @@ final class StepChecks {
       NodeWatch nodes,
       Cluster cluster) {
     var virtual = cluster.capability(VirtualTime.class);
+    var queue = cluster.capability(ExperimentQueue.class);
+    this.isList = queue.isPresent();
     this.reads =
         settings.workload().finalGenerator() instanceof Rereadable phase
-                && cluster.capability(ExperimentQueue.class).isPresent()
+                && queue.filter(one -> !one.isSolitary()).isPresent()
             ? Optional.of(phase.reads())
             : Optional.empty();
     this.settings = settings;
@@ -93,6 +97,13 @@ final class StepChecks {
     return reads.isPresent();
   }
 
+  /** Returns whether those reads consume data, so that the load must receive their events. */
+  boolean consumesData() {
+    return isList
+        && settings.workload().finalGenerator() instanceof Rereadable phase
+        && phase.consumes();
+  }
+
   /** Returns the event that begins a check of a step, with or without load. */
   RunEvent.RecoveryCheck request(InjectionId step, boolean isPaused) {
     return new RunEvent.RecoveryCheck(step, Optional.of(heal).filter(any -> isPaused));
@@ -111,9 +122,26 @@ final class StepChecks {
     if (isRereading) {
       return new TentativeFinalPhase(deadline(), reads.orElseThrow());
     }
-    return pausesLoad()
-        ? finalPhase()
-        : new ServingCheck(history.build(), heal.nodes().size(), now + timeout().toNanos());
+    if (pausesLoad()) {
+      return finalPhase();
+    }
+    long from = consumesData() ? reconnected(now) : now;
+    return new ServingCheck(history.build(), heal.nodes().size(), from, from + timeout().toNanos());
+  }
+
+  /**
+   * Returns when the nodes have presumably found each other again. An earlier drain would save the
+   * data that one side discards in the merge. With exponential backoff, the next attempt to connect
+   * follows within the length of the outage.
+   */
+  private long reconnected(long now) {
+    long recovery = heal.recovery().toNanos();
+    return timeline().faults().stream()
+        .filter(one -> one.isHealed() && !one.isCrash())
+        .mapToLong(
+            one ->
+                one.healed().time() + Math.min(recovery, one.healed().time() - one.began().time()))
+        .reduce(now, Math::max);
   }
 
   TentativeFinalPhase finalPhase() {
@@ -156,9 +184,23 @@ final class StepChecks {
 
   /**
    * Returns whether the history would be invalid if it ended with the reads that have just ended.
+   *
+   * @param areComplete whether they have shown all expected data, so that the checker may be due
+   *     later
    */
-  boolean areReadsInvalid() {
-    return bounded(() -> isInvalid(history.build()));
+  boolean areReadsInvalid(boolean areComplete) {
+    return areComplete ? isInvalid(history::build) : bounded(() -> isInvalid(history.build()));
+  }
+
+  /** Returns whether a check under load may search for a violation while it waits. */
+  boolean searchesUnderLoad() {
+    Generator end = settings.workload().finalGenerator();
+    return isList && (end instanceof Rereadable || end instanceof LivenessProbe);
+  }
+
+  /** Returns whether the checker has passed a history without a final phase. */
+  boolean hasPassedUnderLoad() {
+    return checked > 0;
   }
 
   /** Returns whether a violation ends the run at once, because none is accepted. */
@@ -169,7 +211,7 @@ final class StepChecks {
   /** Returns whether the history has a violation that no wait can undo. */
   boolean hasCertainViolation() {
     if (!(settings.workload().checker() instanceof IncrementalChecker checker)) {
-      return rereads() && checked > 0 && hasViolationUnderLoad();
+      return searchesUnderLoad() && hasPassedUnderLoad() && hasViolationUnderLoad();
     }
     History soFar = history.build();
     boolean isCertain = bounded(() -> checker.hasCertainViolation(soFar, checked));

@@ -180,7 +180,7 @@ final class StepGate implements Generator {
 
   /** A system that has already violated its guarantee need not recover. Searches become rarer. */
   private boolean findsViolation(long now) {
-    if (now < nextSearch || !checks.rereads() || !checks.endsAtViolation()) {
+    if (now < nextSearch || !checks.searchesUnderLoad() || !checks.endsAtViolation()) {
       return false;
     }
     nextSearch = now + (now - begun);
@@ -191,13 +191,17 @@ final class StepGate implements Generator {
   private Next concludeReads(TentativeFinalPhase phase, Context context) {
     isRereading = false;
     check = null;
-    if (phase.window().isCutShort() || (!phase.hasPassed() && checks.areReadsInvalid())) {
+    boolean areComplete = context.time() < phase.window().deadline();
+    if (phase.window().isCutShort() || checks.areReadsInvalid(areComplete)) {
       finalPhase = Optional.of(phase.window()).filter(any -> checks.endsAtViolation());
       stage = Stage.CLOSED;
     } else if (phase.window().isSlow() || !phase.wasServed()) {
       return giveUp(context);
     } else {
-      stage = checks.hasViolationUnderLoad() ? Stage.CLOSED : Stage.OPEN;
+      stage =
+          !checks.hasPassedUnderLoad() && checks.hasViolationUnderLoad()
+              ? Stage.CLOSED
+              : Stage.OPEN;
     }
     return next(context);
   }
@@ -253,7 +257,7 @@ final class StepGate implements Generator {
     Context seen = check == null ? context : check.check().update(context, event);
     if (!isRereading || check == null) {
       work = work.update(seen, event);
-    } else if (event.isNemesis()) {
+    } else if (event.isNemesis() || checks.consumesData()) {
       work = work.update(context, event);
     }
     pause.record(event);

@@ -231,11 +231,15 @@ final class Dispatcher {
   }
 
   /**
-   * Returns whether late damage of an experiment gets the recovery time to appear. A cap or a rerun
-   * asks for speed instead. Of the experiments with their own sessions, the mixes wait for all.
+   * Returns whether the load continues for the recovery time after an experiment, so that late
+   * damage appears. A cap or a rerun asks for speed instead. A session with one experiment does not
+   * wait either, except that the mixes do if no longer session tests the cluster.
    */
   boolean awaitsLateDamage(Experiment one) {
-    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !one.isRandom());
+    boolean standsIn =
+        one.isRandom()
+            && list().stream().filter(Experiment::isOfCluster).allMatch(this::needsOwnSession);
+    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !standsIn);
     return !acceptances(one).isEmpty() || !isBrief;
   }
 

@@ -4,6 +4,7 @@ import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
@@ -148,6 +149,16 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return knownSymptoms;
   }
 
+  @Override
+  public boolean isSolitary() {
+    return assignment.isSolitary();
+  }
+
+  @Override
+  public Optional<Lease> lease() {
+    return shared.settings.workload().expected().lease();
+  }
+
   private List<Experiment> withFirstStart(List<? extends Experiment> found) {
     return Stream.<Experiment>concat(found.stream(), shared.stacks.crashes().stream()).toList();
   }
@@ -174,10 +185,16 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
                 () ->
                     assignment.isSolitary()
                         ? Optional.empty()
-                        : shared.dispatcher.take(taken, mayHide, isCopy));
+                        : shared.dispatcher.take(
+                            taken, mayHide && !isClusterWithCompleteChecks(), isCopy));
     next.ifPresent(taken::add);
     shared.onList.run();
     return next;
+  }
+
+  private boolean isClusterWithCompleteChecks() {
+    return shared.stacks.hasCompleteChecks()
+        && shared.dispatcher.list().stream().anyMatch(Experiment::isOfCluster);
   }
 
   @Override

@@ -12,6 +12,8 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.Control;
@@ -62,15 +64,19 @@ final class Stacks {
   }
 
   /**
-   * Returns whether an experiment runs on a fresh stack. In a simulation that costs nothing, and
-   * its rerun is then exact. A random mix must be all that is shrunk. Another experiment of a
-   * cluster needs one if only a final phase can check its data.
+   * Returns whether an experiment runs on a fresh stack. In a simulation that is cheap, and gives
+   * its rerun the same history. A random mix runs alone, so that shrinking sees only its faults.
    */
   boolean needsOwnStack(Experiment one) {
-    boolean isChecked =
-        Resumable.is(settings.workload())
-            || settings.workload().finalGenerator() instanceof Rereadable;
-    return isSimulated || one.isRandom() || (one.isOfCluster() && !isChecked);
+    return isSimulated || one.isRandom() || (one.isOfCluster() && !hasCompleteChecks());
+  }
+
+  /** Returns whether the check after an experiment sees all that a final phase would. */
+  boolean hasCompleteChecks() {
+    Generator end = settings.workload().finalGenerator();
+    return Resumable.is(settings.workload())
+        || end instanceof Rereadable
+        || end instanceof LivenessProbe;
   }
 
   /** Returns whether no service outlives a session, and the workload expects old data anyway. */
