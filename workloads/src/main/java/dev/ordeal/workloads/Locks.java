@@ -19,6 +19,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -59,6 +60,10 @@ import java.util.stream.IntStream;
  * <p>A holder retries a failed release, and does not acquire again until the release is resolved.
  * After a successful release, it may release once more to simulate a duplicated request. That
  * release may fail or succeed, but must not free a lock that another process holds.
+ *
+ * <p>If a node holds the lock on behalf of its client, {@code acquire} should name it under {@link
+ * Lease#HOLDER_NODE}, so that a kill of the holder is no violation. The clients of {@code
+ * ClientProgram.connector} need not.
  *
  * <p>After the final heal, every client must acquire the lock, unless its node is a standby or the
  * lock is still changing hands when the recovery time is over.
@@ -124,7 +129,7 @@ public final class Locks {
    */
   public static Workload exclusive(Client.Connector connector) {
     return exclusively(
-            LockClient.connector(onOwnThreads(connector), CLEANUPS),
+            LockClient.connector(onOwnThreads(NodeHeldLock.ifInNodes(connector)), CLEANUPS),
             LONG_HOLD,
             OrphanReleases::during,
             LockCheckers.exclusive(),
@@ -140,12 +145,12 @@ public final class Locks {
       String checkerName) {
     Generator turn =
         acquire().whenOk(held -> holdAndRelease(held, longHold).whenOk(done -> probe(held)));
-    Function<Op, Generator> release = held -> LockRelease.untilDone(release(held));
+    Function<Op, Generator> release = held -> retried(release(held), held);
     return new Workload(
         "lock",
         connector,
         eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat()))),
-        eachPhase.apply(finalPhase(release, acquire().whenOk(release))),
+        new LivenessProbe(eachPhase.apply(finalPhase(release, acquire().whenOk(release)))),
         checkerName,
         checker);
   }
@@ -192,7 +197,7 @@ public final class Locks {
     Duration beyond = lease.plus(BEYOND);
     Duration hold = beyond.compareTo(LONG_HOLD) > 0 ? beyond : LONG_HOLD;
     return exclusively(
-            LockClient.connector(onOwnThreads(connector), 0),
+            LockClient.connector(onOwnThreads(NodeHeldLock.ifInNodes(connector)), 0),
             hold,
             UnaryOperator.identity(),
             LockCheckers.exclusiveLeased(),
@@ -231,7 +236,7 @@ public final class Locks {
             "lock",
             onOwnThreads(connector),
             eachProcess(sequence(sleep(RETRY), any(work, readUntilGranted()).repeat())),
-            finalPhase(Locks::releaseOrLose, turn),
+            new LivenessProbe(finalPhase(Locks::releaseOrLose, turn)),
             "lock-fenced",
             LockCheckers.fenced())
         .expects(HELD);
@@ -271,11 +276,19 @@ public final class Locks {
 
   /** Holds the lock briefly, or sometimes long enough for a crashed node to restart without it. */
   private static Generator holdAndRelease(Op held, Duration longHold) {
-    return LockRelease.untilDone(
+    return retried(
         mix(
                 weighted(4, sequence(sleep(SHORT_HOLD), release(held))),
                 weighted(1, sequence(calm(longHold), release(held))))
-            .limit(1));
+            .limit(1),
+        held);
+  }
+
+  /** A node that has restarted no longer holds the lock, and rejects every release. */
+  private static Generator retried(Generator release, Op held) {
+    return NodeHeldLock.isHeldByNode(held)
+        ? LockRelease.untilRejected(release, REJECTIONS_OF_EXPIRED)
+        : LockRelease.untilDone(release);
   }
 
   /** Releases, and then sends a delayed write or a duplicate of the release. */

@@ -22,6 +22,13 @@ public record Lease(String what, String gained, String returned, Duration length
   public static final String NON_HOLDER = "non-holder";
 
   /**
+   * A map key in the result of an {@code acquire} operation, whose value is the name of the node
+   * that holds the lock on behalf of the client. The exclusive lock checkers disregard such a grant
+   * if a fault ends that node's process before the release, because its holder no longer exists.
+   */
+  public static final String HOLDER_NODE = "holder-node";
+
+  /**
    * Creates a lease.
    *
    * @throws IllegalArgumentException if the length is negative

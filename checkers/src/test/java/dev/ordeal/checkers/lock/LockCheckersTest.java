@@ -11,6 +11,8 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LockCheckersTest {
   private static final String STALE_WRITE =
@@ -60,6 +62,30 @@ class LockCheckersTest {
             7.100s  p3      invoke write   token 17 value 3
             7.229s  p3      ok     write   token 17 value 3
             """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill, n1, 0", "kill, n2, 1", "pause, n1, 1"})
+  void a_grant_ends_only_with_the_process_that_holds_it(String fault, String node, int violations) {
+    Verdict verdict =
+        exclusive(
+            """
+            1.000s p0 invoke acquire
+            1.010s p0 ok acquire holder-node n1
+            2.000s nemesis invoke FAULT
+            2.100s nemesis info FAULT
+            4.000s p1 invoke acquire
+            4.010s p1 ok acquire holder-node n3
+            4.020s p1 invoke release holder-node n3
+            4.030s p1 ok release
+            5.000s p0 invoke release holder-node n1
+            5.010s p0 fail release
+            """
+                .replace("FAULT", fault + " nodes [" + node + "]"));
+
+    assertThat(verdict.anomalies())
+        .filteredOn(one -> one.name().equals("mutual-exclusion"))
+        .hasSize(violations);
   }
 
   @Test

@@ -3,11 +3,15 @@ package dev.ordeal.harness.client;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.history.Op;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,11 +34,48 @@ class ClientProgramTest {
             .on("refuse", op -> op.fail("no"))
             .does("acquire", op -> lock.lock())
             .does("release", op -> lock.unlock())
+            .does("wait", op -> awaitClose(((Long) op.value()).intValue()))
             .does(
                 "break",
                 op -> {
                   throw new IllegalStateException("broken");
                 }));
+  }
+
+  private static void awaitClose(int port) throws IOException {
+    try (var test = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      test.getInputStream().readAllBytes();
+    }
+  }
+
+  private Cluster open() throws IOException {
+    var program = JavaCommand.of(ClientProgramTest.class).archived(false).arguments("${address}");
+    var logs = Files.createDirectory(folder.resolve("logs"));
+    var site = new Site(1, logs, Files.createDirectory(folder.resolve("data")));
+    return ProcessBackend.of(1, program).open(site);
+  }
+
+  @Test
+  void a_queued_request_is_skipped_if_its_sender_has_gone() throws Exception {
+    try (var cluster = open();
+        var gate = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var client = ClientProgram.connector(ofSeconds(60)).connect(cluster.nodes().get(0));
+        var gone = new Socket()) {
+      var unused = ((AsyncClient) client).begin(Op.invoke("wait", (long) gate.getLocalPort()));
+      Socket waiting = gate.accept();
+      gone.connect(cluster.nodes().get(0).address());
+      gone.getOutputStream()
+          .write(
+              WireJson.encode(
+                  Map.of("body", Map.of("type", "acquire", "process", 1L, "msg_id", 1L))));
+      gone.shutdownOutput();
+      assertThat(gone.getInputStream().readAllBytes()).isEmpty();
+      waiting.close();
+
+      var held = ((AsyncClient) client).begin(Op.invoke("held")).toCompletableFuture().get();
+
+      assertThat(held.value()).isEqualTo(0L);
+    }
   }
 
   private static Op.Type outcome(Client client, String f) throws Exception {
@@ -47,10 +88,7 @@ class ClientProgramTest {
 
   @Test
   void the_state_of_a_program_is_shared_by_all_its_callers() throws Exception {
-    var program = JavaCommand.of(ClientProgramTest.class).archived(false).arguments("${address}");
-    var logs = Files.createDirectory(folder.resolve("logs"));
-    var site = new Site(1, logs, Files.createDirectory(folder.resolve("data")));
-    try (var cluster = ProcessBackend.of(1, program).open(site)) {
+    try (var cluster = open()) {
       var node = cluster.nodes().get(0);
       var connector = ClientProgram.connector(ofSeconds(10));
       try (var one = connector.connect(node);

@@ -58,7 +58,9 @@ public final class LockCheckers {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
         safety.vocabulary().besides("read", "write").spokenBy(name),
-        reading -> safety.judge(reread(reading, withoutMarked(reading.plain()))),
+        reading ->
+            safety.judge(
+                reread(reading, EndedHolders.withoutTheirGrants(withoutMarked(reading.plain())))),
         progress);
   }
 

@@ -76,7 +76,8 @@ final class NonHolderReleases {
         : null;
   }
 
-  private static History failed(History history, Set<Integer> completions) {
+  /** Returns the history in which the completions at some positions are failures. */
+  static History failed(History history, Set<Integer> completions) {
     if (completions.isEmpty()) {
       return history;
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.io.BufferedReader;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +70,23 @@ public final class ClientProgram {
    * @param timeout how long to wait for the result of each operation
    */
   public static Client.Connector connector(Duration timeout) {
-    return RpcClient.connector(timeout, WORDING);
+    return new Forwarding(RpcClient.connector(timeout, WORDING));
+  }
+
+  /**
+   * Returns whether {@link #connector} has made a connector, so that its clients end with their
+   * nodes.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static boolean isOwn(Client.Connector connector) {
+    return connector instanceof Forwarding;
+  }
+
+  private record Forwarding(Client.Connector rpc) implements Client.Connector {
+    @Override
+    public Client connect(Node node) throws Exception {
+      return rpc.connect(node);
+    }
   }
 
   /**
@@ -107,7 +125,11 @@ public final class ClientProgram {
     }
   }
 
+  /** A request whose sender has given up is skipped, or a backlog could outlast its cause. */
   private void respond(Socket connection, Map<String, @Nullable Object> request) {
+    if (connection.isClosed()) {
+      return;
+    }
     var body = new LinkedHashMap<>(carriedOut(request));
     body.put("in_reply_to", request.get("msg_id"));
     try {
