@@ -26,6 +26,7 @@ import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
 import dev.ordeal.systems.ring.RingClient;
+import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +66,12 @@ class ClusterListTest {
   }
 
   private static Trial only(Trial list, String... wanted) {
+    return only("raft", list, wanted);
+  }
+
+  private static Trial only(String system, Trial list, String... wanted) {
     Trial narrowed = list;
-    for (String name : names("raft", list)) {
+    for (String name : names(system, list)) {
       narrowed = List.of(wanted).contains(name) ? narrowed : narrowed.exclude(name, "not needed");
     }
     return narrowed;
@@ -128,6 +133,63 @@ class ClusterListTest {
       isolated.add(deposed);
     }
     assertThat(isolated).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void the_handovers_precede_the_other_experiments() {
+    assertThat(names("lock-fenced", trial))
+        .startsWith(
+            "cluster: isolate the holder of the lock",
+            "cluster: pause the holder of the lock",
+            ISOLATION)
+        .containsSubsequence("cluster: kill the leader while the others lag", "cluster: deploy");
+    assertThat(names("ring-atomic", trial)).startsWith("cluster: split into halves");
+  }
+
+  @Test
+  void a_pause_hits_the_node_of_the_holder_and_outlasts_its_lease() {
+    var paused = new HashSet<String>();
+    Trial list =
+        ExampleCluster.simulated("lock-fenced", trial.concurrency(3))
+            .workload(Locks.fenced(Clusters.CLIENT, ofSeconds(3)));
+    Trial pause = only("lock-fenced", list, "cluster: pause the holder of the lock");
+    for (int seed = 1; seed <= 4; seed++) {
+      History history = pause.seed(seed).run().assertValid().history();
+
+      AppliedFault fault = FaultTimeline.inferred(history).faults().get(0);
+      int holder =
+          history
+              .oks("acquire")
+              .filter(grant -> grant.index() < fault.began().position())
+              .reduce((earlier, later) -> later)
+              .orElseThrow()
+              .process();
+      assertThat(fault.targets().nodes()).containsExactly("n" + (holder % 3 + 1));
+      assertThat(fault.healing().time() - fault.applied().time())
+          .isGreaterThan(ofSeconds(3).toNanos());
+      paused.addAll(fault.targets().nodes());
+    }
+    assertThat(paused).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void a_fault_that_the_leader_survives_is_shorter_once_a_failover_has_been_measured() {
+    String follower = "cluster: isolate a follower";
+    try (Cluster one = open("raft");
+        Cluster other = open("raft")) {
+      Trial list = ExampleCluster.simulated("raft", trial.pace(0.1));
+      Run alone = only(list, follower).on(one).run().assertValid();
+      Run afterFailover = only(list, ISOLATION, follower).on(other).run().assertValid();
+
+      assertThat(lastFaultNanos(alone)).isGreaterThan(ofSeconds(12).toNanos());
+      assertThat(lastFaultNanos(afterFailover)).isLessThan(ofSeconds(6).toNanos());
+    }
+  }
+
+  private static long lastFaultNanos(Run run) {
+    var faults = FaultTimeline.inferred(run.history()).faults();
+    AppliedFault last = faults.get(faults.size() - 1);
+    return last.healing().time() - last.applied().time();
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
 import dev.ordeal.systems.counter.CounterClient;
 import dev.ordeal.systems.paxos.DecisionClient;
+import dev.ordeal.systems.reference.internal.Backends;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.systems.ring.RingTrials;
 import dev.ordeal.workloads.Appends;
@@ -42,7 +43,11 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
           "lock-fenced",
           "lock-local lock-lease lock-wall");
   static final ExampleCluster RING =
-      of(STORES.onRing().linearizable(), 5, "ring-atomic", "ring-sloppy ring-modulo");
+      of(
+          STORES.onRing().linearizable(),
+          5,
+          "ring-atomic",
+          "ring-sloppy ring-modulo ring-quorum-naive");
   static final ExampleCluster COMMIT =
       of(
           Appends.lists(TRANSACTIONS),
@@ -56,7 +61,11 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
           RING,
           COMMIT,
           of(Decisions.of(DecisionClient.connector()), 3, "paxos-single", "paxos-votes"),
-          of(STORES.cas(0.2).linearizable(), 3, "raft paxos-log backup-views", "backup-later"),
+          of(
+              STORES.cas(0.2).linearizable(),
+              3,
+              "raft paxos-log backup-views",
+              "backup-later raft-votes"),
           of(
               Elections.exclusiveTerms(Clusters.CLIENT, ofSeconds(4)),
               3,
@@ -78,6 +87,11 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
               List.of(),
               List.of("counter-broadcast")),
           of(Bank.of(TRANSACTIONS).strictlySerializable(), 5, "checkpoint-cut", "checkpoint-parts"),
+          of(
+              Bank.of(TRANSACTIONS).strictlySerializable(),
+              3,
+              "blocks-together blocks-rolled-back",
+              "blocks-apart blocks-retried"),
           of(STORES.linearizable(), 5, "storage-mirrored storage-parity", "storage-striped"),
           of(
               Routes.within(
@@ -100,15 +114,27 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
 
   /** Returns the whole list of experiments on a simulation of one version. */
   static Trial simulated(String system, Trial trial) {
-    ExampleCluster kind =
-        ALL.stream()
-            .filter(one -> one.correct.contains(system) || one.buggy.contains(system))
-            .findFirst()
-            .orElseThrow();
-    Backend backend = Clusters.simulated(kind.nodes, Systems.named(system, Map.of()));
+    ExampleCluster kind = named(system);
+    return kind.list(Clusters.simulated(kind.nodes, Systems.named(system, Map.of())), trial);
+  }
+
+  /** Returns the whole list of experiments on one version in containers. */
+  static Trial inContainers(String system, Trial trial) {
+    ExampleCluster kind = named(system);
+    return kind.list(Backends.containers(kind.nodes, system), trial);
+  }
+
+  private static ExampleCluster named(String system) {
+    return ALL.stream()
+        .filter(one -> one.correct.contains(system) || one.buggy.contains(system))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Trial list(Backend backend, Trial trial) {
     return trial
-        .on(kind == RING ? RingTrials.changing(backend) : backend)
-        .workload(kind.workload)
+        .on(equals(RING) ? RingTrials.changing(backend) : backend)
+        .workload(workload)
         .allExperiments();
   }
 }

@@ -6,6 +6,7 @@ import static dev.ordeal.nemesis.internal.catalogue.ServiceExperiments.MOMENT;
 import static java.time.Duration.ofMillis;
 
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Group;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +40,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   private static final List<Duration> LATENCIES =
       List.of(ofMillis(100), ofMillis(400), ofMillis(1600));
 
-  static final Duration LATENCY = ofMillis(200);
+  private static final Duration LATENCY = ofMillis(200);
   private static final int TURNS = 4;
 
   /** A node, or the role for which it stands. */
@@ -115,6 +117,15 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     return hasDisks() ? Fault.powerLoss(targets) : Fault.kill(targets);
   }
 
+  Fault slowPeers(String node) {
+    return Fault.slow(apart(List.of(node)), LATENCY);
+  }
+
+  /** Returns a jump of the clock that outlasts common leases and timeouts. */
+  static Fault advance(Targets nodes) {
+    return Fault.bumpClock(nodes, Instruction.FAILOVER);
+  }
+
   private boolean hasDisks() {
     return service.fit().supports(service.slowSync());
   }
@@ -158,21 +169,45 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     return service.keepsWrites() ? crashes : Stream.of();
   }
 
-  /** Returns the faults that make one role unavailable. A follower must have time to notice. */
+  /**
+   * Returns the faults that make one role unavailable. An isolated follower must have time to stand
+   * for election.
+   */
   Stream<Procedure> outages() {
     return roles()
         .flatMap(
             one ->
                 Stream.concat(
-                    Stream.of(
-                        one.leads
-                            ? outage("isolate %s", one, isolation(one.node))
-                            : served(
-                                begin("isolate a follower")
-                                    .inject(isolation(one.node))
-                                    .lasting(MEDIUM)),
-                        outage("pause %s", one, Fault.pause(one.targets()))),
-                    ifKeepingWrites(Stream.of(outage("kill %s", one, Fault.kill(one.targets()))))));
+                        Stream.of(
+                            one.leads
+                                ? outage("isolate %s", one, isolation(one.node))
+                                : tolerated(
+                                    begin("isolate a follower").inject(isolation(one.node))),
+                            outage("pause %s", one, Fault.pause(one.targets()))),
+                        ifKeepingWrites(
+                            Stream.of(outage("kill %s", one, Fault.kill(one.targets())))))
+                    .map(outage -> one.leads ? outage.in(Group.HANDOVER) : outage));
+  }
+
+  /** Lasts for as long as a failover would take. */
+  private Procedure tolerated(Procedure begun) {
+    return service.hasRoles()
+        ? outlasted(begun.lasting(MOMENT), first(), Leader.RIVAL)
+        : served(begun.lasting(MEDIUM));
+  }
+
+  /** Unlike a single node, the smaller half may take itself for a quorum. */
+  Stream<Procedure> halves() {
+    return Stream.of(nodes().subList(0, nodes().size() / 2))
+        .filter(half -> half.size() > 1)
+        .map(
+            half -> {
+              Procedure split = begin("split into halves").inject(Fault.partition(apart(half)));
+              return service.hasRoles()
+                  ? outlasted(split, first(), Leader.SUCCESSOR)
+                  : served(split.lasting(MEDIUM));
+            })
+        .map(one -> one.in(Group.HANDOVER));
   }
 
   /** Without roles, no event shows when an isolation has had its effect. */
@@ -183,7 +218,8 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
             node ->
                 begin("isolate " + node + " for " + TimeText.of(length))
                     .inject(isolation(node))
-                    .lasting(length));
+                    .lasting(length))
+        .map(one -> length.equals(MEDIUM) ? one.in(Group.HANDOVER) : one);
   }
 
   /** Returns the pairs of faults that lose data if a write was acknowledged too early. */
@@ -195,9 +231,31 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                     Stream.of(
                         killedBehind("kill %s while the others lag", one, from(one.node)),
                         killedBehind("kill %s while it awaits responses", one, to(one.node))));
-    return ifKeepingWrites(
-        Stream.concat(
-            nodes().size() > 2 ? leaders().map(this::laggingQuorum) : Stream.of(), cutOff));
+    var lagging = leaders().filter(any -> nodes().size() > 2).map(this::laggingQuorum);
+    var alone = leaders().filter(any -> !dependencies.isEmpty()).map(this::killedAlone);
+    return ifKeepingWrites(Stream.of(alone, lagging, cutOff).flatMap(some -> some))
+        .map(one -> service.hasRoles() ? one.in(Group.HANDOVER) : one);
+  }
+
+  /**
+   * A leader that alone reaches the coordinator may drop its followers, and acknowledge writes that
+   * they lack. A safe system rejects the writes, or else has no successor. Each step may take a
+   * failover, and the time to reconnect.
+   */
+  private Procedure killedAlone(Subject subject) {
+    String side = subject.node + "+" + String.join("+", dependencies);
+    Fault cut = Fault.partition(Shape.pair(others(List.of(subject.node)), side));
+    var reconnected = new AwaitClients(Goal.SUCCESS, MEDIUM);
+    return outlasted(
+        begin("kill %s after it has lost its peers".formatted(subject.name))
+            .inject(cut)
+            .then(reconnected, new AwaitClients(Goal.SUCCESS_IF_TOLERATED, Instruction.FAILOVER))
+            .lasting(MOMENT)
+            .inject(Fault.kill(subject.targets()))
+            .heal(cut)
+            .then(reconnected),
+        subject,
+        Leader.RIVAL);
   }
 
   /**
@@ -237,14 +295,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         Leader.SUCCESSOR);
   }
 
-  /** Returns the partitions other than the isolation of a node. */
+  /** Returns the partitions that leave the nodes partly connected, and those that change. */
   Stream<Procedure> partitions() {
     int size = nodes().size();
     var all = new ArrayList<Procedure>();
-    if (size > 3) {
-      Fault halves = Fault.partition(apart(nodes().subList(0, size / 2)));
-      all.add(outage("split into halves", first(), halves));
-    }
     subjects()
         .forEach(
             one -> {
@@ -263,7 +317,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     }
     leaders().forEach(one -> all.add(flapping(one)));
     if (service.hasRoles()) {
-      all.add(turnover());
+      all.add(turnover("isolate", this::isolation, true));
     }
     return all.stream();
   }
@@ -285,16 +339,24 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                     .then(new Instruction.WaitAtRandom(SHORT.dividedBy(TURNS))));
   }
 
-  /** Each deposed leader returns just as its successor is cut off, so that logs diverge. */
-  private Procedure turnover() {
-    Procedure all = begin("isolate each new leader").inject(isolation(nodes().get(0)));
+  /**
+   * Each deposed leader returns just as its successor fails, so that their logs diverge. The turns
+   * end if there is no successor.
+   *
+   * @param mayServe whether a successor first acknowledges writes, or else fails with its first
+   *     entries in flight
+   */
+  private Procedure turnover(String verb, Function<String, Fault> outage, boolean mayServe) {
+    Procedure all = begin(verb + " each new leader").inject(outage.apply(nodes().get(0)));
     for (int turn = 1; turn < TURNS; turn++) {
       String role = nodes().get(turn % 2);
       all =
-          succeeded(all, role, Leader.SUCCESSOR)
-              .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
-              .inject(isolation(role))
-              .heal(isolation(nodes().get(1 - turn % 2)));
+          all.then(
+              new Elect(nodes(), role, Leader.SUCCESSOR), new Await(Instruction.FAILOVER, 0, true));
+      all =
+          (mayServe ? all.then(new AwaitClients(Goal.SUCCESS, MEDIUM)) : all)
+              .inject(outage.apply(role))
+              .heal(outage.apply(nodes().get(1 - turn % 2)));
     }
     return served(succeeded(all, nodes().get(TURNS % 2), Leader.SUCCESSOR));
   }
@@ -302,15 +364,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   /** Returns the other crashes, and the faults of latency, clocks and membership. */
   Stream<Procedure> others() {
     var all = new ArrayList<Procedure>();
-    subjects()
-        .forEach(
-            one ->
-                all.add(
-                    impairment(
-                        "slow down %s", one, Fault.slow(apart(List.of(one.node)), LATENCY))));
+    subjects().forEach(one -> all.add(impairment("slow down %s", one, slowPeers(one.node))));
     if (nodes().size() > 2) {
       Fault slow = Fault.slow(among(nodes(), Shape.MAJORITIES_RING), LATENCY);
-      all.add(served(begin("slow down some links").inject(slow).lasting(MEDIUM)));
+      all.add(tolerated(begin("slow down some links").inject(slow)));
     }
     if (service.seen().called().contains(service.service().name())) {
       all.add(slowClients());
@@ -357,10 +414,27 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                           .underLoad(MOMENT, Procedure.FEW)
                           .inject(Fault.powerLoss(one.targets()))));
     }
+    if (service.hasRoles()) {
+      all.add(turnover("kill", node -> crash(List.of(node)), false));
+    }
+    subjects()
+        .forEach(
+            one ->
+                all.add(
+                    served(
+                        begin("advance the clock of " + one.name)
+                            .inject(advance(one.targets()))
+                            .lasting(MOMENT))));
     roles()
         .forEach(
             one -> {
-              all.add(begin("restart " + one.name).inject(Fault.kill(one.targets())));
+              // Messages that were sent before the crash arrive after it.
+              all.add(
+                  begin("restart " + one.name)
+                      .support(slowPeers(one.node))
+                      .lasting(LATENCY)
+                      .inject(Fault.kill(one.targets()))
+                      .heal(Fault.kill(one.targets())));
               all.add(
                   begin("stop %s gracefully".formatted(one.name))
                       .inject(Fault.deploy(one.targets())));

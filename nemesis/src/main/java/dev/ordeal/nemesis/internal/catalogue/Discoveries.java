@@ -1,10 +1,12 @@
 package dev.ordeal.nemesis.internal.catalogue;
 
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,6 +20,7 @@ import java.util.Set;
  * @param led the services whose leader was found
  * @param called the services that the clients use through their links
  * @param seed that of the random experiments
+ * @param lease the one that the workload declares
  */
 public record Discoveries(
     List<SeenRequest> requests,
@@ -28,14 +31,24 @@ public record Discoveries(
     Set<String> peers,
     Set<String> led,
     Set<String> called,
-    long seed) {
+    long seed,
+    Optional<Lease> lease) {
   /** What is known from the topology alone. */
   public static final Discoveries NONE = ofClusters(Set.of());
 
   /** Returns what a run sees of some clusters with leaders, and of nothing else. */
   static Discoveries ofClusters(Set<String> services) {
     return new Discoveries(
-        List.of(), List.of(), 0, Duration.ofSeconds(1), Set.of(), services, services, services, 0);
+        List.of(),
+        List.of(),
+        0,
+        Duration.ofSeconds(1),
+        Set.of(),
+        services,
+        services,
+        services,
+        0,
+        Optional.empty());
   }
 
   /**

@@ -57,14 +57,15 @@ public sealed interface Instruction {
   /** The leader that ends a watch. */
   enum Leader {
     ANY,
-    /** Another than the one that was found last, which may survive its fault. */
+    /** A new leader, under a fault that the current one may survive. */
     RIVAL,
-    /** Likewise, but the verdict mentions it if there is none. */
+    /** A new leader, after an outage of the current one. The verdict reports if there is none. */
     SUCCESSOR
   }
 
   /**
-   * Waits for operations that begin from now on, unless the preceding wait for an event timed out.
+   * Waits for operations that begin from now on. If the preceding wait for an event timed out, no
+   * success is awaited, and all attempts since the latest injection count.
    */
   record AwaitClients(Goal goal, Duration timeout) implements Instruction {}
 
@@ -72,6 +73,8 @@ public sealed interface Instruction {
   enum Goal {
     /** Each frequent function has succeeded. */
     SUCCESS,
+    /** Likewise, under a fault that a safe system may refuse to work around. */
+    SUCCESS_IF_TOLERATED,
     /** At each node, each function has completed in any way. */
     ATTEMPT
   }
@@ -89,6 +92,12 @@ public sealed interface Instruction {
 
   /** Lets the load run for some time, and until the clients have completed some operations. */
   record Wait(Duration time, int operations) implements Instruction {}
+
+  /**
+   * Waits until a client holds the lease. In the faults that follow, its node then swaps names with
+   * the first of these nodes.
+   */
+  record AwaitHolder(List<String> nodes, Duration timeout) implements Instruction {}
 
   /** Lets the load run for an exponentially distributed time. */
   record WaitAtRandom(Duration mean) implements Instruction {}

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Group;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
  *
  * @param event the request or point at which it is placed; empty if its name has none
  * @param isOfApplication whether its target is an application
- * @param isOfCluster see {@link Experiment#isOfCluster}
  * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
  *     watch begins
  */
@@ -37,7 +37,7 @@ public record Procedure(
     String form,
     String event,
     boolean isOfApplication,
-    boolean isOfCluster,
+    Group group,
     boolean pausesLoad,
     List<Instruction> instructions)
     implements Experiment {
@@ -45,12 +45,16 @@ public record Procedure(
   static final int FEW = 5;
 
   static Procedure of(String target, String form, String event) {
-    return new Procedure(target, form, event, false, false, false, List.of());
+    return new Procedure(target, form, event, false, Group.GENERAL, false, List.of());
   }
 
   Procedure ofService(boolean isApplication, boolean isCluster) {
-    return new Procedure(
-        target, form, event, isApplication, isCluster && !isDiscovered(), pausesLoad, instructions);
+    Group own = isCluster && !isDiscovered() ? Group.CLUSTER : Group.GENERAL;
+    return new Procedure(target, form, event, isApplication, own, pausesLoad, instructions);
+  }
+
+  Procedure in(Group other) {
+    return new Procedure(target, form, event, isOfApplication, other, pausesLoad, instructions);
   }
 
   Procedure then(Instruction... more) {
@@ -58,7 +62,7 @@ public record Procedure(
   }
 
   private Procedure with(List<Instruction> all) {
-    return new Procedure(target, form, event, isOfApplication, isOfCluster, pausesLoad, all);
+    return new Procedure(target, form, event, isOfApplication, group, pausesLoad, all);
   }
 
   Procedure inject(Fault fault, Mode... modes) {
@@ -99,7 +103,7 @@ public record Procedure(
   }
 
   Procedure idle(Duration time) {
-    return new Procedure(target, form, event, isOfApplication, isOfCluster, true, instructions)
+    return new Procedure(target, form, event, isOfApplication, group, true, instructions)
         .lasting(time);
   }
 
@@ -174,11 +178,6 @@ public record Procedure(
   @Override
   public boolean isDiscovered() {
     return !event.isEmpty();
-  }
-
-  @Override
-  public boolean isRandom() {
-    return form.startsWith(RandomMixes.FORM);
   }
 
   @Override

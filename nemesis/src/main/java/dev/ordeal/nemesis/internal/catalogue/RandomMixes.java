@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 import static dev.ordeal.nemesis.internal.catalogue.LinkExperiments.MEDIUM;
 import static java.time.Duration.ofMillis;
 
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
@@ -25,12 +26,10 @@ import java.util.stream.Stream;
 
 /**
  * The experiments that combine the faults of a cluster at random. In each round, some nodes crash
- * or pause during a network fault. No round waits for the cluster to recover from the previous one.
+ * or pause, or a clock jumps, during a network fault. No round waits for the cluster to recover
+ * from the previous one.
  */
 record RandomMixes(ClusterExperiments cluster, long seed) {
-  /** The beginning of the names of these experiments, after their service. */
-  static final String FORM = "random mix";
-
   private static final int MIXES = 3;
   private static final int ROUNDS = 6;
 
@@ -45,7 +44,10 @@ record RandomMixes(ClusterExperiments cluster, long seed) {
   }
 
   private Procedure mix(int number, Random random) {
-    return cluster.begin(FORM + " " + number).times(ROUNDS, begun -> round(begun, random));
+    return cluster
+        .begin("random mix " + number)
+        .times(ROUNDS, begun -> round(begun, random))
+        .in(Experiment.Group.MIX);
   }
 
   private Procedure round(Procedure begun, Random random) {
@@ -89,9 +91,7 @@ record RandomMixes(ClusterExperiments cluster, long seed) {
                     cluster.from(node),
                     Shape.pair(node, order.get(1)))
                 .map(Fault::partition));
-    return Stream.concat(
-        partitions,
-        Stream.of(Fault.slow(cluster.apart(List.of(node)), ClusterExperiments.LATENCY)));
+    return Stream.concat(partitions, Stream.of(cluster.slowPeers(node)));
   }
 
   private Stream<Fault> ofNodes(List<String> order, Random random) {
@@ -102,7 +102,10 @@ record RandomMixes(ClusterExperiments cluster, long seed) {
             cluster.crash(order.subList(0, 1)),
             cluster.crash(some));
     return Stream.concat(
-        Stream.of(Fault.pause(Targets.named(order.get(0)))),
+        Stream.of(
+            Fault.pause(Targets.named(order.get(0))),
+            Fault.pause(Targets.named(some.toArray(String[]::new))),
+            ClusterExperiments.advance(Targets.named(order.get(0)))),
         crashes.filter(any -> cluster.service().keepsWrites()));
   }
 

@@ -54,15 +54,14 @@ record ServiceExperiments(
     return nodes.size() > 1 && Discoveries.isCluster(service, seen.peers());
   }
 
-  /**
-   * Returns whether the {@link ClusterExperiments} name roles. Any node may get a role, so none may
-   * be spared a fault that the others meet.
-   */
+  /** Returns whether the {@link ClusterExperiments} name roles. */
   boolean hasRoles() {
-    return isCluster()
-        && seen.led().contains(service.name())
-        && nodes.equals(service.nodes())
-        && !fit.distinguishes(nodes);
+    return isCluster() && seen.led().contains(service.name()) && treatsNodesAlike();
+  }
+
+  /** Any node may get a role, so none may be spared a fault that the others meet. */
+  boolean treatsNodesAlike() {
+    return nodes.equals(service.nodes()) && !fit.distinguishes(nodes);
   }
 
   /** Returns the nodes that get experiments under their own names. */

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 final class StackCatalogue {
   private final Cluster cluster;
   private final FaultFit fit;
-  private final long seed;
+  private final Discoveries seen;
   private final List<LinkExperiments> links = new ArrayList<>();
   private final List<LinkExperiments> idleLinks = new ArrayList<>();
   private final List<ServiceExperiments> services = new ArrayList<>();
@@ -46,6 +46,7 @@ final class StackCatalogue {
   private final List<ServiceExperiments> dependencies = new ArrayList<>();
 
   private final List<ClusterExperiments> clusters = new ArrayList<>();
+  private final List<LeaseExperiments> leases = new ArrayList<>();
 
   /**
    * Lists the services and links.
@@ -55,7 +56,7 @@ final class StackCatalogue {
   StackCatalogue(Cluster cluster, List<String> spared, FaultFit fit, Discoveries seen) {
     this.cluster = cluster;
     this.fit = fit;
-    this.seed = seen.seed();
+    this.seen = seen;
     var stack = ClusterNames.asStack(cluster);
     var serving = Roles.serving(cluster).stream().map(Node::name).toList();
     Predicate<Member> isTested = one -> !one.isJob() && !spared.containsAll(one.nodes());
@@ -83,6 +84,10 @@ final class StackCatalogue {
           || stack.all().stream().anyMatch(one -> one.dependencies().contains(member.name()))) {
         dependencies.add(service);
       }
+      if (serving.containsAll(nodes)) {
+        seen.lease()
+            .ifPresent(held -> leases.add(new LeaseExperiments(service, separable(service), held)));
+      }
       if (service.isCluster()) {
         clusters.add(new ClusterExperiments(service, separable(service)));
       }
@@ -99,7 +104,10 @@ final class StackCatalogue {
   /** Returns the experiments that the cluster supports, the cheap and productive ones first. */
   List<Procedure> experiments() {
     var all = new ArrayList<Procedure>();
+    all.addAll(offered(leases.stream().flatMap(LeaseExperiments::all)));
     all.addAll(whole(ClusterExperiments::outages));
+    all.addAll(whole(ClusterExperiments::halves));
+    all.addAll(all(clusters, one -> one.isolations(MEDIUM)));
     all.addAll(all(links, LinkExperiments::lostResponses));
     all.addAll(all(links, LinkExperiments::httpErrors));
     all.addAll(all(links, LinkExperiments::resets));
@@ -126,7 +134,6 @@ final class StackCatalogue {
             one -> one.disturbedRestart(linksOf(one).map(LinkExperiments::link).toList())));
     applications.forEach(one -> all.addAll(new PointExperiments(one).all().toList()));
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
-    all.addAll(all(clusters, one -> one.isolations(MEDIUM)));
     all.addAll(all(applications, this::isolations));
     all.addAll(whole(ClusterExperiments::others));
     all.addAll(
@@ -134,7 +141,7 @@ final class StackCatalogue {
             links,
             one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
     all.addAll(all(clusters, one -> one.isolations(LONG)));
-    all.addAll(whole(one -> new RandomMixes(one, seed).all()));
+    all.addAll(whole(one -> new RandomMixes(one, seen.seed()).all()));
     return all.isEmpty() ? ofClients() : all;
   }
 

@@ -69,7 +69,7 @@ public record StackExperiments(
     if (!leaderless.isEmpty()) {
       leftOut.accept(
           ("Faults at the leader of %s were left out, and each node is isolated for over a minute"
-                  + " instead. If it has a leader, .leader(...) saves that time.")
+                  + " instead. If it has a leader, .leaderWhen(...) saves that time.")
               .formatted(String.join(", ", leaderless)));
     }
     var custom = custom(cluster, catalogue, leftOut);
@@ -134,10 +134,11 @@ public record StackExperiments(
             .toArray(String[]::new);
     // One node speaks for its replicas.
     var services = new HashSet<Optional<Services.Member>>();
+    Services stack = ClusterNames.asStack(cluster);
     var obstacles =
         nodes.stream()
-            .filter(node -> isProcess(node, cluster))
-            .filter(node -> services.add(ClusterNames.asStack(cluster).of(node.name())))
+            .filter(node -> isProcess(node, stack))
+            .filter(node -> services.add(stack.of(node.name())))
             .flatMap(node -> agents.flatMap(all -> all.obstacle(node)).stream())
             .toList();
     obstacles.forEach(why -> leftOut.accept("Faults at I/O points were left out: " + why + "."));
@@ -158,8 +159,8 @@ public record StackExperiments(
         Plan.sweep().of(jvms).with(Sweep.Action.CRASH, actions.toArray(Sweep.Action[]::new)));
   }
 
-  private static boolean isProcess(Node node, Cluster cluster) {
-    return ClusterNames.asStack(cluster).all().stream()
+  private static boolean isProcess(Node node, Services stack) {
+    return stack.all().stream()
         .anyMatch(one -> one.kind().equals("processes") && one.nodes().contains(node.name()));
   }
 

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 
 /**
  * Assigns nodes to the roles of an experiment, whose faults are written as if the first node of its
- * service were the leader. This class is mutable.
+ * service had the role. This class is mutable.
  */
 final class Cast {
   /** What separates names in targets and shapes. */
   private static final String SEPARATOR = "[,+|&]|->";
 
-  /** A permutation of the service's nodes, once it has a leader. */
+  /** A permutation of the service's nodes, once one has a role. */
   private final Map<String, String> nodes = new HashMap<>();
 
   private Optional<String> leader = Optional.empty();
@@ -33,13 +33,18 @@ final class Cast {
         .toList();
   }
 
-  /** Gives the leader its role, and its former role to the node that had that. */
+  /** Gives the leader its role. */
   void elect(Elect watch, String node) {
-    watch.nodes().forEach(one -> nodes.putIfAbsent(one, one));
-    String displaced = nodes.getOrDefault(watch.role(), watch.role());
-    nodes.replaceAll((role, actor) -> actor.equals(node) ? displaced : actor);
-    nodes.put(watch.role(), node);
+    assign(watch.nodes(), watch.role(), node);
     leader = Optional.of(node);
+  }
+
+  /** Gives a node of a service a role, and its former role to the node that had that. */
+  void assign(List<String> service, String role, String node) {
+    service.forEach(one -> nodes.putIfAbsent(one, one));
+    String displaced = nodes.getOrDefault(role, role);
+    nodes.replaceAll((any, actor) -> actor.equals(node) ? displaced : actor);
+    nodes.put(role, node);
   }
 
   /** Returns a fault that names the nodes of its roles. */

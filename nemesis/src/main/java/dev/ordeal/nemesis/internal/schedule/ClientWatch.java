@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.facts.FunctionCounts;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
@@ -7,6 +8,8 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -14,7 +17,9 @@ import java.util.Set;
  * is mutable.
  */
 final class ClientWatch {
+  private final List<String> serving;
   private final ClientNodes nodes;
+  private final Optional<Lease> lease;
   private FunctionCounts successes = FunctionCounts.NONE;
 
   /** The processes whose operation began during the current wait. */
@@ -28,9 +33,19 @@ final class ClientWatch {
   /** All such pairs that have ever succeeded. */
   private final Set<List<Object>> known = new HashSet<>();
 
-  /** Follows clients that use this many nodes. */
-  ClientWatch(int serving) {
-    this.nodes = ClientNodes.unnamed(serving);
+  /** The process that has last obtained the lease, until it begins to return it. */
+  private OptionalInt holder = OptionalInt.empty();
+
+  /** Follows clients that use these nodes. */
+  ClientWatch(List<String> serving, Optional<Lease> lease) {
+    this.serving = serving;
+    this.nodes = ClientNodes.unnamed(serving.size());
+    this.lease = lease;
+  }
+
+  /** Returns the node whose client holds the lease. */
+  Optional<String> holder() {
+    return holder.stream().mapToObj(process -> serving.get(nodes.indexOf(process))).findFirst();
   }
 
   /** Begins a wait. */
@@ -42,13 +57,15 @@ final class ClientWatch {
   }
 
   boolean hasReached(Goal goal) {
-    return (goal == Goal.SUCCESS ? unserved : untried).isEmpty();
+    return (goal == Goal.ATTEMPT ? untried : unserved).isEmpty();
   }
 
   void record(Op event) {
     if (event.isNemesis()) {
       return;
-    } else if (!event.type().completes()) {
+    }
+    lease.ifPresent(held -> follow(held, event));
+    if (!event.type().completes()) {
       fresh.add(event.process());
       return;
     }
@@ -61,6 +78,15 @@ final class ClientWatch {
     if (fresh.remove(event.process())) {
       untried.remove(attempt);
       unserved.removeIf(f -> isOk && f.equals(event.f()));
+    }
+  }
+
+  private void follow(Lease held, Op event) {
+    if (event.f().equals(held.gained()) && event.type() == Op.Type.OK) {
+      holder = OptionalInt.of(event.process());
+    } else if (event.f().equals(held.returned())
+        && holder.equals(OptionalInt.of(event.process()))) {
+      holder = OptionalInt.empty();
     }
   }
 }

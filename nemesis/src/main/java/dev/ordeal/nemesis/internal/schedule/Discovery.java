@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
@@ -46,6 +47,7 @@ final class Discovery {
   private final Services stack;
   private final long start;
   private final long seed;
+  private final Optional<Lease> lease;
   private final Map<SeenRequest, Long> before;
   private final Set<String> earlyPoints = new HashSet<>();
   private List<SeenRequest> recurring = List.of();
@@ -61,8 +63,9 @@ final class Discovery {
 
   private Optional<Traffic.Ear> ofRound;
 
-  Discovery(Cluster cluster, StackExperiments plan, long now, long seed) {
+  Discovery(Cluster cluster, StackExperiments plan, long now, long seed, Optional<Lease> lease) {
     this.seed = seed;
+    this.lease = lease;
     this.cluster = cluster;
     this.plan = plan;
     this.stack = ClusterNames.asStack(cluster);
@@ -206,7 +209,8 @@ final class Discovery {
         Set.copyOf(peers),
         Set.copyOf(led),
         called,
-        seed);
+        seed,
+        lease);
   }
 
   /** Returns a cluster whose leader can be queried, unless this method has returned it before. */

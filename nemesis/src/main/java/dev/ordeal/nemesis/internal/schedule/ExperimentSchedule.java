@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.ListPoints;
 import dev.ordeal.checkers.internal.events.RunEvent.Missed;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
@@ -59,6 +60,7 @@ final class ExperimentSchedule {
   private final Discovery discovery;
   private final Survey survey;
   private final ClientWatch clients;
+  private final FailoverTime failovers = new FailoverTime();
   private final boolean ownsList;
   private final boolean mayOverrun;
   private final long start;
@@ -76,9 +78,11 @@ final class ExperimentSchedule {
     this.plan = plan;
     this.scope = scope;
     this.queue = shared.orElseGet(() -> new LocalQueue(scope, plan.events()));
-    this.discovery = new Discovery(plan.cluster(), plan, now, context.seed());
+    this.discovery = new Discovery(plan.cluster(), plan, now, context.seed(), queue.lease());
     this.survey = discovery.survey();
-    this.clients = new ClientWatch(Roles.serving(plan.cluster()).size());
+    this.clients =
+        new ClientWatch(
+            Roles.serving(plan.cluster()).stream().map(Node::name).toList(), queue.lease());
     queue.takeInventory(survey::items);
     this.ownsList = queue.needsList();
     this.mayOverrun = shared.isPresent() || scope.mayOverrun();
@@ -232,7 +236,7 @@ final class ExperimentSchedule {
   }
 
   private ProcedureRun run(Place at, Instruction... instructions) {
-    return new ProcedureRun(List.of(instructions), plan, at, clients, fault -> fault);
+    return new ProcedureRun(List.of(instructions), plan, at, clients, failovers, fault -> fault);
   }
 
   private Generator experiment(Procedure procedure) {
@@ -255,6 +259,7 @@ final class ExperimentSchedule {
             plan,
             at.at(number - 1),
             clients,
+            failovers,
             number == 1 ? fault -> fault : DependencyStages::certain);
     return then(
         run,

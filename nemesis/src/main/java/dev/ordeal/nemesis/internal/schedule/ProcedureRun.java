@@ -6,6 +6,8 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Unwatch;
 import dev.ordeal.checkers.internal.events.RunEvent.Watch;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generator.Emit;
@@ -18,8 +20,10 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitHolder;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
@@ -57,6 +61,7 @@ final class ProcedureRun implements Generator {
   private final Place place;
   private final UnaryOperator<Fault> strength;
   private final ClientWatch clients;
+  private final FailoverTime failovers;
   private final Cast cast = new Cast();
 
   /** The injections that are not healed, oldest first. */
@@ -78,6 +83,13 @@ final class ProcedureRun implements Generator {
   private int ops;
   private long since = -1;
   private int completions;
+
+  /** When the latest injection was confirmed. */
+  private long injected;
+
+  /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
+  private boolean isMidway;
+
   private boolean lacksEvent;
   private boolean hasTimedOut;
   private boolean isRetrying;
@@ -93,8 +105,10 @@ final class ProcedureRun implements Generator {
       StackExperiments plan,
       Place place,
       ClientWatch clients,
+      FailoverTime failovers,
       UnaryOperator<Fault> strength) {
     this.clients = clients;
+    this.failovers = failovers;
     this.todo = new ArrayDeque<>(instructions);
     this.plan = plan;
     this.place = place;
@@ -129,7 +143,7 @@ final class ProcedureRun implements Generator {
       if (since < 0) {
         since = context.time();
         completions = 0;
-        if (todo.element() instanceof AwaitClients) {
+        if (todo.element() instanceof AwaitClients && !hasTimedOut) {
           clients.begin();
         }
       }
@@ -151,15 +165,28 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof WaitAtRandom wait) {
       return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
     } else if (next instanceof Await await && !watch.isEmpty()) {
-      return inFlight.isEmpty() ? after(await.timeout(), await.operations()) : Long.MAX_VALUE;
+      Duration timeout = timeout(await.timeout(), isElecting(Leader.RIVAL));
+      return inFlight.isEmpty() ? after(timeout, await.operations()) : Long.MAX_VALUE;
     } else if (next instanceof AwaitClients await) {
-      return hasTimedOut || clients.hasReached(await.goal()) ? 0 : after(await.timeout(), 0);
+      Duration timeout = timeout(await.timeout(), await.goal() == Goal.SUCCESS_IF_TOLERATED);
+      boolean isHopeless = hasTimedOut && await.goal() != Goal.ATTEMPT;
+      return isHopeless || clients.hasReached(await.goal()) ? 0 : after(timeout, 0);
+    } else if (next instanceof AwaitHolder await) {
+      return clients.holder().isPresent() ? 0 : after(await.timeout(), 0);
     } else if (next instanceof Join) {
       return inFlight.isEmpty() ? 0 : Long.MAX_VALUE;
     }
     return next instanceof Heal heal && inFlight.containsKey(injections(heal.fault()).get(0))
         ? Long.MAX_VALUE
         : 0;
+  }
+
+  private boolean isElecting(Leader wanted) {
+    return election != null && election.wanted() == wanted;
+  }
+
+  private Duration timeout(Duration limit, boolean mayNotReact) {
+    return mayNotReact ? failovers.reaction(limit) : limit;
   }
 
   private long after(Duration time, int operations) {
@@ -175,12 +202,14 @@ final class ProcedureRun implements Generator {
   }
 
   private void execute(Instruction next, Context context) {
-    hasTimedOut = next instanceof Await && !watch.isEmpty();
+    hasTimedOut =
+        next instanceof AwaitClients ? hasTimedOut : next instanceof Await && !watch.isEmpty();
     if (next instanceof Inject inject) {
       inject(inject, context);
     } else if (next instanceof Heal heal) {
       InjectionId id = injections(heal.fault()).get(0);
       active.remove(id);
+      isMidway = true;
       if (!active.isEmpty() && !isRetrying) {
         obstructed.put(id, heal.fault());
       }
@@ -194,6 +223,11 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof Arm arm) {
       watch(EVENT, arm.point().point().name());
       plan.events().expectPoint(watch, arm.point(), arm.skipped());
+    } else if (next instanceof AwaitHolder await) {
+      clients
+          .holder()
+          .filter(await.nodes()::contains)
+          .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
     } else if (next instanceof Elect elect) {
       watch(
           elect.wanted() == Leader.SUCCESSOR ? InjectionId.FAILOVER_WATCH : EVENT,
@@ -214,6 +248,7 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
+    isMidway |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
     }
@@ -245,6 +280,9 @@ final class ProcedureRun implements Generator {
         if (election != null && node != null) {
           cast.elect(election, node);
         }
+        if (isElecting(Leader.SUCCESSOR) && !isMidway) {
+          failovers.record(Duration.ofNanos(event.time() - injected));
+        }
       }
     } else if (event.type().completes()) {
       completed(event);
@@ -260,6 +298,10 @@ final class ProcedureRun implements Generator {
     inFlight.remove(id);
     if (EventCodec.failure(event).isEmpty()) {
       obstructed.remove(id);
+    }
+    if (active.containsKey(id)) {
+      injected = event.time();
+      clients.begin();
     }
     if (main.contains(id)) {
       results.add(EventCodec.result(event.value()));

@@ -113,10 +113,11 @@ final class Survey {
     return atItsStart > 0 ? Sent.AT_START : Sent.AFTER_FAULT;
   }
 
-  /** The requests of the clients are the actions themselves. */
+  /** The requests of the clients are the actions themselves, and those to peers are replication. */
   private Map<List<String>, List<Request>> byName(List<Request> requests) {
     return requests.stream()
         .filter(one -> !one.link().from().equals(Network.CLIENTS))
+        .filter(one -> !service.apply(one.link().from()).equals(service.apply(one.link().to())))
         .collect(
             Collectors.groupingBy(
                 one ->

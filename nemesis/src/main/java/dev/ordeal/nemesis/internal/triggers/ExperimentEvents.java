@@ -27,8 +27,10 @@ import java.util.function.Supplier;
 public final class ExperimentEvents {
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** The user's query may open a connection to each node. */
+  /** The user's query may open a connection to each node, so the pauses grow with the wait. */
   private static final Duration LEADER_POLL = Duration.ofMillis(200);
+
+  private static final int POLLS_PER_STEP = 5;
 
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
   private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
@@ -96,7 +98,10 @@ public final class ExperimentEvents {
             LeaderCondition.poll(
                 cluster,
                 watch,
-                cluster.capability(VirtualTime.class).isPresent() ? POLL : LEADER_POLL,
+                polls ->
+                    cluster.capability(VirtualTime.class).isPresent()
+                        ? POLL
+                        : LEADER_POLL.multipliedBy(1 + polls / POLLS_PER_STEP),
                 () ->
                     Leaders.of(cluster).among(service).orElseThrow().get().stream()
                         .filter(node -> candidates.contains(node.name()))

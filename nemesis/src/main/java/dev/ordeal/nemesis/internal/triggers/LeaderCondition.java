@@ -7,6 +7,8 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -33,18 +35,24 @@ public record LeaderCondition(String words, boolean onChange) implements Conditi
   @Override
   public void watch(Cluster cluster, Watch watch) {
     var leader = new Leader(cluster.capability(Leadership.class).orElseThrow(), onChange);
-    poll(cluster, watch, BETWEEN_LOOKS, leader::look);
+    poll(cluster, watch, polls -> BETWEEN_LOOKS, leader::look);
   }
 
-  /** Fires a watch once a query finds a leader. One that fails, as under a fault, finds none. */
-  static void poll(Cluster cluster, Watch watch, Duration pause, Supplier<Optional<Node>> query) {
+  /**
+   * Fires a watch once a query finds a leader. One that fails, as under a fault, finds none.
+   *
+   * @param pause returns the pause after a number of queries
+   */
+  static void poll(
+      Cluster cluster, Watch watch, IntFunction<Duration> pause, Supplier<Optional<Node>> query) {
+    var queries = new AtomicInteger();
     var looking =
         new BackgroundTask(
             cluster,
             "watch",
             () -> {
               result(query).ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
-              return Optional.of(pause);
+              return Optional.of(pause.apply(queries.incrementAndGet()));
             });
     watch.closes(looking::end);
     looking.begin(Duration.ZERO);

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Request;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
@@ -43,7 +44,13 @@ class SurveyTest {
     survey.list(
         List.of(
             new Procedure(
-                "app", "kill before", "INSERT orders to db", true, false, false, List.of())));
+                "app",
+                "kill before",
+                "INSERT orders to db",
+                true,
+                Experiment.Group.GENERAL,
+                false,
+                List.of())));
     send("app-1", "INSERT errors", Role.COMMIT, 9, "errors");
 
     assertThat(survey.items())
