@@ -25,6 +25,7 @@
 
     <amqp-client.version>5.38.0</amqp-client.version>
     <hikari.version>5.1.0</hikari.version>
+    <jnats.version>2.24.1</jnats.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
     <mongodb-driver.version>5.13.0</mongodb-driver.version>
     <zookeeper-fixed.version>3.9.6</zookeeper-fixed.version>
@@ -104,6 +105,12 @@
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
       <version>${amqp-client.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <version>${jnats.version}</version>
       <scope>test</scope>
     </dependency>
 
@@ -235,14 +242,14 @@
                 <artifactItem>
                   <groupId>org.jgroups</groupId>
                   <artifactId>jgroups-raft</artifactId>
-                  <version>1.0.11.Final</version>
-                  <outputDirectory>${project.build.directory}/jgroups-raft/1.0.11</outputDirectory>
+                  <version>1.1.0.Final</version>
+                  <outputDirectory>${project.build.directory}/jgroups-raft/1.1.0</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.jgroups</groupId>
                   <artifactId>jgroups</artifactId>
-                  <version>5.2.14.Final</version>
-                  <outputDirectory>${project.build.directory}/jgroups-raft/1.0.11</outputDirectory>
+                  <version>5.4.5.Final</version>
+                  <outputDirectory>${project.build.directory}/jgroups-raft/1.1.0</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -16,6 +16,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <h2.version>2.6.260</h2.version>
+    <!-- The last release whose open-source edition has the CP subsystem. -->
+    <hazelcast.version>5.4.0</hazelcast.version>
     <ratis.version>3.3.0</ratis.version>
   </properties>
 
@@ -66,6 +68,12 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>${hazelcast.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

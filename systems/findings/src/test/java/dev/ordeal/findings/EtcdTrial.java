@@ -12,6 +12,7 @@ import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.HttpSession;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -53,7 +54,14 @@ class EtcdTrial {
           .ports("peer")
           .packets()
           .readyAt("/health")
-          .probe(Question.http("/version"));
+          .probe(Question.http("/version"))
+          .leaderWhen(EtcdTrial::leads);
+
+  private static boolean leads(Node node) throws Exception {
+    var etcd = Http.within(ofSeconds(1)).at(node.direct(node.name()));
+    var status = etcd.post("/v3/maintenance/status").json(Map.of()).send();
+    return status.at("/header/member_id").equals(status.at("/leader"));
+  }
 
   private static Trial on(Trial trial, Workload workload) {
     return partitioned(trial.on(CLUSTER), workload);
@@ -125,6 +133,17 @@ class EtcdTrial {
   void local_reads_are_stale_under_everything(Trial trial) {
     var local = on(trial, store(true)).faults(Plan.everything()).time(ofSeconds(60));
     Seeds.configured(1).assertAnomaly(local, "stale-read", 0.9);
+  }
+
+  @Test
+  void the_list_finds_two_holders(Trial trial) {
+    var list = trial.on(CLUSTER).workload(locks()).concurrency(6).allExperiments();
+    list.failFast().run().assertAnomaly("mutual-exclusion");
+  }
+
+  @Test
+  void the_list_passes_the_keys(Trial trial) {
+    trial.on(CLUSTER).workload(store(false)).pace(0.3).allExperiments().run().assertValid();
   }
 
   static Workload store(boolean readsLocally) {

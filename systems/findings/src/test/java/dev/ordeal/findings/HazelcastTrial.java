@@ -109,6 +109,12 @@ class HazelcastTrial {
     parted(trial, Stores.of(map).pace(200, 20).durable(), "lost-update");
   }
 
+  @Test
+  void the_list_finds_duplicate_ids(Trial trial) {
+    var ids = trial.on(members()).workload(Ids.unique(sequence())).pace(0.3);
+    ids.allExperiments().failFast().run().assertAnomaly("duplicate-id");
+  }
+
   private static void parted(Trial trial, Workload workload, String anomaly) {
     var halves = partition(RANDOM_HALVES).every(ofSeconds(30)).lasting(ofSeconds(18));
     var found = trial.on(members()).workload(workload).faults(halves.after(ofSeconds(2)));

@@ -2,7 +2,6 @@ package dev.ordeal.findings;
 
 import static java.time.Duration.ofSeconds;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.ClientProgram;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
@@ -10,8 +9,6 @@ import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Stores;
-import java.util.ArrayList;
-import java.util.List;
 import org.jgroups.JChannel;
 import org.jgroups.raft.blocks.ReplicatedStateMachine;
 import org.junit.jupiter.api.Tag;
@@ -28,66 +25,60 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 @Tag("long")
 @Tag("real")
+@Needs(Need.PACKETS)
 class JGroupsRaftTrial {
-  private static final List<String> MEMBERS = List.of("a", "b", "c");
-
   private static final String STACK =
       """
       <config xmlns="urn:org:jgroups">
-        <TCP bind_addr="127.0.0.1" bind_port="${THIS.port}" port_range="0"/>
-        <TCPPING initial_hosts="127.0.0.1[${a.port}]" port_range="0"/>
-        <MERGE3 max_interval="3000" min_interval="1000"/>
-        <pbcast.NAKACK2/>
+        <TCP bind_addr="${host}" bind_port="${raft.port}" port_range="0" sock_conn_timeout="300"/>
+        <TCPPING port_range="0" initial_hosts=
+          "${n1.host}[${n1.raft.port}],${n2.host}[${n2.raft.port}],${n3.host}[${n3.raft.port}]"/>
+        <MERGE3 max_interval="2000" min_interval="1000"/>
+        <FD_ALL3 timeout="2000" interval="500"/>
+        <VERIFY_SUSPECT timeout="500"/>
+        <pbcast.NAKACK2 use_mcast_xmit="false"/>
         <UNICAST3/>
         <pbcast.STABLE/>
         <raft.NO_DUPES/>
         <pbcast.GMS print_local_addr="false" join_timeout="2000"/>
         <FRAG4/>
         <raft.ELECTION/>
-        <raft.RAFT members="a,b,c" raft_id="THIS"
-          log_class="org.jgroups.protocols.raft.InMemoryLog"/>
+        <raft.RAFT members="n1,n2,n3" raft_id="${name}" log_dir="${data}" resend_interval="50"
+          log_class="org.jgroups.protocols.raft.FileBasedLog"/>
         <raft.REDIRECT/>
       </config>
       """;
 
   private static final JavaCommand PROGRAM =
-      JavaCommand.of(JGroupsRaftTrial.class).archived(false).arguments("${address}");
+      JavaCommand.of(JGroupsRaftTrial.class).archived(false).arguments("${name}", "${address}");
 
-  /** Runs three members that share a map. Each client sends its requests to one of them. */
-  public static void main(String[] address) throws Exception {
-    var maps = new ArrayList<ReplicatedStateMachine<Long, Long>>();
-    for (String member : MEMBERS) {
-      var channel = new JChannel(member).name(member);
-      maps.add(new ReplicatedStateMachine<Long, Long>(channel).raftId(member));
-      channel.connect("findings");
-    }
-    ClientProgram.serve(
-        address[0],
-        op -> {
-          var map = maps.get(op.process() % maps.size());
-          return Clients.store(map::get, map::put).invoke(op);
-        });
+  /** Runs one member. The arguments are its name, and the address at which it serves clients. */
+  public static void main(String[] arguments) throws Exception {
+    var channel = new JChannel("stack.xml").name(arguments[0]);
+    var map = new ReplicatedStateMachine<Long, Long>(channel).timeout(1_000);
+    map.addRoleChangeListener(role -> System.out.println("role: " + role));
+    channel.connect("findings");
+    ClientProgram.serve(arguments[1], Clients.store(map::get, map::put));
   }
 
-  private static Trial of(String classPath, Trial trial) {
-    var program = ProcessBackend.of(1, PROGRAM.classPath(classPath)).ports("a", "b", "c");
-    for (String member : MEMBERS) {
-      program = program.file(member, STACK.replace("THIS", member));
-    }
-    var clients = ClientProgram.connector(ofSeconds(2));
-    var map = Stores.of(clients).pace(300, 20).hot(1).linearizable();
-    return trial.on(program).workload(map).time(ofSeconds(5));
+  private static Trial list(String classPath, Trial trial) {
+    var members =
+        ProcessBackend.of(3, PROGRAM.classPath(classPath))
+            .ports("raft")
+            .file("stack.xml", STACK)
+            .packets()
+            .leaderWhenLogged("role: Leader");
+    var map = Stores.of(ClientProgram.connector(ofSeconds(2))).pace(100, 20).hot(1);
+    return trial.on(members).workload(map.linearizable()).allExperiments();
   }
 
   @Test
-  void members_read_old_values(Trial trial) {
-    var old = of(PROGRAM.classPath(), trial).time(ofSeconds(10));
-    Seeds.configured(1).attempts(3).assertAnomaly(old, "stale-read", 0.8);
+  void the_list_finds_stale_reads(Trial trial) {
+    list(PROGRAM.classPath(), trial).failFast().run().assertAnomaly("stale-read");
   }
 
   @Test
-  void the_next_version_reads_what_was_written(Trial trial) {
-    var next = "target/jgroups-raft/1.0.11/*:" + PROGRAM.classPath();
-    Seeds.configured(1).assertValid(of(next, trial));
+  void the_list_passes_a_later_version(Trial trial) {
+    list("target/jgroups-raft/1.1.0/*:" + PROGRAM.classPath(), trial).run().assertValid();
   }
 }

@@ -14,8 +14,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
-import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Clients;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -51,7 +54,7 @@ class KafkaTrial {
       broker.id=${number}
       listeners=PLAINTEXT://${address}
       log.dirs=${data}
-      zookeeper.connect=${n4.address}
+      zookeeper.connect=${zk.address}
       zookeeper.connection.timeout.ms=60000
       zookeeper.session.timeout.ms=6000
       default.replication.factor=3
@@ -85,30 +88,65 @@ class KafkaTrial {
     return entries;
   }
 
+  /** The first request of a client goes to its bootstrap server. */
+  private static boolean leads(Node node) {
+    var kafka = Map.<String, Object>of("bootstrap.servers", "" + node.direct(node.name()));
+    try (var log = new KafkaConsumer<>(kafka, new LongDeserializer(), new LongDeserializer())) {
+      var leader = log.partitionsFor("log", ofSeconds(1)).get(0).leader();
+      return node.fill("${number}").equals(leader.idString());
+    }
+  }
+
+  /** Runs three brokers. The first request creates the topic, which takes a while. */
+  private static Trial on(Trial trial, String settings) {
+    var zookeeper =
+        Service.java(
+                "zk",
+                JavaCommand.of("org.apache.zookeeper.server.ZooKeeperServerMain").archived(false))
+            .arguments("zookeeper")
+            .file("zookeeper", ZOOKEEPER)
+            .probe(Question.saying("srvr"));
+    var brokers =
+        Service.java("kafka", JavaCommand.of("kafka.Kafka").archived(false).flags("-Xmx300m"))
+            .replicas(3)
+            .dependsOn(zookeeper)
+            .arguments("broker")
+            .file("broker", BROKER + settings)
+            .probe(Question.kafka())
+            .startTimeout(ofMinutes(2))
+            .readyWhenLogged("id=.] started")
+            .leaderWhen(KafkaTrial::leads);
+    var clients = Outcomes.standard().within(ofSeconds(3)).reads("read");
+    var log = Logs.durable(clients.connector(KafkaTrial::client));
+    return trial.on(Stack.of(brokers).packets()).workload(log);
+  }
+
+  private static Trial list(Trial trial, String settings) {
+    return on(trial, settings).concurrency(3).pace(0.2).allExperiments();
+  }
+
+  /** A read that saw the lost records disagrees with later ones, which ends the check at once. */
+  @Test
+  void the_list_finds_the_loss(Trial trial) {
+    list(trial, "unclean.leader.election.enable=true")
+        .failFast()
+        .run()
+        .assertAnomaly(Set.of("lost-append", "incompatible-order"));
+  }
+
+  @Test
+  void the_list_passes_two_replicas_in_sync(Trial trial) {
+    list(trial, "min.insync.replicas=2").run().assertValid();
+  }
+
   /**
-   * Runs three brokers, with ZooKeeper as n4. The first request creates the topic, which takes a
-   * while. During the partition the leader is killed, and it stays down until the end, because a
-   * broker cannot start without ZooKeeper.
+   * During the partition the leader is killed, and it stays down until the end, because a broker
+   * cannot start without ZooKeeper.
    */
   private static Trial under(Trial trial, String settings) {
-    var broker = JavaCommand.of("kafka.Kafka").archived(false).flags("-Xmx300m");
-    var zookeeper = JavaCommand.of("org.apache.zookeeper.server.ZooKeeperServerMain");
-    var cluster =
-        ProcessBackend.of(4, broker.arguments("broker"))
-            .program(zookeeper.archived(false).arguments("zookeeper"), "n4")
-            .file("broker", BROKER + settings)
-            .file("zookeeper", ZOOKEEPER)
-            .packets()
-            .startTimeout(ofMinutes(2))
-            .readyWhenLogged("id=.] started|binding to port")
-            .leaderWhenLogged("Leader log-0 .* starts at")
-            .clientsAt("n1", "n2", "n3");
     var cuts = partition(RANDOM_HALVES).every(ofSeconds(25)).lasting(ofSeconds(20));
     var crashes = kill(leader()).poisson(ofSeconds(3)).lasting(ofHours(1));
-    var clients = Outcomes.standard().within(ofSeconds(3)).reads("read");
-    return trial
-        .on(cluster)
-        .workload(Logs.durable(clients.connector(KafkaTrial::client)))
+    return on(trial, settings)
         .faults(Plan.together(cuts.after(ofSeconds(8)), crashes.after(ofSeconds(20))))
         .time(ofSeconds(31));
   }

@@ -43,7 +43,7 @@ class RabbitTrial {
       listeners.tcp.default = ${port}
       loopback_users = none
       net_ticktime = 4
-      cluster_partition_handling = autoheal
+      cluster_partition_handling = %s
       cluster_formation.classic_config.nodes.1 = rabbit@${n1.host}
       load_definitions = definitions.json
       """;
@@ -95,21 +95,38 @@ class RabbitTrial {
         .closing(channel.getConnection()::abort);
   }
 
-  private static Trial cut(Trial trial, String queue) {
-    var servers = ProcessBackend.of(3, "sh", "-c", START).file("rabbitmq.conf", SETTINGS);
+  /** A quorum queue recovers from partitions by itself, so its nodes keep the default handling. */
+  private static Trial on(Trial trial, String queue) {
+    boolean isQuorum = queue.equals("quorum");
+    var servers =
+        ProcessBackend.of(3, "sh", "-c", START)
+            .file("rabbitmq.conf", SETTINGS.formatted(isQuorum ? "ignore" : "autoheal"))
+            .file("definitions.json", MIRRORS)
+            .packets()
+            .probe(Question.amqp())
+            .startTimeout(ofMinutes(2));
     var clients = Outcomes.standard().within(ofSeconds(2)).connector(node -> client(node, queue));
-    var cuts = partition(RANDOM_HALVES).every(ofSeconds(25)).lasting(ofSeconds(14));
     return trial
-        .on(
-            servers
-                .file("definitions.json", MIRRORS)
-                .packets()
-                .probe(Question.amqp())
-                .startTimeout(ofMinutes(2)))
-        .workload(Jobs.durable(clients))
+        .on(isQuorum ? servers.leaderWhenLogged("'jobs'.* -> leader in term") : servers)
+        .workload(Jobs.durable(clients));
+  }
+
+  private static Trial cut(Trial trial, String queue) {
+    var cuts = partition(RANDOM_HALVES).every(ofSeconds(25)).lasting(ofSeconds(14));
+    return on(trial, queue)
         .faults(cuts.after(ofSeconds(4)))
         .time(ofSeconds(25))
         .recovery(ofMinutes(2));
+  }
+
+  @Test
+  void the_list_finds_the_loss(Trial trial) {
+    on(trial, "classic").pace(0.3).allExperiments().failFast().run().assertAnomaly("lost-job");
+  }
+
+  @Test
+  void the_list_passes_a_quorum_queue(Trial trial) {
+    on(trial, "quorum").pace(0.3).allExperiments().run().assertValid();
   }
 
   /** Sometimes the queue hangs after the servers' restarts, so that the loss cannot be observed. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
@@ -51,20 +52,42 @@ class RedisSentinelTrial {
       esac
       """;
 
-  @Test
-  @Needs(Need.PACKETS)
-  void a_master_that_is_cut_off_loses_what_it_acknowledges(Trial trial) {
+  private static Trial withSentinels(Trial trial) {
     var servers =
         ProcessBackend.of(6, "sh", "-c", MEMBER)
             .packets()
             .probe(Question.redis())
+            .leaderWhen(RedisSentinelTrial::isMaster)
             .role("sentinel", "n4", "n5", "n6")
             .clientsAt("sentinel");
+    return trial.on(servers).workload(Sets.durable(node -> client(master(address(node)))));
+  }
+
+  private static boolean isMaster(Node node) {
+    try (var redis = new Jedis(HostAndPort.from("" + node.direct(node.name())))) {
+      return redis.info("replication").contains("role:master");
+    }
+  }
+
+  @Test
+  @Needs(Need.PACKETS)
+  void the_list_finds_the_loss(Trial trial) {
+    withSentinels(trial).allExperiments().failFast().run().assertAnomaly("lost-element");
+  }
+
+  @Test
+  @Needs(Need.DISKS)
+  void the_list_passes_one_that_syncs_each_write(Trial trial) {
+    alone(trial, "always").allExperiments().run().assertValid();
+  }
+
+  @Test
+  @Needs(Need.PACKETS)
+  void a_master_that_is_cut_off_loses_what_it_acknowledges(Trial trial) {
     // Sentinels query the master for its replicas every 10 s, and promote only replicas that they
     // know.
     var cuts = partition(RANDOM_HALVES).every(ofSeconds(9)).lasting(ofSeconds(6));
-    var set = Sets.durable(node -> client(master(address(node))));
-    var loses = trial.on(servers).workload(set).faults(cuts.after(ofSeconds(11)));
+    var loses = withSentinels(trial).faults(cuts.after(ofSeconds(11)));
     Seeds.configured(1).assertAnomaly(loses.time(ofSeconds(55)), "lost-element", 0.8);
   }
 
@@ -87,15 +110,15 @@ class RedisSentinelTrial {
   }
 
   private static Trial withoutPower(Trial trial, String sync) {
+    var failures = powerLoss(one()).every(ofSeconds(4)).lasting(ofMillis(500));
+    return alone(trial, sync).faults(failures).time(ofSeconds(20));
+  }
+
+  private static Trial alone(Trial trial, String sync) {
     var options = "--bind ${host} --port ${port} --appendonly yes --appendfsync " + sync;
     var server = ProcessBackend.of(1, "sh", "-c", "exec redis-server " + options).withDisks();
-    var failures = powerLoss(one()).every(ofSeconds(4)).lasting(ofMillis(500));
     var set = Sets.durable(node -> client(RedisClient.create(address(node))));
-    return trial
-        .on(server.probe(Question.redis()))
-        .workload(set)
-        .faults(failures)
-        .time(ofSeconds(20));
+    return trial.on(server.probe(Question.redis())).workload(set);
   }
 
   private static HostAndPort address(Node node) {

@@ -8,21 +8,32 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.ClientProgram;
+import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
-import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
+import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Locks;
+import dev.ordeal.workloads.Sets;
 import java.time.Duration;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,12 +55,12 @@ class ZooKeeperTrial {
       dataDir=${data}
       clientPortAddress=${host}
       clientPort=${port}
-      server.1=${n1.quorum.address}:${n1.election.port}
-      server.2=${n2.quorum.address}:${n2.election.port}
-      server.3=${n3.quorum.address}:${n3.election.port}
+      server.1=${zk-1.quorum.address}:${zk-1.election.port}
+      server.2=${zk-2.quorum.address}:${zk-2.election.port}
+      server.3=${zk-3.quorum.address}:${zk-3.election.port}
       tickTime=200
       initLimit=100
-      syncLimit=50
+      syncLimit=15
       maxSessionTimeout=60000
       admin.enableServer=false
       """;
@@ -74,19 +85,58 @@ class ZooKeeperTrial {
             .does("release", op -> lock.release()));
   }
 
+  private static final Service ENSEMBLE =
+      Service.java("zk", JavaCommand.of(QuorumPeerMain.class).archived(false))
+          .replicas(3)
+          .arguments("zoo.cfg")
+          .file("zoo.cfg", SERVER)
+          .file("myid", "${number}")
+          .port("quorum", 2888)
+          .port("election", 3888)
+          .probe(Question.saying("srvr"))
+          .leaderWhen(ZooKeeperTrial::leads);
+
+  private static boolean leads(Node node) throws Exception {
+    var at = node.direct(node.name());
+    return FourLetterWordMain.send4LetterWord(at.host(), at.port(), "srvr")
+        .contains("Mode: leader");
+  }
+
   private static Backend cluster(Duration session) {
-    var server = JavaCommand.of("org.apache.zookeeper.server.quorum.QuorumPeerMain");
-    var client = JavaCommand.of(ZooKeeperTrial.class).archived(false);
-    var servers = "${n1.address},${n2.address},${n3.address}";
-    return ProcessBackend.of(6, server.archived(false).arguments("zoo.cfg"))
-        .program(client.arguments("${address}", servers, "" + session.toMillis()), "n4", "n5", "n6")
-        .file("zoo.cfg", SERVER)
-        .file("myid", "${number}")
-        .ports("quorum", "election")
-        .packets()
-        .role("server", "n1", "n2", "n3")
-        .role("client", "n4", "n5", "n6")
-        .clientsAt("client");
+    var client =
+        Service.java("client", JavaCommand.of(ZooKeeperTrial.class).archived(false))
+            .replicas(3)
+            .arguments("${address}", "${zk.addresses}", "" + session.toMillis())
+            .dependsOn(ENSEMBLE);
+    return Stack.of(client).packets();
+  }
+
+  /** Returns a client that stores each element as a node, through one server. */
+  private static Client set(Node node) throws Exception {
+    var zooKeeper = new ZooKeeper("" + node.hostPort(), 30_000, event -> {});
+    return Clients.set(
+            n -> zooKeeper.create("/" + n, new byte[0], OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+            () ->
+                zooKeeper.getChildren("/", false).stream()
+                    .filter(name -> !name.equals("zookeeper"))
+                    .map(Long::valueOf)
+                    .toList())
+        .closing(zooKeeper);
+  }
+
+  @Test
+  void the_list_finds_two_holders(Trial trial) {
+    var session = ofMillis(1_500);
+    var locks = trial.on(cluster(session)).workload(Locks.exclusive(LONG_TIMEOUT, session));
+    locks.concurrency(3).allExperiments().failFast().run().assertAnomaly("mutual-exclusion");
+  }
+
+  @Test
+  void the_list_passes_its_writes(Trial trial) {
+    var clients = Outcomes.standard().within(ofSeconds(2)).reads("read");
+    var set = Sets.durable(clients.connector(ZooKeeperTrial::set));
+    var list = trial.on(Stack.of(ENSEMBLE).packets()).workload(set).allExperiments();
+    list.concurrency(6).pace(0.2).run().assertValid();
   }
 
   @Test
@@ -100,7 +150,7 @@ class ZooKeeperTrial {
   @Test
   void a_lock_has_one_holder_while_sessions_outlast_the_faults(Trial trial) {
     var pauses = pause(majorityOf("client")).every(ofSeconds(6)).lasting(ofSeconds(2));
-    var crashes = kill(oneOf("server")).every(ofSeconds(10)).lasting(ofMillis(500));
+    var crashes = kill(oneOf("zk")).every(ofSeconds(10)).lasting(ofMillis(500));
     var within = trial.on(cluster(ofSeconds(20))).workload(Locks.exclusive(LONG_TIMEOUT));
     Seeds.configured(1).assertValid(under(Plan.together(pauses, crashes), within));
   }
