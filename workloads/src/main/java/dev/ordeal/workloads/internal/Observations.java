@@ -153,9 +153,13 @@ final class Observations {
         : state.isSettled && seen.latest != null && seen.begun >= confirmable(state, seen);
   }
 
-  /** Under load, a check has just seen each active node serve, so this one may be a standby. */
+  /**
+   * Under load, a check has just seen each active node serve, so this one may be a standby. Its
+   * read is still needed if data is missing.
+   */
   private boolean isLeftToOthers(State state, Seen seen) {
     return isCheck
+        && state.isSettled
         && seen.tried != NEVER
         && state.byNode.stream().anyMatch(other -> other.latest != null);
   }

@@ -100,7 +100,8 @@ public final class FinalReads {
     isFaultFree = EndPhase.isCalm(history);
     for (int at = 0; at < history.size(); at++) {
       if (history.process(at) == Op.NEMESIS) {
-        if (!EventCodec.isMark(history.f(at))) {
+        // A check between faults begins with a mark, and earlier reads had no time to catch up.
+        if (!EventCodec.isMark(history.f(at)) || at == heal.orElse(-1)) {
           lastFault = at;
           start = Long.MAX_VALUE;
         }
