@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,32 @@ class NodeProcessTest {
       process.resume("n1");
       assertThat(process.paused()).isFalse();
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void faults_reach_a_detached_process_only_if_it_works_in_the_folder() throws Exception {
+    run(
+        "(sleep 600 & echo $! > own); (cd /; sleep 600 & echo $!) > shared; echo ready; exec sleep"
+            + " 600");
+    ProcessHandle own = named("own");
+    ProcessHandle shared = named("shared");
+    try {
+      process.pause("n1");
+      assertThat(PosixSignals.stopped(own.pid())).isTrue();
+      assertThat(process.pids()).contains(own.pid()).doesNotContain(shared.pid());
+
+      process.kill();
+      Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> own.info().command().isEmpty());
+      assertThat(shared.isAlive()).isTrue();
+    } finally {
+      shared.destroyForcibly();
+    }
+  }
+
+  private ProcessHandle named(String file) throws Exception {
+    return ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve(file)).strip()))
+        .orElseThrow();
   }
 
   private void run(String script) throws Exception {

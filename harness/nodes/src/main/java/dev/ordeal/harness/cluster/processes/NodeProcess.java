@@ -51,6 +51,7 @@ final class NodeProcess {
 
   private final NodeLog log;
   private final SharedMemory sharedMemory = new SharedMemory();
+  private final DetachedProcesses detached = new DetachedProcesses();
   private @Nullable Process process;
   private List<String> command = List.of();
   private @Nullable ProcessTree dying;
@@ -95,6 +96,7 @@ final class NodeProcess {
     log.mark(title + " of " + place.name() + " at " + place.listen());
     startedAt = log.size();
     try {
+      detached.mark(builder.environment(), Path.of(place.data()));
       var child = builder.start();
       process = child;
       exitedAt = child.onExit().thenApply(ended -> Instant.now());
@@ -174,7 +176,7 @@ final class NodeProcess {
   /** Sends SIGKILL like {@link #kill}, but does not wait for the process to exit. */
   synchronized void signalKill() {
     if (alive() && process != null && dying == null) {
-      var family = ProcessTree.of(process.toHandle());
+      var family = new ProcessTree(family(process));
       dying = family;
       if (!killSent) {
         log.mark("killed");
@@ -183,7 +185,16 @@ final class NodeProcess {
       endWanted = true;
       process.destroyForcibly();
       family.kill();
+    } else {
+      new ProcessTree(detached.all()).kill();
     }
+  }
+
+  /** Returns the process, its descendants, and those that have left its tree. */
+  private List<ProcessHandle> family(Process root) {
+    return Stream.concat(
+            ProcessTree.of(root.toHandle()).members().stream(), detached.all().stream())
+        .toList();
   }
 
   /**
@@ -200,7 +211,7 @@ final class NodeProcess {
       }
       log.mark("sent SIG" + signal.orElse("TERM"));
       endWanted = true;
-      family = ProcessTree.of(current.toHandle()).members();
+      family = family(current);
       if (signal.isPresent()) {
         PosixSignals.send(signal.get(), List.of(current.pid()));
       } else {
@@ -268,10 +279,7 @@ final class NodeProcess {
     if (process == null || !process.isAlive()) {
       throw new IllegalStateException(name + " cannot be " + what + ": its process has exited");
     }
-    var pids = new ArrayList<Long>();
-    pids.add(process.pid());
-    process.descendants().forEach(child -> pids.add(child.pid()));
-    return pids;
+    return family(process).stream().map(ProcessHandle::pid).toList();
   }
 
   /** Limits the node to a share of CPU time, across restarts, until the limit is lifted. */
@@ -311,14 +319,17 @@ final class NodeProcess {
   synchronized void ready() {
     wasReady = true;
     surveySharedMemory();
+    for (ProcessHandle one : detached.all()) {
+      REAPER.watch(one);
+      one.onExit().thenRun(() -> REAPER.forget(one));
+    }
   }
 
   /** Records the node's shared memory, which cannot be determined after the node is killed. */
   synchronized void surveySharedMemory() {
     var current = process;
     if (current != null && current.isAlive()) {
-      var family = Stream.concat(Stream.of(current.toHandle()), current.descendants());
-      sharedMemory.survey(family.map(ProcessHandle::pid).toList());
+      sharedMemory.survey(pids());
     }
   }
 
