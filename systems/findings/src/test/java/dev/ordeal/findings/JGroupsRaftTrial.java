@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Trials of the replicated map of jgroups-raft. In 1.0.10, a read returns the local member's state,
- * which may be stale. Since 1.0.11, reads go to the leader.
+ * which may be stale. Since 1.0.11, reads go to the leader. The control is 1.1.0.
  *
  * @see <a href="https://github.com/belaban/jgroups-raft/issues/208">jgroups-raft issue 208,
  *     2023</a>

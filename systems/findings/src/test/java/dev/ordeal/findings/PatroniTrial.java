@@ -27,20 +27,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @Tag("real")
-@Requires(program = "patroni", debian = "patroni python3-etcd postgresql etcd-server tini")
+@Requires(program = "patroni", debian = "patroni python3-etcd postgresql etcd-server")
 @Needs({Need.LINUX, Need.ROOT})
 @ExtendWith(OrdealExtension.class)
 class PatroniTrial {
   private static final String READ_ONLY = "25006";
 
-  /**
-   * Patroni detaches the server from its process tree. As a subreaper, tini adopts the server, so
-   * kills and pauses reach it.
-   */
   private static final String START =
       """
       chown postgres . && PATH=$(echo /usr/lib/postgresql/*/bin | tr ' ' :):$PATH &&
-      exec setpriv --reuid=postgres --regid=postgres --clear-groups tini -s patroni patroni.yml
+      exec setpriv --reuid=postgres --regid=postgres --clear-groups patroni patroni.yml
       """;
 
   private static final String SETTINGS =
