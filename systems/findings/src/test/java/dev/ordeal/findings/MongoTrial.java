@@ -26,9 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(OrdealExtension.class)
 class MongoTrial {
   static final String OPTIONS = "--replSet rs --port ${port} --dbpath ${data} --nounixsocket";
-  static final String URL =
-      "mongodb://%s/?replicaSet=rs&readConcernLevel=majority&timeoutMS=2000&heartbeatFrequencyMS=500";
-  static final String TIMEOUTS = "{electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}";
+  static final String URL = "mongodb://%s/?replicaSet=rs&readConcernLevel=majority&timeoutMS=5000";
 
   static Document admin(Node node, String command) {
     try (var mongo = MongoClients.create("mongodb://" + node.direct(node.name()))) {
@@ -38,13 +36,7 @@ class MongoTrial {
 
   static void initiate(List<Node> nodes) throws InterruptedException {
     var members = nodes.stream().map(n -> n.fill("{_id:${number}, host:'${advertised.address}'}"));
-    admin(
-        nodes.get(0),
-        "{replSetInitiate: {_id: 'rs', settings: "
-            + TIMEOUTS
-            + ", members: "
-            + members.toList()
-            + "}}");
+    admin(nodes.get(0), "{replSetInitiate: {_id: 'rs', members: " + members.toList() + "}}");
     nodes.get(0).awaitLeader();
   }
 
@@ -59,7 +51,6 @@ class MongoTrial {
   @ValueSource(strings = {"majority", "1"})
   void only_majority_writes_survive_in_a_replica_set(String w, Trial trial) {
     var mongo = Service.process("mongo", "mongod", OPTIONS.split(" ")).probe(Question.mongodb());
-    mongo = mongo.arguments("--setParameter", "shutdownTimeoutMillisForSignaledShutdown=1000");
     mongo = mongo.leaderWhen(node -> admin(node, "{hello: 1}").getBoolean("isWritablePrimary"));
     var set = Sets.durable(node -> Outcomes.standard().reads("read").around(client(node, w)));
     var test = trial.on(Stack.of(mongo.replicas(3))).setup(MongoTrial::initiate).workload(set);
