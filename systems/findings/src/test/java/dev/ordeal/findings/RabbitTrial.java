@@ -38,6 +38,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)
 class RabbitTrial {
+  /** Sometimes the queue hangs after the servers' restarts, so that the loss cannot be observed. */
+  private static final Set<String> LOSS_OR_HANG = Set.of("lost-job", "no-progress");
+
   private static final String SETTINGS =
       """
       listeners.tcp.default = ${port}
@@ -120,8 +123,8 @@ class RabbitTrial {
   }
 
   @Test
-  void the_list_finds_the_loss(Trial trial) {
-    on(trial, "classic").pace(0.3).allExperiments().failFast().run().assertAnomaly("lost-job");
+  void the_list_finds_the_loss_or_a_hang(Trial trial) {
+    on(trial, "classic").pace(0.3).allExperiments().failFast().run().assertAnomaly(LOSS_OR_HANG);
   }
 
   @Test
@@ -129,11 +132,9 @@ class RabbitTrial {
     on(trial, "quorum").pace(0.3).allExperiments().run().assertValid();
   }
 
-  /** Sometimes the queue hangs after the servers' restarts, so that the loss cannot be observed. */
   @Test
   void a_mirrored_queue_loses_jobs_or_hangs_after_a_partition(Trial trial) {
-    Seeds.configured(1)
-        .assertAnomaly(cut(trial, "classic"), Set.of("lost-job", "no-progress"), 0.8);
+    Seeds.configured(1).assertAnomaly(cut(trial, "classic"), LOSS_OR_HANG, 0.8);
   }
 
   @Test
