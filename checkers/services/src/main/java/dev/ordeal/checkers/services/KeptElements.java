@@ -175,7 +175,8 @@ record KeptElements(
       if (!other.subList(0, own.size()).equals(own)) {
         int at = Arrays.mismatch(own.toArray(), other.toArray());
         String because =
-            "%s and %s disagree: neither result is a prefix of the other; entry %d is %s in the first, and %s in the second"
+            ("%s and %s disagree: neither result is a prefix of the other;"
+                    + " entry %d is %s in the first, and %s in the second")
                 .formatted(
                     read.who(),
                     longest.who(),
