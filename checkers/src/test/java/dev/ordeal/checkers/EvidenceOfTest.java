@@ -72,6 +72,23 @@ class EvidenceOfTest {
   }
 
   @Test
+  void a_fault_without_its_own_heal_does_not_hide_what_an_earlier_heal_observed() {
+    var history =
+        """
+        1s p0 invoke read
+        2s nemesis invoke cut
+        3s nemesis info cut {bit false, probe "no traffic yet"}
+        4s nemesis invoke join
+        5s nemesis info join {bit false, probe "n3 bypasses n1"}
+        6s nemesis invoke cut
+        7s nemesis info cut {bit false, probe "no traffic yet"}
+        8s p0 ok read 1
+        """;
+    assertThat(of(history).gaps())
+        .containsExactly("The fault cut was never confirmed to take effect: n3 bypasses n1.");
+  }
+
+  @Test
   void an_unfinished_probe_does_not_hide_an_earlier_observation() {
     var history =
         """

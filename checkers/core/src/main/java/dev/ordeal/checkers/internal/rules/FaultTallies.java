@@ -154,8 +154,9 @@ final class FaultTallies {
   }
 
   /**
-   * Prefers the latest observation, because a probe at the heal is the more informative one. An
-   * unfinished probe is reported only if there is no other observation.
+   * Prefers the latest observation at a heal, which is the more informative one. The run may have
+   * ended before the last fault had that. An unfinished probe is reported only if there is no other
+   * observation.
    */
   private static String lastObservation(KindRecord kind) {
     return kind.applied().stream()
@@ -163,6 +164,8 @@ final class FaultTallies {
         .sorted(
             Comparator.comparing(
                     (AppliedFault fault) -> fault.probe().reason() != ProbeReason.UNFINISHED)
+                .thenComparing(
+                    fault -> fault.probe().reported().position() > fault.applied().position())
                 .thenComparingInt(fault -> fault.probe().reported().position()))
         .map(fault -> ": " + fault.probe().observation())
         .reduce(", because it was not probed", (before, last) -> last);
