@@ -129,7 +129,7 @@ public final class Locks {
    */
   public static Workload exclusive(Client.Connector connector) {
     return exclusively(
-            LockClient.connector(onOwnThreads(NodeHeldLock.ifInNodes(connector)), CLEANUPS),
+            LockClient.connector(onOwnThreads(connector), CLEANUPS),
             LONG_HOLD,
             OrphanReleases::during,
             LockCheckers.exclusive(),
@@ -197,7 +197,7 @@ public final class Locks {
     Duration beyond = lease.plus(BEYOND);
     Duration hold = beyond.compareTo(LONG_HOLD) > 0 ? beyond : LONG_HOLD;
     return exclusively(
-            LockClient.connector(onOwnThreads(NodeHeldLock.ifInNodes(connector)), 0),
+            LockClient.connector(onOwnThreads(connector), 0),
             hold,
             UnaryOperator.identity(),
             LockCheckers.exclusiveLeased(),
@@ -286,7 +286,7 @@ public final class Locks {
 
   /** A node that has restarted no longer holds the lock, and rejects every release. */
   private static Generator retried(Generator release, Op held) {
-    return NodeHeldLock.isHeldByNode(held)
+    return held.value() instanceof Map<?, ?> fields && fields.containsKey(Lease.HOLDER_NODE)
         ? LockRelease.untilRejected(release, REJECTIONS_OF_EXPIRED)
         : LockRelease.untilDone(release);
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.client;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
@@ -75,6 +76,16 @@ class ClientProgramTest {
       var held = ((AsyncClient) client).begin(Op.invoke("held")).toCompletableFuture().get();
 
       assertThat(held.value()).isEqualTo(0L);
+    }
+  }
+
+  @Test
+  void a_grant_names_the_node_that_holds_it() throws Exception {
+    try (var cluster = open();
+        var client = ClientProgram.connector(ofSeconds(60)).connect(cluster.nodes().get(0))) {
+      var grant = ((AsyncClient) client).begin(Op.invoke("acquire")).toCompletableFuture().get();
+
+      assertThat(grant.value()).isEqualTo(Map.of(Lease.HOLDER_NODE, "n1"));
     }
   }
 

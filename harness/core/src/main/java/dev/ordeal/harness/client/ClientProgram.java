@@ -1,6 +1,5 @@
 package dev.ordeal.harness.client;
 
-import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.io.BufferedReader;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,27 +64,14 @@ public final class ClientProgram {
 
   /**
    * Returns a connector that forwards operations to nodes that {@linkplain #serve serve} a client.
+   * The result of a successful {@code acquire} names the node under {@link
+   * dev.ordeal.checkers.Lease#HOLDER_NODE}, unless it is a value other than a map.
    *
    * @param timeout how long to wait for the result of each operation
    */
   public static Client.Connector connector(Duration timeout) {
-    return new Forwarding(RpcClient.connector(timeout, WORDING));
-  }
-
-  /**
-   * Returns whether {@link #connector} has made a connector, so that its clients end with their
-   * nodes.
-   */
-  @API(status = API.Status.INTERNAL)
-  public static boolean isOwn(Client.Connector connector) {
-    return connector instanceof Forwarding;
-  }
-
-  private record Forwarding(Client.Connector rpc) implements Client.Connector {
-    @Override
-    public Client connect(Node node) throws Exception {
-      return rpc.connect(node);
-    }
+    Client.Connector rpc = RpcClient.connector(timeout, WORDING);
+    return node -> new NodeHeldLock((AsyncClient) rpc.connect(node), node.name());
   }
 
   /**
