@@ -88,7 +88,7 @@ final class ProcedureRun implements Generator {
   private long injected;
 
   /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
-  private boolean isMidway;
+  private boolean isAtypical;
 
   private boolean lacksEvent;
   private boolean hasTimedOut;
@@ -209,7 +209,7 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof Heal heal) {
       InjectionId id = injections(heal.fault()).get(0);
       active.remove(id);
-      isMidway = true;
+      isAtypical = true;
       if (!active.isEmpty() && !isRetrying) {
         obstructed.put(id, heal.fault());
       }
@@ -248,7 +248,7 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
-    isMidway |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
+    isAtypical |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
     }
@@ -280,7 +280,7 @@ final class ProcedureRun implements Generator {
         if (election != null && node != null) {
           cast.elect(election, node);
         }
-        if (isElecting(Leader.SUCCESSOR) && !isMidway) {
+        if (isElecting(Leader.SUCCESSOR) && !isAtypical) {
           failovers.record(Duration.ofNanos(event.time() - injected));
         }
       }

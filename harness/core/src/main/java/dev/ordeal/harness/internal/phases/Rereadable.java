@@ -4,6 +4,11 @@ import dev.ordeal.harness.generator.Generator;
 
 /** A final generator whose reads can also check the data between two faults. */
 public interface Rereadable extends Generator {
+  /** Returns whether checks under load see all that a final generator would. */
+  static boolean isCoveredByChecks(Generator finalGenerator) {
+    return finalGenerator instanceof Rereadable || finalGenerator instanceof LivenessProbe;
+  }
+
   /** Returns the reads of such a check. */
   Generator reads();
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Linux process file system, see proc(5). On other systems its paths do not exist.
@@ -59,6 +60,14 @@ public record Proc(Path root) {
     return exists()
         ? String.join("\n", lines(process.pid() + "/cmdline")).replace('\0', ' ').strip()
         : process.info().commandLine().orElse("");
+  }
+
+  /** Returns a variable of a process's environment, unless it has ended or is another user's. */
+  public Optional<String> variable(long pid, String name) {
+    return Stream.of(String.join("\n", lines(pid + "/environ")).split("\0"))
+        .filter(entry -> entry.startsWith(name + "="))
+        .findFirst()
+        .map(entry -> entry.substring(name.length() + 1));
   }
 
   /** Returns a kernel parameter such as {@code user.max_user_namespaces}, if it exists. */

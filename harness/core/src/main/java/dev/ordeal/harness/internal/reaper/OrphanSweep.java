@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.reaper;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,31 +44,16 @@ public final class OrphanSweep {
     var ended = new ArrayList<ProcessIdentity>();
     try (var all = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : all) {
-        if (owner(process).filter(Ownership::ownerIsGone).isPresent()) {
-          end(Long.parseLong(process.getFileName().toString())).ifPresent(ended::add);
+        long pid = Long.parseLong(process.getFileName().toString());
+        var owner = Proc.LOCAL.variable(pid, OWNER).map(Ownership::parse);
+        if (owner.filter(Ownership::ownerIsGone).isPresent()) {
+          end(pid).ifPresent(ended::add);
         }
       }
     } catch (IOException noLinux) {
       LOG.log(Level.DEBUG, "cannot list /proc, so orphaned processes are not cleaned up", noLinux);
     }
     return List.copyOf(ended);
-  }
-
-  /**
-   * Returns empty for the processes of other users, which cannot be read and must not be killed.
-   */
-  private static Optional<Ownership> owner(Path process) {
-    try {
-      var environment = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
-      for (String variable : environment.split("\0")) {
-        if (variable.startsWith(OWNER + "=")) {
-          return Optional.of(Ownership.parse(variable.substring(OWNER.length() + 1)));
-        }
-      }
-    } catch (IOException goneOrForeign) {
-      LOG.log(Level.TRACE, "cannot read the environment of a process", goneOrForeign);
-    }
-    return Optional.empty();
   }
 
   private static Optional<ProcessIdentity> end(long pid) {

@@ -3,7 +3,6 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,11 +58,6 @@ final class DetachedProcesses {
   }
 
   private boolean isMarked(ProcessHandle process) {
-    try {
-      Path environment = Proc.LOCAL.of(process.pid()).resolve("environ");
-      return Files.readString(environment, StandardCharsets.ISO_8859_1).contains(MARK + "=" + id);
-    } catch (IOException goneOrForeign) {
-      return false;
-    }
+    return Proc.LOCAL.variable(process.pid(), MARK).filter(id::equals).isPresent();
   }
 }

@@ -19,7 +19,6 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -194,8 +193,7 @@ final class StepChecks {
 
   /** Returns whether a check under load may search for a violation while it waits. */
   boolean searchesUnderLoad() {
-    Generator end = settings.workload().finalGenerator();
-    return isList && (end instanceof Rereadable || end instanceof LivenessProbe);
+    return isList && Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
   }
 
   /** Returns whether the checker has passed a history without a final phase. */

@@ -233,13 +233,13 @@ final class Dispatcher {
   /**
    * Returns whether the load continues for the recovery time after an experiment, so that late
    * damage appears. A cap or a rerun asks for speed instead. A session with one experiment does not
-   * wait either, except that the mixes do if no longer session tests the cluster.
+   * wait either, except that the mixes do if no experiments of the cluster share a session.
    */
   boolean awaitsLateDamage(Experiment one) {
-    boolean standsIn =
+    boolean isOnlyChance =
         one.isRandom()
             && list().stream().filter(Experiment::isOfCluster).allMatch(this::needsOwnSession);
-    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !standsIn);
+    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !isOnlyChance);
     return !acceptances(one).isEmpty() || !isBrief;
   }
 

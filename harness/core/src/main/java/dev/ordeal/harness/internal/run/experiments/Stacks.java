@@ -12,8 +12,6 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
-import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.Control;
@@ -73,10 +71,8 @@ final class Stacks {
 
   /** Returns whether the check after an experiment sees all that a final phase would. */
   boolean hasCompleteChecks() {
-    Generator end = settings.workload().finalGenerator();
     return Resumable.is(settings.workload())
-        || end instanceof Rereadable
-        || end instanceof LivenessProbe;
+        || Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
   }
 
   /** Returns whether no service outlives a session, and the workload expects old data anyway. */
