@@ -97,6 +97,19 @@ class CausesTest {
         .containsPattern("(?s)ok +add +7.*info +kill +n1.*info +power-loss n2.*<- lost-element");
   }
 
+  @Test
+  void a_shortened_witness_keeps_the_latest_fault_that_overlaps_it() {
+    String pings = "p2 invoke ping\np2 fail ping ! busy\n".repeat(20);
+    History history =
+        History.parse("p1 invoke read\n" + pings + fault("pause", "n2") + pings + "p1 ok read 1\n");
+    List<Op> witness = history.stream().filter(op -> !op.isNemesis()).toList();
+    var verdict = Verdict.of(List.of(new Anomaly("stale-read", "1 is old", witness)));
+
+    String shown = VerdictText.ofFile("store", history, Conclusion.of(verdict, Samples.END));
+
+    assertThat(shown).containsPattern("(?s)more ops.*info +pause +n2.*more ops");
+  }
+
   private static String fault(String kind, String node) {
     String heal = kind.equals("pause") ? "resume" : "restart";
     return "nemesis invoke %1$s\nnemesis info %1$s nodes [%2$s] bit true\n".formatted(kind, node)

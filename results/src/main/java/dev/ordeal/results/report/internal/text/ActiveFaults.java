@@ -147,11 +147,12 @@ public final class ActiveFaults {
   }
 
   /**
-   * Returns the ops that a shortened witness keeps: a lost write and the faults that may have lost
-   * it.
+   * Returns the ops that a shortened witness keeps: the most relevant fault, and a lost write with
+   * the faults that may have lost it.
    */
   List<Op> essential() {
-    return suspects.ops();
+    var cause = most().stream().reduce((earlier, later) -> later).map(AppliedFault::injection);
+    return Stream.concat(suspects.ops().stream(), cause.stream()).toList();
   }
 
   /** Returns the few nemesis ops to show in a witness: those of the most relevant faults. */
