@@ -9,7 +9,9 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
@@ -136,7 +138,13 @@ class ZooKeeperTrial {
     var clients = Outcomes.standard().within(ofSeconds(2)).reads("read");
     var set = Sets.durable(clients.connector(ZooKeeperTrial::set));
     var list = trial.on(Stack.of(ENSEMBLE).packets()).workload(set).allExperiments();
-    list.concurrency(6).pace(0.2).run().assertValid();
+    var run = list.concurrency(6).pace(0.2).run().assertValid();
+
+    assertThat(run.experiments())
+        .map(ExperimentResult::name)
+        .anyMatch(name -> name.contains("file sync at FileTxnLog.java"))
+        .noneMatch(name -> name.contains("Learner.java"));
+    assertThat(run.text()).contains("Plan.sweep()");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.nemesis.Everything;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
@@ -59,6 +60,18 @@ public record StackExperiments(
     }
     fit.lacks().forEach(leftOut);
     var sweep = sweep(source, cluster, fit, leftOut);
+    var sweptNodes = sweep.map(any -> crashable(source, cluster)).orElse(List.of());
+    var replicated =
+        replicated(cluster)
+            .filter(one -> sweptNodes.stream().map(Node::name).anyMatch(one.nodes()::contains))
+            .map(Services.Member::name)
+            .toList();
+    if (!replicated.isEmpty()) {
+      leftOut.accept(
+          ("Faults at the I/O points that %s reaches only after the baseline, such as those of a"
+                  + " start, were left out. Plan.sweep() has them.")
+              .formatted(String.join(", ", replicated)));
+    }
     var single = catalogue.withoutFailover();
     if (!single.isEmpty()) {
       leftOut.accept(
@@ -82,6 +95,24 @@ public record StackExperiments(
     return Optional.of(
         new StackExperiments(
             cluster, spared, fit, custom, sweep, new ExperimentEvents(), List.copyOf(faults)));
+  }
+
+  /** Returns the services that are clusters by their declarations alone. */
+  private static Stream<Services.Member> replicated(Cluster cluster) {
+    return ClusterNames.asStack(cluster).all().stream()
+        .filter(
+            one ->
+                Discoveries.isCluster(one, Set.of())
+                    || (one.nodes().size() > 1
+                        && Leaders.of(cluster).among(one.nodes()).isPresent()));
+  }
+
+  /**
+   * Returns whether the I/O points that a node reaches after the baseline get experiments. In a
+   * cluster, they belong to starts and elections, and outnumber all other experiments.
+   */
+  public boolean testsLatePointsOf(Node node) {
+    return replicated(cluster).noneMatch(one -> one.nodes().contains(node.name()));
   }
 
   /** Returns the experiments that the baseline adds if it finds peers and leaders. */

@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 /**
  * Finds the requests and points at which experiments are placed. Only the baseline contributes
  * requests, because those of error handling differ from run to run, and do not recur without a
- * fault. Changes to files count whenever they appear, as those of a compaction or a recovery do.
- * Times are in nanoseconds. This class is mutable.
+ * fault. Except in a cluster, changes to files count whenever they appear, as those of a compaction
+ * or a recovery do. Times are in nanoseconds. This class is mutable.
  */
 final class Discovery {
   /** Outlasts the interval at which Kafka's consumers commit their offsets by default. */
@@ -185,7 +185,10 @@ final class Discovery {
   Discoveries soFar(long now) {
     var points =
         plan.events().points().stream()
-            .filter(one -> one.isLocal() || earlyPoints.contains(one.point().name()))
+            .filter(
+                one ->
+                    earlyPoints.contains(one.point().name())
+                        || (one.isLocal() && plan.testsLatePointsOf(one.point().node())))
             .toList();
     int connections =
         seen().stream()
