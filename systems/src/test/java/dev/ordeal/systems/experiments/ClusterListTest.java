@@ -25,6 +25,9 @@ import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
+import dev.ordeal.systems.port.Host;
+import dev.ordeal.systems.port.Message;
+import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
@@ -183,6 +186,41 @@ class ClusterListTest {
 
       assertThat(lastFaultNanos(alone)).isGreaterThan(ofSeconds(12).toNanos());
       assertThat(lastFaultNanos(afterFailover)).isLessThan(ofSeconds(6).toNanos());
+    }
+  }
+
+  @Test
+  void a_mix_ends_with_the_round_in_which_a_node_does_not_start_again() {
+    var programs = Systems.named("raft", Map.of());
+    Trial mix = only(ExampleCluster.simulated("raft", trial), "cluster: random mix 1");
+
+    Run run = mix.on(Clusters.simulated(3, () -> new StartingOnce(programs.get()))).run();
+
+    run.assertAnomaly("failed-restart");
+    assertThat(FaultTimeline.inferred(run.history()).faults())
+        .filteredOn(AppliedFault::isCrash)
+        .hasSize(1);
+  }
+
+  private record StartingOnce(NodeProgram program) implements NodeProgram {
+    @Override
+    public void start(Host host) {
+      if (host.storage().read("started").isPresent()) {
+        throw new IllegalStateException("its data is corrupt");
+      }
+      host.storage().write("started", Map.of());
+      host.storage().sync(() -> {});
+      program.start(host);
+    }
+
+    @Override
+    public void receive(Message message) {
+      program.receive(message);
+    }
+
+    @Override
+    public boolean leads() {
+      return program.leads();
     }
   }
 

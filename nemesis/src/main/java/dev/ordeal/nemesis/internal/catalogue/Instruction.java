@@ -79,7 +79,10 @@ public sealed interface Instruction {
     ATTEMPT
   }
 
-  /** Waits for the injections and heals that are in flight. */
+  /**
+   * Waits for the injections and heals that are in flight, and ends the experiment if a heal fails
+   * for good.
+   */
   record Join() implements Instruction {}
 
   /**

@@ -69,10 +69,11 @@ final class ProcedureRun implements Generator {
 
   /**
    * The faults whose heal began under another fault, and has not succeeded. A node may be unable to
-   * start during a partition, so they are healed again at the end.
+   * start during a partition, so they are healed again at a {@link Join}, or at the end.
    */
   private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
+  private final Set<InjectionId> repeated = new HashSet<>();
   private final Set<InjectionId> main = new HashSet<>();
   private final Map<InjectionId, String> inFlight = new HashMap<>();
   private final List<RunEvent.FaultResult> results = new ArrayList<>();
@@ -92,7 +93,10 @@ final class ProcedureRun implements Generator {
 
   private boolean lacksEvent;
   private boolean hasTimedOut;
-  private boolean isRetrying;
+
+  /** Whether a heal has failed that no other fault obstructed. */
+  private boolean hasFailedHeal;
+
   private @Nullable Elect election;
 
   /**
@@ -132,9 +136,7 @@ final class ProcedureRun implements Generator {
         active.values().forEach(fault -> todo.add(new Heal(fault, true)));
       }
       if (todo.isEmpty() && inFlight.isEmpty() && !obstructed.isEmpty()) {
-        active.putAll(obstructed);
-        obstructed.clear();
-        isRetrying = true;
+        repeatObstructed();
         continue;
       }
       if (todo.isEmpty() || inFlight.containsKey(awaited)) {
@@ -157,6 +159,13 @@ final class ProcedureRun implements Generator {
     return context.free().contains(Op.NEMESIS)
         ? new Emit(Timetable.due(offered, context.time(), context), this)
         : new Pending(Long.MAX_VALUE, this);
+  }
+
+  private void repeatObstructed() {
+    obstructed.values().forEach(fault -> todo.addFirst(new Heal(fault, true)));
+    active.putAll(obstructed);
+    repeated.addAll(obstructed.keySet());
+    obstructed.clear();
   }
 
   private long due(Instruction next, Context context) {
@@ -210,10 +219,15 @@ final class ProcedureRun implements Generator {
       InjectionId id = injections(heal.fault()).get(0);
       active.remove(id);
       isAtypical = true;
-      if (!active.isEmpty() && !isRetrying) {
+      if (!active.isEmpty() && !repeated.contains(id)) {
         obstructed.put(id, heal.fault());
       }
       offer(FaultOps.of(heal.fault()).healing(id), heal.isAwaited());
+    } else if (next instanceof Join && hasFailedHeal) {
+      todo.clear();
+    } else if (next instanceof Join && !obstructed.isEmpty()) {
+      todo.addFirst(next);
+      repeatObstructed();
     } else if (next instanceof Count count) {
       var all = injections(count.fault());
       watch(
@@ -298,6 +312,8 @@ final class ProcedureRun implements Generator {
     inFlight.remove(id);
     if (EventCodec.failure(event).isEmpty()) {
       obstructed.remove(id);
+    } else if (main.contains(id) && !active.containsKey(id) && !obstructed.containsKey(id)) {
+      hasFailedHeal = true;
     }
     if (active.containsKey(id)) {
       injected = event.time();
