@@ -2,6 +2,7 @@ package dev.ordeal.checkers.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -48,24 +49,53 @@ class LinkRuleTest {
       boolean isConfirmed,
       LinkUse use,
       LinkProof... proofs) {
-    var history =
-        History.parse(
-            before
-                + "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
-                    .formatted(partition, isConfirmed)
-                + "p0 invoke add\np0 ok add\n".repeat(100));
+    String fault =
+        "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
+            .formatted(partition, isConfirmed);
+    return codes(check(before + fault, http, use, proofs));
+  }
+
+  private static String codes(Evidence evidence) {
+    return evidence.causes().stream().map(Gap::code).collect(Collectors.joining(" "));
+  }
+
+  private static Evidence check(
+      String faults, Map<String, String> http, LinkUse use, LinkProof... proofs) {
+    var history = History.parse(faults + "p0 invoke add\np0 ok add\n".repeat(100));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
     var recorded =
         new LinkFacts(SERVICES, List.of(use), Map.of(), http, List.of(), false)
             .addedTo(new RecordedFacts(declared, List.of(), List.of(), Map.of(), Optional.empty()));
     var facts =
         new RunFacts(
-            FaultTimeline.of(history, Map.of("partition", "heal-partition")),
+            FaultTimeline.of(history, Map.of("partition", "heal-partition", "slow", "heal-slow")),
             Expectations.standard(),
             List.of(),
             Duration.ZERO,
             LinkProof.addedTo(recorded, List.of(proofs)));
-    return LinkRule.check(facts).causes().stream().map(Gap::code).collect(Collectors.joining(" "));
+    return LinkRule.check(facts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "slow, experiment.1, 3, '', 1",
+    "slow, experiment.1, 0, '', 0",
+    "slow, 1, 3, link-unverified:clients, 0",
+    "partition, experiment.1, 3, link-unverified:clients, 0"
+  })
+  void clients_that_bypass_the_delay_of_a_list_leave_their_link_untested(
+      String kind, String position, long direct, String expected, int notes) {
+    String fault =
+        ("nemesis invoke %1$s {id \"%1$s #%2$s\"}\n"
+                + "nemesis info %1$s {\"clients->queue\" {queue [clients]}, bit true}\n")
+            .formatted(kind, position);
+    var strays = new StrayTraffic(direct, "port 9092", "");
+
+    Evidence evidence =
+        check(fault, Map.of(), new LinkUse("clients", "queue", 50, List.of(), strays, false, ""));
+
+    assertThat(codes(evidence)).isEqualTo(expected);
+    assertThat(evidence.notes()).hasSize(notes);
   }
 
   @ParameterizedTest

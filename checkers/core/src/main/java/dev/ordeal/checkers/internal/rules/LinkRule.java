@@ -28,12 +28,17 @@ import java.util.stream.Stream;
 
 /** Decides whether the links of a run carried the real traffic and met their faults. */
 public final class LinkRule {
+  private static final String DIRECT_CLIENTS =
+      "The delay of the clients' links may have missed their requests, because they may also"
+          + " connect to the nodes directly.";
+
   private final FaultTimeline timeline;
   private final LinkFacts links;
   private final LinkWiring wiring;
   private final Agenda agenda;
   private final Optional<PacketUse> packets;
   private final List<Gap> gaps = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final List<Obligation> settled = new ArrayList<>();
 
   private LinkRule(RunFacts facts) {
@@ -55,6 +60,7 @@ public final class LinkRule {
             .toList());
     rule.checkUnused(DisturbedProxies.in(facts.recorded()).unused());
     return Evidence.missing(rule.gaps)
+        .and(Evidence.noting(Evidence.NoteKind.UNTESTED, rule.notes))
         .and(Evidence.of(measured.isPresent() ? rule.settled : List.of()));
   }
 
@@ -85,7 +91,13 @@ public final class LinkRule {
         gaps.add(bypass.get());
         continue;
       }
-      gaps.addAll(wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses));
+      var doubts = wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses);
+      if (!doubts.isEmpty() && subject.isOnlyDelayedByList()) {
+        notes.add(DIRECT_CLIENTS);
+        notApplicable(subject, "the clients may bypass it");
+        continue;
+      }
+      gaps.addAll(doubts);
       if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {
@@ -139,6 +151,14 @@ public final class LinkRule {
       String name, boolean isDeclared, List<AppliedFault> faults, List<LinkUse> uses) {
     List<AppliedFault> needingTraffic() {
       return faults.stream().filter(fault -> !fault.impact().needsNoTraffic()).toList();
+    }
+
+    /** The clients of many clusters discover the nodes, so the list cannot rely on their links. */
+    boolean isOnlyDelayedByList() {
+      return name.equals(LinkFacts.CLIENTS)
+          && !faults.isEmpty()
+          && faults.stream()
+              .allMatch(one -> one.id().isOfExperiment() && one.kind().equals("slow"));
     }
 
     boolean isUsed() {
