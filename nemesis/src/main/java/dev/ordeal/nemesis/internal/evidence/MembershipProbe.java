@@ -3,21 +3,27 @@ package dev.ordeal.nemesis.internal.evidence;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Membership;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Confirms a membership change by querying the system and, if possible, the node itself. */
 public record MembershipProbe(Cluster cluster, Membership membership, Node node) {
-  /** The timeout for a membership change. */
-  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+  /**
+   * Returns how long a change may take. A real one moves data, and a simulated one stalls the
+   * clients.
+   */
+  public Duration timeout() {
+    return Duration.ofSeconds(cluster.capability(VirtualTime.class).isPresent() ? 5 : 120);
+  }
 
   /** Waits until both the system and the node report the given membership status. */
   public ProbeResult becomes(boolean member) throws InterruptedException {
     boolean confirmed =
         Polling.until(
             cluster,
-            TIMEOUT,
+            timeout(),
             () ->
                 reportedMembership().equals(Optional.of(member))
                     && membership.claims(node).orElse(member) == member);
@@ -38,7 +44,8 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
 
   /** Returns whether the system reports the given membership status before the timeout. */
   public boolean awaitMembership(boolean member) throws InterruptedException {
-    return Polling.until(cluster, TIMEOUT, () -> reportedMembership().equals(Optional.of(member)));
+    return Polling.until(
+        cluster, timeout(), () -> reportedMembership().equals(Optional.of(member)));
   }
 
   /** Returns empty if the membership query fails. */

@@ -114,7 +114,7 @@ public final class MembershipFaults {
             probe.node().name()
                 + (joins ? " did not leave" : " did not join")
                 + " the cluster within "
-                + MembershipProbe.TIMEOUT.toSeconds()
+                + probe.timeout().toSeconds()
                 + " s of the request");
       }
     }
