@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * view, the placement of keys on nodes, and the entries that it stores.
  */
 final class Reports {
-  private static final int MOST_ENTRIES = 10_000;
   private static final int MOST_SAMPLES = 100_000;
 
   private Reports() {}
@@ -78,9 +77,8 @@ final class Reports {
     Map<String, @Nullable Object> entries = new TreeMap<>();
     for (String key : node.store().keys()) {
       String held = node.held(key);
-      if (held != null
-          && entries.size() < MOST_ENTRIES
-          && node.replicas(key).contains(node.nodeHost().name())) {
+      if (held != null && node.replicas(key).contains(node.nodeHost().name())) {
+
         entries.put(key, held);
       }
     }

@@ -53,9 +53,9 @@
  *       virtual-nodes, points, owned, keys}}: each member's positions on the ring and its share of
  *       the ring, and the number of keys on this node. With {@code sample: N} in the request,
  *       {@code owners} lists the first replica of each key from 0 to N - 1.
- *   <li>{@code holds} returns {@code holds_ok {node, version, settled, entries, roots}}: up to
- *       10,000 entries for which this node is a replica, as {@code "version:value"} by key, and the
- *       Merkle root of each range.
+ *   <li>{@code holds} returns {@code holds_ok {node, version, settled, entries, roots}}: all
+ *       entries for which this node is a replica, as {@code "version:value"} by key, and the Merkle
+ *       root of each range.
  * </ul>
  */
 @NullMarked

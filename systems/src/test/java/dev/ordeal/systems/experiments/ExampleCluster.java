@@ -118,10 +118,14 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
     return kind.list(Clusters.simulated(kind.nodes, Systems.named(system, Map.of())), trial);
   }
 
-  /** Returns the whole list of experiments on one version in containers. */
+  /**
+   * Returns the whole list of experiments on one version in containers. The five JVMs of a ring get
+   * less load.
+   */
   static Trial inContainers(String system, Trial trial) {
     ExampleCluster kind = named(system);
-    return kind.list(Backends.containers(kind.nodes, system), trial);
+    return kind.list(
+        Backends.containers(kind.nodes, system), kind.equals(RING) ? trial.pace(0.2) : trial);
   }
 
   private static ExampleCluster named(String system) {

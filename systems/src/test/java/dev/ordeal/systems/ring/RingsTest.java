@@ -102,6 +102,19 @@ class RingsTest {
     assertThat(entries).hasSizeGreaterThan(10);
   }
 
+  /** A shortened list would look like missing replicas. */
+  @Test
+  void a_node_reports_all_its_entries_however_many_it_holds() {
+    var alone = new Simulator(7, 1, Systems.named("ring-modulo", Map.of()));
+    alone.run(Duration.ofMillis(20));
+    var client = new KeyClient(alone, "c1", "n1");
+    for (long key = 0; key < 10_001; key++) {
+      client.write(key, key);
+    }
+
+    assertThat((Map<?, ?>) client.holds().get("entries")).hasSize(10_001);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"ring-sloppy", "ring-quorum-naive", "ring-atomic"})
   void a_node_that_leaves_leaves_its_keys_behind(String system) {
