@@ -63,7 +63,8 @@ class RabbitTrial {
 
   /**
    * Starts the port mapper as a child, because Erlang would start it as a daemon that outlives the
-   * server. The other nodes wait for n1, because servers that start together block each other.
+   * server. At their first start, the other nodes wait for n1, because servers that join together
+   * block each other.
    */
   private static final String START =
       """
@@ -72,7 +73,7 @@ class RabbitTrial {
       export RABBITMQ_USE_LONGNAME=true RABBITMQ_NODENAME=rabbit@${host}
       export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie ordeal"
       epmd &
-      [ ${name} = n1 ] ||
+      [ ${name} = n1 ] || [ -d "$RABBITMQ_NODENAME" ] ||
         until bash -c ": < /dev/tcp/${n1.host}/${n1.port}"; do sleep 0.3; done 2>&-
       exec /usr/lib/rabbitmq/bin/rabbitmq-server
       """;
