@@ -31,6 +31,7 @@ import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -200,6 +201,38 @@ class ClusterListTest {
     assertThat(FaultTimeline.inferred(run.history()).faults())
         .filteredOn(AppliedFault::isCrash)
         .hasSize(1);
+  }
+
+  @Test
+  void a_list_does_not_keep_the_nodes_of_its_ended_sessions() {
+    var programs = Systems.named("raft", Map.of());
+    var nodes = new ArrayList<WeakReference<NodeProgram>>();
+    var reachable = new ArrayList<Long>();
+    var backend =
+        Clusters.simulated(
+            3,
+            () -> {
+              NodeProgram node = programs.get();
+              nodes.add(new WeakReference<>(node));
+              return node;
+            });
+    Trial list =
+        only(
+            ExampleCluster.simulated("raft", trial.pace(0.1)),
+            ISOLATION,
+            "cluster: pause the leader",
+            "cluster: pause a follower");
+
+    list.on(backend)
+        .setup(
+            any -> {
+              System.gc();
+              reachable.add(nodes.stream().filter(one -> one.get() != null).count());
+            })
+        .run()
+        .assertValid();
+
+    assertThat(reachable).hasSize(4).allMatch(count -> count <= 6);
   }
 
   private record StartingOnce(NodeProgram program) implements NodeProgram {

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
+import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -54,6 +55,9 @@ public final class ExperimentRunner {
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private final List<Thread> copies = new CopyOnWriteArrayList<>();
 
+  /** The plan as it was fitted to the latest stack. */
+  private volatile FaultPlan fitted;
+
   /**
    * A list that has a verdict.
    *
@@ -76,6 +80,7 @@ public final class ExperimentRunner {
     Reruns.requireAllowed();
     this.settings = settings;
     this.options = options;
+    fitted = settings.faults();
     selection = Selection.configured(options);
     output = new StoredOutput(settings, Instant.now(), problems);
     folder = new ExperimentFolder(output.folder());
@@ -229,6 +234,8 @@ public final class ExperimentRunner {
 
   private void run(Assignment assignment, boolean isCopy) {
     var session = new SessionRunner(shared, assignment, isCopy).run(folder);
+    session.result().ifPresent(own -> fitted = own.faults());
+    session.forgetCluster();
     Optional<String> failedControl = oldState.failedControl(session, sessions);
     board.end(session.facts(failedControl), session.result().map(TrialRun.Result::verdict));
     if (failedControl.isPresent()) {
@@ -333,7 +340,7 @@ public final class ExperimentRunner {
             .orElseThrow();
     var report = output.report(folder.conclude(judge, problems), folder::details);
     return new Result(
-        new TrialRun.Result(leading.faults(), leading.execution(), verdict, report),
+        new TrialRun.Result(fitted, leading.execution(), verdict, report),
         List.copyOf(judge.rows()),
         sessions.stream().flatMap(one -> one.result().stream()).toList());
   }

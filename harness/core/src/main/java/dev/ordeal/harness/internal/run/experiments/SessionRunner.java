@@ -106,6 +106,16 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return this;
   }
 
+  /** Drops what refers to its cluster, which in a simulation holds all data and messages. */
+  void forgetCluster() {
+    inventory = List::of;
+    result =
+        result.map(
+            one ->
+                new TrialRun.Result(
+                    shared.settings.faults(), one.execution(), one.verdict(), one.report()));
+  }
+
   private void show(String phase) {
     shared.board.update(number, attempts.all(), phase);
   }
