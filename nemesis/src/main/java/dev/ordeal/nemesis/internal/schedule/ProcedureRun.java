@@ -89,7 +89,7 @@ final class ProcedureRun implements Generator {
   private long injected;
 
   /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
-  private boolean isAtypical;
+  private boolean followsCrashOrHeal;
 
   private boolean lacksEvent;
   private boolean hasTimedOut;
@@ -218,7 +218,7 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof Heal heal) {
       InjectionId id = injections(heal.fault()).get(0);
       active.remove(id);
-      isAtypical = true;
+      followsCrashOrHeal = true;
       if (!active.isEmpty() && !repeated.contains(id)) {
         obstructed.put(id, heal.fault());
       }
@@ -262,7 +262,7 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
-    isAtypical |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
+    followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
     }
@@ -294,7 +294,7 @@ final class ProcedureRun implements Generator {
         if (election != null && node != null) {
           cast.elect(election, node);
         }
-        if (isElecting(Leader.SUCCESSOR) && !isAtypical) {
+        if (isElecting(Leader.SUCCESSOR) && !followsCrashOrHeal) {
           failovers.record(Duration.ofNanos(event.time() - injected));
         }
       }
