@@ -1,7 +1,6 @@
 package dev.ordeal.findings;
 
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
@@ -22,10 +21,6 @@ class H2Trial {
 
   @Test
   void is_not_serializable(Trial trial) {
-    trial
-        .workload(Appends.of(database).strictlySerializable())
-        .time(ofSeconds(5))
-        .run()
-        .assertAnomaly("write-skew");
+    trial.workload(Appends.of(database).strictlySerializable()).run().assertAnomaly("write-skew");
   }
 }
