@@ -125,7 +125,7 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
   static Trial inContainers(String system, Trial trial) {
     ExampleCluster kind = named(system);
     return kind.list(
-        Backends.containers(kind.nodes, system), kind.equals(RING) ? trial.pace(0.2) : trial);
+        Backends.containers(kind.nodes, system), kind.equals(RING) ? trial.pace(0.05) : trial);
   }
 
   private static ExampleCluster named(String system) {
