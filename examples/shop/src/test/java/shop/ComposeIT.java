@@ -4,11 +4,9 @@ import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Compose;
-import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,28 +17,23 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 class ComposeIT {
   @Test
-  void the_correct_shop_keeps_its_invariants(Trial trial) throws IOException {
-    try (var stub = new PaymentStub()) {
-      ShopTrial.of(trial, stack(stub, Bug.NONE), stub).time(ofSeconds(60)).run().assertValid();
-    }
+  void the_correct_shop_keeps_its_invariants(Trial trial) {
+    ShopTrial.of(trial, stack(Bug.NONE)).time(ofSeconds(60)).run().assertValid();
   }
 
   @Test
-  void a_dual_write_loses_shipments(Trial trial) throws IOException {
-    try (var stub = new PaymentStub()) {
-      ShopTrial.of(trial, stack(stub, Bug.DUAL_WRITE), stub)
-          .failFast()
-          .run()
-          .assertAnomaly(Set.of("lost-effect", "partial-effect"));
-    }
+  void a_dual_write_loses_shipments(Trial trial) {
+    ShopTrial.of(trial, stack(Bug.DUAL_WRITE))
+        .failFast()
+        .run()
+        .assertAnomaly(Set.of("lost-effect", "partial-effect"));
   }
 
-  static Stack stack(PaymentStub stub, Bug bug) {
-    var pay = Service.running("pay", stub::address).http();
+  static Stack stack(Bug bug) {
     return Compose.file(Path.of("compose.yaml"))
         .environment("SHOP_BUG", bug.name())
         .stack("app")
-        .with("app", app -> app.dependsOn(pay).readyAt("/health"))
+        .with("app", app -> app.dependsOn(ShopTrial.PAY).readyAt("/health"))
         .with("app", app -> app.environment("SHOP_PAYMENTS", "http://${pay.address}"));
   }
 }

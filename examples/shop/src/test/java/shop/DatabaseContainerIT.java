@@ -6,7 +6,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testcontainers.postgresql.PostgreSQLContainer;
@@ -16,12 +15,10 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 @ExtendWith(OrdealExtension.class)
 class DatabaseContainerIT {
   @Test
-  void the_shop_works_with_a_database_container(Trial trial) throws IOException {
+  void the_shop_works_with_a_database_container(Trial trial) {
     PostgreSQLContainer postgres = Containers.postgres();
     var db = Service.container("db", postgres);
-    try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(db, Service.redis("redis"), stub, Bug.NONE);
-      ShopTrial.of(trial, stack, stub).time(ofSeconds(60)).run().assertValid();
-    }
+    var stack = ShopTrial.stack(db, Service.redis("redis"), Bug.NONE);
+    ShopTrial.of(trial, stack).time(ofSeconds(60)).run().assertValid();
   }
 }

@@ -12,7 +12,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.run.Outcome;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,16 +100,14 @@ class DetectionTable {
     }
   }
 
-  private static Run sweep(Trial trial, Bug bug) throws IOException {
-    try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
-      // Two replicas relay most messages twice, which often hides the loss of one.
-      var single = stack.with("app", app -> app.replicas(1));
-      var sweep = trial.on(single).workload(ShopTrial.orders(stub)).faults(Plan.sweep());
-      // A violation needs no complete sweep, but a valid verdict does.
-      int minutes = bug == Bug.NONE ? 25 : bug == Bug.NO_COMPENSATION ? 5 : 3;
-      return sweep.pace(0.3).time(ofMinutes(minutes)).run();
-    }
+  private static Run sweep(Trial trial, Bug bug) {
+    var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), bug);
+    // Two replicas relay most messages twice, which often hides the loss of one.
+    var single = stack.with("app", app -> app.replicas(1));
+    var sweep = trial.on(single).workload(ShopTrial.orders()).faults(Plan.sweep());
+    // A violation needs no complete sweep, but a valid verdict does.
+    int minutes = bug == Bug.NONE ? 25 : bug == Bug.NO_COMPENSATION ? 5 : 3;
+    return sweep.pace(0.3).time(ofMinutes(minutes)).run();
   }
 
   /** Returns the fault and the line of code that a sweep blames. */

@@ -6,7 +6,6 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
-import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,20 +16,18 @@ import org.junit.jupiter.api.parallel.Execution;
 @Execution(CONCURRENT)
 class ShopTest {
   @Test
-  void the_correct_shop_keeps_its_invariants(Trial trial) throws IOException {
+  void the_correct_shop_keeps_its_invariants(Trial trial) {
     run(trial, Bug.NONE).assertValid();
   }
 
   @Test
-  void a_dual_write_loses_shipments(Trial trial) throws IOException {
+  void a_dual_write_loses_shipments(Trial trial) {
     // The anomaly depends on whether the order was acknowledged before the crash.
     run(trial, Bug.DUAL_WRITE).assertAnomaly(Set.of("lost-effect", "partial-effect"));
   }
 
-  static Run run(Trial trial, Bug bug) throws IOException {
-    try (var stub = new PaymentStub()) {
-      var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), stub, bug);
-      return ShopTrial.of(trial, stack, stub).failFast().run();
-    }
+  static Run run(Trial trial, Bug bug) {
+    var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), bug);
+    return ShopTrial.of(trial, stack).failFast().run();
   }
 }

@@ -49,7 +49,8 @@ class SpringBootIT {
   void the_shop_survives_faults_of_its_database(Trial trial, @LocalServerPort int port) {
     var app = Service.running("app", () -> "127.0.0.1:" + port).dependsOn(TO_DB);
     var stack = Stack.of(app.readyAt("/health"), Service.container("redis", REDIS));
-    ShopTrial.of(trial, stack, stub).time(ofSeconds(60)).run().assertValid();
+    var orders = ShopTrial.orders(node -> stub);
+    trial.on(stack).workload(orders).allExperiments().time(ofSeconds(60)).run().assertValid();
   }
 
   @AfterAll

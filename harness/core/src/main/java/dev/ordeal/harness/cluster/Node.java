@@ -51,6 +51,17 @@ public interface Node {
   }
 
   /**
+   * Returns the object that {@code Service.stub} has created for this node's stack. Each copy of a
+   * stack has its own, so do not keep the result in a field that copies share.
+   *
+   * @param service the name of the stub's service
+   * @throws IllegalArgumentException if the stack has no stub with this name and type
+   */
+  default <T> T stub(String service, Class<T> type) {
+    throw new IllegalArgumentException(service + " is not a stub: declare it with Service.stub");
+  }
+
+  /**
    * Replaces the {@linkplain NodePlace#fill placeholders} in a text with the values that this
    * node's command received. A setup hook can thus obtain the addresses under which nodes must know
    * each other, as in {@code fill("${db.advertised.addresses}")}.

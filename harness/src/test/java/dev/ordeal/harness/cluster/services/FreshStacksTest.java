@@ -58,7 +58,8 @@ class FreshStacksTest {
       assertThat(cluster.capability(Isolation.class).orElseThrow().obstacle())
           .get()
           .asString()
-          .startsWith("pay is a running service");
+          .startsWith("pay is a running service")
+          .contains("Service.stub");
     }
     assertThat(obstacle(one -> one.setPortBindings(List.of("5432:5432/tcp"))))
         .contains("fixed port");

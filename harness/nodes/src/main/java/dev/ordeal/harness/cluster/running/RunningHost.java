@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.services.StubSource;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
@@ -24,11 +25,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
  * Stands in for nodes that were running before the cluster opened, and keep running after it
- * closes. Their exits and logs are unknown.
+ * closes, or for a stub that lives as long as the cluster. Their exits and logs are unknown.
  */
 final class RunningHost extends ServiceHost {
   private final RunningRunner runner;
@@ -44,6 +46,9 @@ final class RunningHost extends ServiceHost {
   /** The local processes that last served each node's address. */
   private final Map<String, List<Long>> servers = new ConcurrentHashMap<>();
 
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile Optional<StubSource.Stub> stub = Optional.empty();
+
   RunningHost(ServiceSpec spec, RunningRunner runner, ClusterParts parts) {
     super(spec, parts);
     this.runner = runner;
@@ -56,6 +61,7 @@ final class RunningHost extends ServiceHost {
 
   @Override
   protected void prepare() {
+    stub = runner.stubs().map(StubSource::create);
     if (spec().server().filter(KnownServer::advertisesItself).isPresent()
         && runner.addresses().get(0) instanceof AdvertisingServer server) {
       server.redirect(
@@ -68,7 +74,13 @@ final class RunningHost extends ServiceHost {
   }
 
   private HostPort lookUp(String name) {
-    return runner.address(spec().nodeNames().indexOf(name), name);
+    return stub.map(own -> new Addresses(List.of(own.address())).of(0, name))
+        .orElseGet(() -> runner.address(spec().nodeNames().indexOf(name), name));
+  }
+
+  @Override
+  protected Optional<Object> stub() {
+    return stub.map(StubSource.Stub::instance);
   }
 
   @Override
@@ -208,5 +220,12 @@ final class RunningHost extends ServiceHost {
   @Override
   protected void resume(Node node) {
     processes.resume(node);
+  }
+
+  @Override
+  public void close() {
+    if (!isClosed.getAndSet(true)) {
+      stub.ifPresent(StubSource.Stub::close);
+    }
   }
 }

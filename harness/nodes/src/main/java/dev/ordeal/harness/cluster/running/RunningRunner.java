@@ -9,6 +9,7 @@ import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.services.StubSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,6 +86,13 @@ public record RunningRunner(
     return new Addresses(addresses).of(index, name);
   }
 
+  /** Returns the source of the stubs, if each cluster creates its own. */
+  Optional<StubSource<?>> stubs() {
+    return !addresses.isEmpty() && addresses.get(0) instanceof StubSource<?> source
+        ? Optional.of(source)
+        : Optional.empty();
+  }
+
   @Override
   public Kind kind() {
     return Kind.RUNNING;
@@ -92,10 +100,14 @@ public record RunningRunner(
 
   @Override
   public Optional<String> obstacleToCopies() {
-    return Optional.of(
-        links.isEmpty()
-            ? "is a running service, which all copies would share"
-            : "is a running service, whose FaultLink serves one stack at a time");
+    if (!links.isEmpty()) {
+      return Optional.of("is a running service, whose FaultLink serves one stack at a time");
+    }
+    return stubs().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "is a running service, which all copies would share (Service.stub gives each stack its"
+                + " own stub)");
   }
 
   @Override

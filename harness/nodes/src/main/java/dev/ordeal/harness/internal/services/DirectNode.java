@@ -37,6 +37,11 @@ record DirectNode(Node node, ClusterParts parts) implements Node {
   }
 
   @Override
+  public <T> T stub(String service, Class<T> type) {
+    return node.stub(service, type);
+  }
+
+  @Override
   public String fill(String text) {
     return node.fill(text);
   }

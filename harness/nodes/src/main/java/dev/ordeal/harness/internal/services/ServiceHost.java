@@ -114,6 +114,11 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     return Optional.empty();
   }
 
+  /** Returns the object that this cluster has created for the service, if it is a stub. */
+  protected Optional<Object> stub() {
+    return Optional.empty();
+  }
+
   /** Returns whether the nodes can be given {@link HostNames}. */
   protected boolean readsHostsFile() {
     return false;

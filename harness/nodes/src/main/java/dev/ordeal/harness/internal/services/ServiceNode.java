@@ -56,6 +56,21 @@ final class ServiceNode implements Node {
   }
 
   @Override
+  public <T> T stub(String service, Class<T> type) {
+    Object stub =
+        parts
+            .host(parts.topology().firstNode(service))
+            .stub()
+            .orElseGet(() -> Node.super.stub(service, type));
+    if (!type.isInstance(stub)) {
+      throw new IllegalArgumentException(
+          "the stub %s is a %s, not a %s"
+              .formatted(service, stub.getClass().getName(), type.getName()));
+    }
+    return type.cast(stub);
+  }
+
+  @Override
   public String fill(String text) {
     return parts
         .host(name)

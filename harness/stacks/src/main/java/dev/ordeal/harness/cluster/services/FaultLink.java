@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.running.RunningRunner;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.StandingLink;
+import dev.ordeal.harness.internal.services.StubSource;
 
 /**
  * A link that exists before a trial begins, from an application that the test starts itself to one
@@ -41,7 +42,8 @@ public final class FaultLink implements AutoCloseable {
    *
    * @param from the name of the application's service
    * @param to a running service, or a Testcontainers object that is running by then
-   * @throws IllegalArgumentException if it is an HTTPS service without a certificate
+   * @throws IllegalArgumentException if it is an HTTPS service without a certificate, or a {@link
+   *     Service#stub}
    */
   public static FaultLink between(String from, Service to) {
     if (to.spec().isHttps() && to.spec().certificate().isEmpty()) {
@@ -49,6 +51,12 @@ public final class FaultLink implements AutoCloseable {
           ("%s starts before a trial can generate a certificate for %s: pass"
                   + " TlsCertificate.generate() to https(...), and make %s trust it")
               .formatted(from, to.name(), from));
+    }
+    if (to.spec().runner() instanceof RunningRunner running
+        && running.addresses().stream().anyMatch(StubSource.class::isInstance)) {
+      throw new IllegalArgumentException(
+          "%s starts before a stack creates the stub %s: start it yourself, and use Service.running"
+              .formatted(from, to.name()));
     }
     return new FaultLink(from, to);
   }

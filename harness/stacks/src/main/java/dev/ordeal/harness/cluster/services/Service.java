@@ -21,11 +21,13 @@ import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.ports.PortNames;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.services.StubSource;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -190,13 +192,34 @@ public final class Service {
   }
 
   /**
-   * Returns a service that the test runs itself, such as a stub.
+   * Returns a service that the test runs itself. It outlives each stack, and rules out copies of
+   * the stack, which {@link #stub} does not.
    *
    * @param address is called when a trial begins. Its result is an {@link InetSocketAddress}, or
    *     prints as {@code host:port} or as a URL with a port.
    */
   public static Service running(String name, Supplier<?> address) {
     return of(name, RunningRunner.service(1, List.of(() -> text(address.get()))));
+  }
+
+  /**
+   * Returns a service that is a server in the test's JVM, of which each stack gets a new one. It is
+   * closed with its stack if it is {@link AutoCloseable}. Observers, clients and setup hooks obtain
+   * that of their own stack from {@link Node#stub}. Its options are those of a {@linkplain #running
+   * running service}.
+   *
+   * <pre>{@code
+   * Service.stub("pay", PaymentStub::new, PaymentStub::address).http()
+   * exactlyOnce("charges", node -> node.stub("pay", PaymentStub.class).charges())
+   * }</pre>
+   *
+   * @param factory returns a new server that listens on a free port. Copies call it concurrently.
+   * @param address returns a server's address, in a form that {@link #running} accepts
+   */
+  public static <T> Service stub(
+      String name, Callable<? extends T> factory, Function<? super T, ?> address) {
+    var source = new StubSource<T>(name, factory, stub -> text(address.apply(stub)));
+    return of(name, RunningRunner.service(1, List.of(source)));
   }
 
   private static Service sharingClasses(String name, JavaCommand command) {
