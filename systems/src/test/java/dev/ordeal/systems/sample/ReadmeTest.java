@@ -103,9 +103,23 @@ class ReadmeTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test/java/orders/OrdersTest.java",
+        "test/java/orders/WarehouseStub.java",
+        "main/resources/application.properties"
+      })
+  void the_spring_boot_guide_shows_whole_files(String file) {
+    assertThat(CODE.matcher(read(ROOT.resolve("docs/writing/spring-boot.md"))).results())
+        .extracting(code -> code.group(2))
+        .contains(read(ROOT.resolve("examples/spring-boot/src").resolve(file)));
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "start/cluster.md, cluster",
     "start/first-trial.md, orders",
+    "writing/spring-boot.md, spring-boot",
     "extending/workloads.md, custom-workload"
   })
   void a_tutorial_shows_parts_of_the_pom_of_its_example(String page, String example) {

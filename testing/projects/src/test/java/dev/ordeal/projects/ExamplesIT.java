@@ -19,11 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Copies each project in {@code examples}, as a user would, and runs it on this build's jars. The
- * trials of the Spring Boot applications take minutes, so they are in {@link ShopIT} and {@link
- * BookingIT}.
+ * trials of the Spring Boot applications take minutes, so they are in {@link ShopIT}, {@link
+ * BookingIT} and {@link SpringBootExampleIT}.
  */
 class ExamplesIT {
-  private static final List<String> APPLICATIONS = List.of("booking", "shop");
+  private static final List<String> APPLICATIONS = List.of("booking", "shop", "spring-boot");
 
   /**
    * The manual's tutorials take their code from these, so every CI build runs them. The trials of
