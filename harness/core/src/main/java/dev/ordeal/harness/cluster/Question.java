@@ -88,7 +88,8 @@ public record Question(String says, Optional<String> answer) {
 
   /**
    * Returns a probe that opens an HTTP/2 connection without TLS, which a gRPC server does not log.
-   * It accepts any response, such as the error of an HTTP/1.1 server.
+   * It accepts any response, such as the error of an HTTP/1.1 server, but not the frames that an
+   * HTTP/2 server sends unprompted.
    */
   public static Question http2() {
     return saying("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0");

@@ -187,6 +187,45 @@ class TcpProbesTest {
   }
 
   @Test
+  void no_part_of_the_preface_of_an_http2_server_is_a_response() throws IOException {
+    try (var grpc = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      var at = new HostPort("127.0.0.1", grpc.getLocalPort());
+      var link = new Link("n2", "n1");
+      mesh.moveTo("n1", at);
+      EchoPeer.daemon(() -> serveHttp2(grpc));
+      var probes =
+          new TcpProbes(
+              Question.http2(), any -> Optional.of(mesh.listening("n2", "n1")), node -> at);
+      assertThat(probes.links(List.of(link), 1, Duration.ofSeconds(20)).get(link).answer())
+          .isEqualTo(Answer.ANSWERED);
+
+      mesh.impose(Set.of(link), new Disturbance.Severed(Cut.BLACKHOLE));
+
+      assertThat(probes.links(List.of(link), 1).get(link).answer()).isEqualTo(Answer.SILENT);
+    }
+  }
+
+  /** Sends SETTINGS and WINDOW_UPDATE unprompted, and acknowledges the client's SETTINGS. */
+  private static void serveHttp2(ServerSocket server) {
+    try (var client = server.accept()) {
+      EchoPeer.daemon(() -> serveHttp2(server));
+      var out = client.getOutputStream();
+      out.write(new byte[] {0, 0, 6, 4, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 100});
+      out.write(new byte[] {0, 0, 4, 8, 0, 0, 0, 0, 0, 0, 15, 0, 1});
+      client.getInputStream().readNBytes(Question.http2().says().length());
+      out.write(new byte[] {0, 0, 0, 4, 1, 0, 0, 0, 0});
+      client.getInputStream().read();
+    } catch (IOException closed) {
+      // The probe or the test is over.
+    }
+  }
+
+  @Test
+  void another_protocol_may_respond_to_the_preface_of_http2() {
+    assertThat(ofNode(Question.http2(), echo.listen())).isEqualTo(Answer.ANSWERED);
+  }
+
+  @Test
   void any_response_suffices_unless_a_specific_one_is_expected() {
     assertThat(ofNode(PING, echo.listen())).isEqualTo(Answer.ANSWERED);
     assertThat(ofNode(PING.answered("+PONG"), echo.listen())).isEqualTo(Answer.SILENT);

@@ -171,7 +171,9 @@ public final class TcpProbes implements Probes {
 
   private Optional<Boolean> sendsGreeting(Node node) {
     var question = questions.apply(node.name());
-    return question.answer().isEmpty() && !question.says().isEmpty()
+    return question.answer().isEmpty()
+            && !question.says().isEmpty()
+            && !question.equals(Question.http2())
         ? Greeting.precedesResponse(nodes.apply(node), question)
         : Optional.of(false);
   }
@@ -295,6 +297,9 @@ public final class TcpProbes implements Probes {
   private boolean receives(Socket socket, String node, int bytes, long deadline)
       throws IOException {
     var question = questions.apply(node);
+    if (question.equals(Question.http2())) {
+      return isResponse(node, Http2Preface.skip(socket, () -> millisUntil(deadline)));
+    }
     var response = question.answer();
     int missing = times(question, bytes);
     var payload = new StringBuilder();
