@@ -11,17 +11,25 @@ final class ChunkedList extends PlainData.View {
 
   private final @Nullable Object[][] chunks;
   private final int size;
+  private final int[] depths;
   private final int depth;
 
   /** Copies plain items. */
   ChunkedList(List<?> items, List<?> earlier) {
     size = items.size();
     chunks = new Object[(size + CHUNK - 1) / CHUNK][];
+    depths = new int[chunks.length];
     for (int i = 0; i < chunks.length; i++) {
       var chunk = items.subList(i * CHUNK, Math.min(size, (i + 1) * CHUNK)).toArray();
-      chunks[i] = earlier instanceof ChunkedList old && old.has(i, chunk) ? old.chunks[i] : chunk;
+      if (earlier instanceof ChunkedList old && old.has(i, chunk)) {
+        chunks[i] = old.chunks[i];
+        depths[i] = old.depths[i];
+      } else {
+        chunks[i] = chunk;
+        depths[i] = PlainData.depthAbove(Arrays.asList(chunk));
+      }
     }
-    depth = super.depth();
+    depth = Arrays.stream(depths).max().orElse(1);
   }
 
   private boolean has(int index, @Nullable Object[] chunk) {
@@ -44,6 +52,15 @@ final class ChunkedList extends PlainData.View {
   @Override
   public @Nullable Object get(int index) {
     return chunks[Objects.checkIndex(index, size) / CHUNK][index % CHUNK];
+  }
+
+  @Override
+  public @Nullable Object[] toArray() {
+    var all = new @Nullable Object[size];
+    for (int i = 0; i < chunks.length; i++) {
+      System.arraycopy(chunks[i], 0, all, i * CHUNK, chunks[i].length);
+    }
+    return all;
   }
 
   @Override

@@ -62,6 +62,8 @@ public record Delta(int base, List<?> parts) {
           "the base of a delta must be the previous long result of its function, but was op "
               + base);
     }
+    // The ranges of an ArrayList are copied in bulk.
+    var source = new ArrayList<@Nullable Object>(old);
     var items = new ArrayList<@Nullable Object>(old.size());
     // If an item could be copied twice, each line could double the size of the value.
     var used = new BitSet();
@@ -71,7 +73,7 @@ public record Delta(int base, List<?> parts) {
           && range.get(0) instanceof Long from
           && range.get(1) instanceof Long count
           && claim(used, from, count, old.size())) {
-        items.addAll(old.subList(from.intValue(), (int) (from + count)));
+        items.addAll(source.subList(from.intValue(), (int) (from + count)));
       } else if (part instanceof Map<?, ?> map && map.get(ADD) instanceof List<?> added) {
         added.forEach(item -> items.add(PlainData.of(item)));
       } else if (part instanceof Map<?, ?> map

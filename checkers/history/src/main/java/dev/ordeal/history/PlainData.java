@@ -127,7 +127,7 @@ public final class PlainData {
     return new PlainMap(plainEntries, depthAbove(plainEntries.values()));
   }
 
-  private static int depthAbove(Collection<@Nullable Object> items) {
+  static int depthAbove(Collection<@Nullable Object> items) {
     int deepest = 0;
     for (Object item : items) {
       deepest = Math.max(deepest, depth(item));

@@ -76,8 +76,27 @@ final class EffectCheck {
   /** Returns whether a phase that is cut short has a violation, which takes a stability period. */
   boolean hasCertainViolation() {
     long now = run.history().time(run.history().size() - 1);
-    return run.end().filter(end -> now >= end.start() + end.stability()).isPresent()
+    return run.end()
+            .filter(end -> now >= end.start() + end.stability())
+            .filter(
+                end ->
+                    now >= end.closing() || run.observers().stream().anyMatch(this::hasDuplicate))
+            .isPresent()
         && run.hasNewAnomaly(verdict());
+  }
+
+  /** Until the end of the recovery time, only a duplicate that nothing can undo is a violation. */
+  private boolean hasDuplicate(Observed observer) {
+    Declaration effect = observer.declared();
+    return !effect.rule().isInvariant()
+        && effect.rule() != Rule.AT_LEAST_ONCE
+        && effect.rule() != Rule.COMPENSATION
+        && !observer.results().isEmpty()
+        && run.observers().stream()
+            .map(Observed::declared)
+            .noneMatch(
+                one -> one.rule() == Rule.COMPENSATION && one.subject().equals(effect.name()))
+        && observer.counts(observer.last()).values().stream().anyMatch(count -> count > 1);
   }
 
   Verdict verdict() {

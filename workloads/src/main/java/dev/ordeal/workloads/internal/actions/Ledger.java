@@ -26,7 +26,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -65,6 +64,9 @@ final class Ledger {
   private final Map<Declaration, Boolean> awaitedRows = new HashMap<>();
   private @Nullable Entities entities;
   private @Nullable Mismatches mismatches;
+
+  /** As of this ledger if it has its mismatches, and otherwise as of an earlier one. */
+  private WrongEntities wrong = WrongEntities.UNKNOWN;
 
   /** How the actions that have waited for a while stand to an effect. */
   enum Lag {
@@ -146,6 +148,7 @@ final class Ledger {
         new Ledger(
             start, Stream.concat(attempts.stream(), Stream.of(attempt)).toList(), more, latest);
     next.lags.putAll(lags);
+    next.wrong = wrong;
     return next;
   }
 
@@ -156,6 +159,7 @@ final class Ledger {
     var next = new Ledger(start, attempts, preparations, more);
     next.lags.putAll(lags);
     next.lags.remove(observer);
+    next.wrong = wrong;
     boolean isSame = next.hasSameResult(observer, this);
     next.mismatches = isSame ? mismatches : null;
     next.awaitedRows.putAll(awaitedRows);
@@ -261,15 +265,21 @@ final class Ledger {
       return mismatches;
     }
     var rules = new HashMap<String, FlowRules>();
+    var effects = new HashMap<Declaration, Map<Object, Integer>>();
+    effects().forEach(one -> effects.put(one, state(one)));
+    wrong =
+        wrong.after(
+            entities(),
+            effects,
+            one -> rules.computeIfAbsent(one.flow(), this::rules).violations(one, counts(one)));
     var waiting = new HashMap<List<Object>, Long>();
     boolean hasDuplicates = false;
-    for (Entity entity : observedEntities()) {
-      for (Violation one :
-          rules.computeIfAbsent(entity.flow(), this::rules).violations(entity, counts(entity))) {
+    for (WrongEntities.Wrong found : wrong.all()) {
+      for (Violation one : found.violations()) {
         if (one.isCertain()) {
           hasDuplicates |= !start.window.settings().known().contains(one.duplicateSymptom());
         } else {
-          waiting.merge(List.of(one.effect(), one.isMissing()), entity.ended(), Math::min);
+          waiting.merge(List.of(one.effect(), one.isMissing()), found.entity().ended(), Math::min);
         }
       }
     }
@@ -316,9 +326,8 @@ final class Ledger {
         && !changes.lastingInChecks(start.history, start.window).keySet().containsAll(open);
   }
 
-  private List<Entity> observedEntities() {
-    var effects = observers().stream().filter(one -> !one.rule().isInvariant());
-    return entities().including(effects.flatMap(one -> state(one).keySet().stream()));
+  private Stream<Declaration> effects() {
+    return observers().stream().filter(one -> !one.rule().isInvariant());
   }
 
   private FlowRules rules(String flow) {
@@ -328,8 +337,12 @@ final class Ledger {
   private boolean addsUp(String flow) {
     FlowRules rules = rules(flow);
     long created =
-        observedEntities().stream()
-            .filter(one -> one.flow().equals(flow) && one.actions().isEmpty())
+        effects()
+            .flatMap(
+                one -> state(one).keySet().stream().filter(Entities.Unmatched.class::isInstance))
+            .distinct()
+            .flatMap(id -> entities().anonymous(id).stream())
+            .filter(one -> one.flow().equals(flow))
             .filter(one -> rules.evidence(counts(one)).isPresent())
             .count();
     return rules.allows(created, entities().unidentified(flow));
@@ -438,23 +451,27 @@ final class Ledger {
           ? state(observer).values().stream().mapToLong(count -> count).sum()
           : 0;
     }
-    var known =
-        state(observer).keySet().stream()
-            .map(entities()::entity)
-            .flatMap(Optional::stream)
-            .toList();
+    boolean isDeletable = start.flows.isDeletable(observer.subject());
+    boolean isCounted = entities().isCounted(entities().flow(observer));
     // An unknown id may be of a failing action, once the consumer has reached the final phase.
-    boolean isPastLoad =
-        known.stream().flatMap(one -> one.first().stream()).anyMatch(one -> !isOfLoad(one));
-    long unknown =
-        isPastLoad && entities().isCounted(entities().flow(observer))
-            ? start.history.size()
-            : Math.min(start.history.size(), state(observer).size() - known.size());
-    return -unknown
-        - known.stream()
-            .filter(one -> one.actions().values().stream().anyMatch(this::isFinite))
-            .mapToLong(one -> entities().isDeleted(observer, one.id()) ? -1 : 1)
-            .sum();
+    boolean isPastLoad = false;
+    long unknown = 0;
+    long done = 0;
+    for (Object id : state(observer).keySet()) {
+      Entity entity = entities().entity(id).orElse(null);
+      if (entity == null) {
+        unknown++;
+        continue;
+      }
+      isPastLoad |= isCounted && entity.first().filter(one -> !isOfLoad(one)).isPresent();
+      for (Action action : entity.actions().values()) {
+        if (isFinite(action)) {
+          done += isDeletable && entities().isDeleted(observer, id) ? -1 : 1;
+          break;
+        }
+      }
+    }
+    return -done - (isPastLoad ? start.history.size() : Math.min(start.history.size(), unknown));
   }
 
   /** Returns whether an action is of the load, or is a probe or tracer that was acknowledged. */

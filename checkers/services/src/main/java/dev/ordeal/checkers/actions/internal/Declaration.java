@@ -56,6 +56,12 @@ public record Declaration(String name, Rule rule, String subject, List<Object> p
         : Duration.ZERO;
   }
 
+  /** Declarations are the keys of hot maps, and their names differ. */
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
   /** Returns the function of the observer's operations. */
   public String f() {
     return Observers.PREFIX + name;

@@ -119,12 +119,16 @@ public final class EffectRules {
 
   /** Returns the violations of an action, given how often each observer returned its id. */
   public List<Violation> violations(Type outcome, Function<Declaration, Range> counts) {
-    var nets = effects.stream().map(effect -> net(effect, counts)).toList();
-    boolean isSomewhere = nets.stream().anyMatch(net -> net.least > 0);
+    var nets = new Range[effects.size()];
+    boolean isSomewhere = false;
+    for (int i = 0; i < nets.length; i++) {
+      nets[i] = net(effects.get(i), counts);
+      isSomewhere |= nets[i].least > 0;
+    }
     var violations = new ArrayList<Violation>();
     for (int i = 0; i < effects.size(); i++) {
       Effect effect = effects.get(i);
-      Range net = nets.get(i);
+      Range net = nets[i];
       Rule rule = effect.observer.rule();
       boolean isMissing = net.most == 0 && rule != Rule.AT_MOST_ONCE;
       if (net.most < 0) {

@@ -27,6 +27,8 @@ public final class ObservedIds {
   public static Object normalized(@Nullable Object id) {
     if (id instanceof Long || (id instanceof String name && isName(name))) {
       return id;
+    } else if (id instanceof String digits && isSmallNumber(digits)) {
+      return Long.parseLong(digits);
     }
     String text =
         id instanceof Double real && Double.isFinite(real)
@@ -37,6 +39,15 @@ public final class ObservedIds {
     }
     var integer = new BigDecimal(text.strip()).toBigInteger();
     return integer.bitLength() < Long.SIZE ? (Object) integer.longValue() : text;
+  }
+
+  /** Most ids are such numbers, and each poll returns them all. */
+  private static boolean isSmallNumber(String text) {
+    boolean isNumber = !text.isEmpty() && text.length() <= 18;
+    for (int at = 0; isNumber && at < text.length(); at++) {
+      isNumber = text.charAt(at) >= '0' && text.charAt(at) <= '9';
+    }
+    return isNumber;
   }
 
   private static boolean isName(String text) {

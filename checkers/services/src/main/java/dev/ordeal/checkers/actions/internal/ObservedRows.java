@@ -61,8 +61,14 @@ public final class ObservedRows {
           ? Optional.empty()
           : Optional.of("the result must be a pair of views");
     }
+    int suitable = -1;
     for (Object row : rows) {
-      var problem = widthProblem(observer.rule(), width(row)).or(() -> valueProblem(observer, row));
+      var problem =
+          width(row) == suitable
+              ? Optional.<String>empty()
+              : widthProblem(observer.rule(), width(row));
+      problem = problem.isPresent() ? problem : valueProblem(observer, row);
+      suitable = width(row);
       if (problem.isPresent()) {
         return problem.map(text -> text + " in " + Notation.value(row));
       }
