@@ -1,7 +1,9 @@
 package dev.ordeal.workloads.conformance;
 
+import dev.ordeal.harness.client.ThrownText;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.Retries;
+import java.io.IOException;
 import java.net.Authenticator;
 import java.net.ConnectException;
 import java.net.CookieHandler;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
@@ -141,8 +144,13 @@ final class InMemoryHttp extends HttpClient {
   }
 
   @Override
-  public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body) {
-    return sendAsync(request, body).join();
+  public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body)
+      throws IOException, InterruptedException {
+    try {
+      return sendAsync(request, body).get();
+    } catch (ExecutionException failure) {
+      throw new IOException(ThrownText.unwrapped(failure).getMessage(), failure.getCause());
+    }
   }
 
   @Override

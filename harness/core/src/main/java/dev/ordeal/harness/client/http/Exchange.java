@@ -3,8 +3,8 @@ package dev.ordeal.harness.client.http;
 import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.client.ThrownText;
-import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.Op;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -12,10 +12,9 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -46,28 +45,39 @@ record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
 
   private Attempt send(HttpClient client, HttpRequest request) throws InterruptedException {
     var head = new AtomicReference<@Nullable ResponseInfo>();
-    var pending =
-        client.sendAsync(
-            request,
-            info -> {
-              head.set(info);
-              return BodySubscribers.ofString(StandardCharsets.UTF_8);
-            });
+    // The JDK's own timeout ends when the headers of the response have arrived.
+    var alarm = Alarm.after((request.timeout().isPresent() ? 2 : 1) * settings.timeout().toNanos());
     try {
-      // The JDK's own timeout ends when the headers of the response have arrived.
+      // With two cores, sendAsync would start a thread for each response.
       var response =
-          RunClock.get(
-              pending, (request.timeout().isPresent() ? 2 : 1) * settings.timeout().toNanos());
+          client.send(
+              request,
+              info -> {
+                head.set(info);
+                return BodySubscribers.ofString(StandardCharsets.UTF_8);
+              });
       int status = response.statusCode();
       var reply = new HttpAnswer(status, response.headers(), response.body());
       return new Attempt(statuses.of(status), Optional.of(reply), status, reply.toString());
-    } catch (TimeoutException stalled) {
-      return cutShort(
-          head.get(), new HttpTimeoutException("the response did not complete in time"));
-    } catch (ExecutionException failure) {
-      return cutShort(head.get(), ThrownText.unwrapped(failure));
+    } catch (InterruptedException | IOException | IllegalArgumentException failure) {
+      if (alarm.cancel()) {
+        return cutShort(
+            head.get(), new HttpTimeoutException("the response did not complete in time"));
+      } else if (failure instanceof InterruptedException interrupt) {
+        throw interrupt;
+      } else if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      // The JDK wraps what the exchange has thrown, to add the stack of this thread.
+      Throwable cause = failure.getCause();
+      if (cause != null && Objects.equals(cause.getMessage(), failure.getMessage())) {
+        return cutShort(head.get(), cause);
+      } else if (failure instanceof IllegalArgumentException ofRequest) {
+        throw ofRequest;
+      }
+      return cutShort(head.get(), failure);
     } finally {
-      pending.cancel(true);
+      alarm.cancel();
     }
   }
 
