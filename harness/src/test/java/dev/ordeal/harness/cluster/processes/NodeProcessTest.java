@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Processes.Ending;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,7 @@ class NodeProcessTest {
       process.pause("n1");
       assertThat(PosixSignals.stopped(own.pid())).isTrue();
       assertThat(process.pids()).contains(own.pid()).doesNotContain(shared.pid());
+      assertThat(process.sampledPids()).containsExactlyElementsOf(process.pids());
 
       process.kill();
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> own.info().command().isEmpty());
@@ -92,6 +94,19 @@ class NodeProcessTest {
     } finally {
       shared.destroyForcibly();
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void samples_inspect_each_process_once_and_follow_new_children() throws Exception {
+    var inspected = new ArrayList<ProcessHandle>();
+    var family = new KnownFamily(ProcessHandle.current().pid(), one -> !inspected.add(one));
+    var before = family.pids();
+    run("sleep 600 & echo $! > child; echo ready; wait");
+
+    assertThat(before).doesNotContain(named("child").pid());
+    assertThat(family.pids()).contains(named("child").pid());
+    assertThat(inspected).isNotEmpty().doesNotHaveDuplicates();
   }
 
   private ProcessHandle named(String file) throws Exception {

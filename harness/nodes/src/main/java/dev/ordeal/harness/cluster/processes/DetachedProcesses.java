@@ -43,10 +43,17 @@ final class DetachedProcesses {
   /** Returns those processes, each followed by its descendants. */
   List<ProcessHandle> all() {
     return folder.stream()
-        .flatMap(own -> ProcessHandle.allProcesses().filter(one -> worksIn(one, own)))
-        .filter(one -> one.parent().filter(ANCESTORS::contains).isPresent() && isMarked(one))
+        .flatMap(any -> ProcessHandle.allProcesses())
+        .filter(this::includes)
         .flatMap(one -> ProcessTree.of(one).members().stream())
         .toList();
+  }
+
+  /** Returns whether a process is one of those, as opposed to a descendant of one. */
+  boolean includes(ProcessHandle process) {
+    return folder.filter(own -> worksIn(process, own)).isPresent()
+        && process.parent().filter(ANCESTORS::contains).isPresent()
+        && isMarked(process);
   }
 
   private static boolean worksIn(ProcessHandle process, Path folder) {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
@@ -55,6 +56,7 @@ final class NodeProcess {
   private @Nullable Process process;
   private List<String> command = List.of();
   private @Nullable ProcessTree dying;
+  private @Nullable KnownFamily known;
   private long startedAt;
   private final Set<DutyCycle> starving = ConcurrentHashMap.newKeySet();
   private int starts;
@@ -99,6 +101,7 @@ final class NodeProcess {
       detached.mark(builder.environment(), Path.of(place.data()));
       var child = builder.start();
       process = child;
+      known = Proc.LOCAL.exists() ? new KnownFamily(child.pid(), detached::includes) : null;
       exitedAt = child.onExit().thenApply(ended -> Instant.now());
       var handle = child.toHandle();
       REAPER.watch(handle);
@@ -313,6 +316,11 @@ final class NodeProcess {
   /** Returns the ids of the process and its descendants, or an empty list if it is not running. */
   synchronized List<Long> pids() {
     return process == null || !process.isAlive() ? List.of() : pids("it", "seen");
+  }
+
+  /** Like {@link #pids()}, but cheap enough for frequent samples, and not meant for signals. */
+  synchronized List<Long> sampledPids() {
+    return known != null && alive() ? known.pids() : pids();
   }
 
   /** Marks the node as ready. From now on, an exit that Ordeal did not request is reported. */

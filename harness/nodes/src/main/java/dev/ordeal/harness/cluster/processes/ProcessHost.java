@@ -361,7 +361,7 @@ final class ProcessHost extends StartingHost {
   protected Map<String, NodeSockets> sockets(LocalSockets local) {
     var sockets = new HashMap<String, NodeSockets>();
     processes.forEach(
-        (name, process) -> sockets.put(name, local.of(process.pids()).at(addresses(name))));
+        (name, process) -> sockets.put(name, local.of(process.sampledPids()).at(addresses(name))));
     return sockets;
   }
 

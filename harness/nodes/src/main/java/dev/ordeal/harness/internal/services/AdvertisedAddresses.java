@@ -141,7 +141,7 @@ public final class AdvertisedAddresses implements AutoCloseable {
   private Reading readingAfter(long arrival) {
     if (latest == null || latest.began - arrival <= 0) {
       latest =
-          new Reading(System.nanoTime(), LocalSockets.open(Platform.current()), new HashMap<>());
+          new Reading(System.nanoTime(), new LocalSockets(Platform.current()), new HashMap<>());
     }
     return latest;
   }

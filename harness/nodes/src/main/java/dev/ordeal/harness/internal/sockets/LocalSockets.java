@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,42 +33,38 @@ public final class LocalSockets {
   private final boolean hasProc;
   private final List<TcpSocket> all;
   private final List<TcpSocket> listeners;
+  private final BitSet listeningPorts = new BitSet();
   private final List<TcpSocket> udp;
   private final List<String> unix;
   private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
   private @Nullable NodeSockets thisJvm;
   private String failure = "";
 
-  /** Reads the sockets. */
-  public LocalSockets(Platform platform) {
-    this(platform, any -> true);
-  }
-
   /**
-   * Reads the sockets, but may omit those in TIME_WAIT. With short connections, they are most of
-   * the table.
+   * Reads the sockets, but may omit those in TIME_WAIT, which no process has open. With short
+   * connections, they are most of the table.
    */
-  public static LocalSockets open(Platform platform) {
-    return new LocalSockets(platform, row -> !TcpSocket.isInTimeWait(row));
-  }
-
-  private LocalSockets(Platform platform, Predicate<String> isWanted) {
+  public LocalSockets(Platform platform) {
     this.proc = platform.proc();
     this.hasProc = proc.exists();
-    Tables tables = tablesOrNone(platform, isWanted);
+    Tables tables = tablesOrNone(platform);
     this.all = tables.tcp;
     this.listeners = all.stream().filter(TcpSocket::isListening).toList();
+    listeners.forEach(listener -> listeningPorts.set(listener.local().getPort()));
     this.udp = tables.udp;
-    this.unix = proc.lines(THIS_JVM + "/net/unix");
+    this.unix = UnixSockets.named(proc.lines(THIS_JVM + "/net/unix"));
   }
 
   /** The sockets with their owners. */
   record Tables(List<TcpSocket> tcp, List<TcpSocket> udp) {}
 
-  private Tables tablesOrNone(Platform platform, Predicate<String> isWanted) {
+  private Tables tablesOrNone(Platform platform) {
     if (hasProc) {
       return new Tables(
-          TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM).stream().filter(isWanted).toList()),
+          TcpSocket.parse(
+              TcpSocket.tables(proc, THIS_JVM).stream()
+                  .filter(row -> !TcpSocket.isInTimeWait(row))
+                  .toList()),
           TcpSocket.parse(SideChannels.udpTables(proc, THIS_JVM)));
     }
     try {
@@ -92,7 +88,8 @@ public final class LocalSockets {
 
   /** Returns whether an address is the server's end of a connection on this machine. */
   boolean listensAt(InetSocketAddress address) {
-    return listeners.stream().anyMatch(listener -> leadsTo(address, listener.local()));
+    return listeningPorts.get(address.getPort())
+        && listeners.stream().anyMatch(listener -> leadsTo(address, listener.local()));
   }
 
   /** Returns the client's end of a connection that this JVM has accepted from this machine. */

@@ -7,8 +7,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 
-/** A netlink socket for sock_diag(7), which Java 17 cannot open by itself. Not thread-safe. */
+/**
+ * A netlink socket for sock_diag(7), which Java 17 cannot open by itself. Only {@link #await} is
+ * thread-safe.
+ */
 final class Netlink implements AutoCloseable {
   private static final short AF_NETLINK = 16;
   private static final int SOCK_RAW = 3;
@@ -18,6 +22,9 @@ final class Netlink implements AutoCloseable {
   private static final int SO_RCVBUF = 8;
   private static final int MSG_DONTWAIT = 0x40;
   private static final int EAGAIN = 11;
+
+  /** POLLIN in both halves of the word that has {@code events} and {@code revents}. */
+  private static final int READABLE = 0x10001;
 
   /** The requested size of the kernel's buffer, which {@code net.core.rmem_max} limits. */
   private static final int KERNEL_BYTES = 8 << 20;
@@ -36,12 +43,14 @@ final class Netlink implements AutoCloseable {
 
     NativeLong recv(int descriptor, ByteBuffer data, NativeLong length, int flags);
 
+    int poll(int[] request, NativeLong count, int millis);
+
     int close(int descriptor);
   }
 
   private final Libc libc = Native.load("c", Libc.class);
   private final ByteBuffer datagram = ByteBuffer.allocateDirect(1 << 16);
-  private int descriptor = -1;
+  private volatile int descriptor = -1;
 
   private Netlink() {}
 
@@ -91,6 +100,11 @@ final class Netlink implements AutoCloseable {
       messages.writeBytes(bytes);
     }
     return false;
+  }
+
+  /** Waits until a message is waiting, or at most for a time. It may return early. */
+  void await(Duration timeout) {
+    libc.poll(new int[] {descriptor, READABLE}, new NativeLong(1), (int) timeout.toMillis());
   }
 
   boolean isOpen() {

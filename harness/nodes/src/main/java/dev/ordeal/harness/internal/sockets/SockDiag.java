@@ -27,6 +27,9 @@ final class SockDiag implements ClosedSockets {
   /** The kernel's buffer may hold only a few hundred reports, so it is emptied between polls. */
   private static final long DRAIN_PAUSE = Duration.ofMillis(5).toNanos();
 
+  /** The time after which the thread notices that this source is closed. */
+  private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
+
   private final Netlink subscription;
   private final Netlink queries;
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -65,6 +68,7 @@ final class SockDiag implements ClosedSockets {
 
   private void keepDraining() {
     while (drain()) {
+      subscription.await(LONGEST_WAIT);
       LockSupport.parkNanos(DRAIN_PAUSE);
     }
   }

@@ -32,7 +32,7 @@ public final class SocketWatch implements LinkMonitor {
   private static final long LONGEST_PAUSE = Duration.ofSeconds(5).toNanos();
 
   /** The pause after a sample, as a multiple of the time that the sample took. */
-  private static final int PAUSE_PER_SAMPLE = 30;
+  private static final int PAUSE_PER_SAMPLE = 100;
 
   /**
    * The shorter pause before a sample that a fault requests, because faults may come in quick
@@ -44,6 +44,10 @@ public final class SocketWatch implements LinkMonitor {
   private final Strays strays;
   private final TestCalls calls;
   private final Set<String> linkFaults;
+
+  /** Whether no node can bypass a link. Rare samples then find the undeclared servers. */
+  private final boolean isProven;
+
   private final AtomicBoolean isSampleDue = new AtomicBoolean();
   private final Map<Link, Tally> tallies = new HashMap<>();
 
@@ -92,6 +96,13 @@ public final class SocketWatch implements LinkMonitor {
     this.linkFaults = linkFaults;
     links.requests().forEach((link, count) -> tally(link).earlierRequests = count);
     this.strays = new Strays(links, calls, Platform.current());
+    this.isProven = isProven(links, tallies.keySet());
+  }
+
+  /** No sample can attribute a connection to the clients, so their links need no proof here. */
+  private static boolean isProven(ProxiedLinks links, Set<Link> all) {
+    var ofNodes = all.stream().filter(link -> !link.from().equals(Network.CLIENTS)).toList();
+    return !ofNodes.isEmpty() && ofNodes.stream().allMatch(links::isOnlyRoute);
   }
 
   /**
@@ -138,7 +149,7 @@ public final class SocketWatch implements LinkMonitor {
           strays.poll();
         }
         long before = System.nanoTime();
-        if (before - next < 0 && (before - earliest < 0 || !isSampleDue.get())) {
+        if (before - next < 0 && (before - earliest < 0 || !isSampleDue.get() || isProven)) {
           continue;
         }
         isSampleDue.set(false);
@@ -146,7 +157,9 @@ public final class SocketWatch implements LinkMonitor {
         long now = System.nanoTime();
         earliest = now + Math.min(SHORTEST_PAUSE, LEAST_PAUSE_PER_SAMPLE * (now - before));
         // The first pauses are short however slow the samples are, because the run may be short.
-        long pause = Math.min(PAUSE_PER_SAMPLE * (now - before), (now - start) / 2);
+        long pause =
+            Math.min(
+                isProven ? LONGEST_PAUSE : PAUSE_PER_SAMPLE * (now - before), (now - start) / 2);
         next = now + Math.max(SHORTEST_PAUSE, Math.min(LONGEST_PAUSE, pause));
       }
     } catch (InterruptedException ended) {

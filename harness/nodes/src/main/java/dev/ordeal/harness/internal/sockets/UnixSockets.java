@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringTokenizer;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,11 @@ record UnixSockets(List<String> accepted, List<String> listening, List<String> m
 
   /** The socket for the diagnostic commands of a JVM. */
   private static final String ATTACH = "/.java_pid";
+
+  /** Returns the lines of proc(5) that have a path, which is their eighth column. */
+  static List<String> named(List<String> table) {
+    return table.stream().filter(row -> new StringTokenizer(row, " ").countTokens() > 7).toList();
+  }
 
   /** Returns the sockets in lines of proc(5) whose keys pass a test. */
   static UnixSockets ofProcess(List<String> table, LongPredicate isOwn, Path workingDirectory) {
