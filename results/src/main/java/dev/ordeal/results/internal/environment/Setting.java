@@ -110,7 +110,14 @@ public enum Setting {
    * The directory in whose folder {@code ordeal} the class data sharing archives of nodes are kept.
    * Default: {@code ~/.cache}.
    */
-  CACHE;
+  CACHE,
+
+  /**
+   * With {@code full}, the test's JVM keeps its optimizing compiler for all code. Default: during a
+   * list of experiments on real nodes, methods of the JDK and of Ordeal that become hot get only
+   * HotSpot's quick compiler, for the life of the JVM.
+   */
+  JIT;
 
   /** Returns the name of the system property, such as {@code ordeal.seeds.first}. */
   public String property() {

@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.platform.QuickCompilation;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
@@ -133,6 +134,15 @@ public final class ExperimentRunner {
    * @param observer receives the result once it is stored; if it throws, that is only a problem
    */
   public Result run(Consumer<Result> observer) {
+    boolean isSimulated =
+        settings.backend().filter(one -> one.name().equals("simulated")).isPresent();
+    var compilation = isSimulated ? QuickCompilation.NONE : QuickCompilation.begin();
+    try (compilation) {
+      return runSessions(observer);
+    }
+  }
+
+  private Result runSessions(Consumer<Result> observer) {
     output.begin();
     output.describe(
         settings,
