@@ -110,7 +110,24 @@ class NamedRequestsTest {
     assertThat(report().toString().replace('"', '\''))
         .contains(
             "{'name':'DEL"
-                + " N','role':'commit','response':true,'count':2,'tables':[],'unreadable':''}");
+                + " N','role':'commit','response':true,'count':2,'tables':[],'unreadable':''");
+  }
+
+  @Test
+  void a_hold_is_reported_while_its_client_waits() throws IOException {
+    add("request", "hold_requests", "DEL N", 1);
+    add("response", "hold_responses", "INCR N", 1);
+    Socket first = send("DEL 1");
+    Socket second = send("INCR 2");
+    awaitCount("request", 1);
+    awaitCount("response", 1);
+    assertThat(report().get("held").toString().replace('"', '\''))
+        .isEqualTo("[{'request':'DEL N','response':false},{'request':'INCR N','response':true}]");
+
+    first.close();
+    second.close();
+
+    await().until(() -> report().getAsJsonArray("held").isEmpty());
   }
 
   @Test

@@ -14,7 +14,13 @@ import java.util.Locale;
 record RequestsApi(Calls calls, Proxies proxies) {
   void addTo(Api api) {
     api.on("GET", "/ordeal/requests", (request, names) -> reports());
+    api.on("POST", "/ordeal/load", (request, names) -> beginLoad());
     api.on("POST", "/ordeal/leftovers", (request, names) -> end(request));
+  }
+
+  private Response beginLoad() {
+    calls.run(proxies::beginLoad);
+    return Response.empty(204);
   }
 
   private Response reports() {
@@ -30,6 +36,9 @@ record RequestsApi(Calls calls, Proxies proxies) {
       object.addProperty("most_connections", report.mostConnections());
       object.addProperty("leftovers", report.leftovers());
       object.add("unanswered", unanswered);
+      var held = new JsonArray();
+      report.held().forEach(one -> held.add(encode(one)));
+      object.add("held", held);
       all.add(object);
     }
     return Response.json(200, all);
@@ -41,10 +50,24 @@ record RequestsApi(Calls calls, Proxies proxies) {
     object.addProperty("role", row.role().name().toLowerCase(Locale.ROOT));
     object.addProperty("response", row.hasResponse());
     object.addProperty("count", row.count());
-    var tables = new JsonArray();
-    row.tables().forEach(tables::add);
-    object.add("tables", tables);
+    object.add("tables", encode(row.tables()));
     object.addProperty("unreadable", row.unreadable());
+    object.addProperty("follows_write", row.alwaysFollowsWrite());
+    object.add("former_names", encode(row.formerNames()));
+    object.addProperty("first", row.first());
+    return object;
+  }
+
+  private static JsonArray encode(List<String> texts) {
+    var array = new JsonArray();
+    texts.forEach(array::add);
+    return array;
+  }
+
+  private static JsonObject encode(LinkReport.Held held) {
+    var object = new JsonObject();
+    object.addProperty("request", held.request());
+    object.addProperty("response", held.isResponse());
     return object;
   }
 

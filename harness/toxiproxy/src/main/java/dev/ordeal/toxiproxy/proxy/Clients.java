@@ -343,7 +343,12 @@ final class Clients implements Connection.Owner {
                 one.pending()
                     .filter(call -> faults.calls().waitOf(call.call()) != Call.Wait.BLOCKING)
                     .ifPresent(call -> unanswered.add(view(id, call))));
-    return new LinkReport(proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered);
+    return new LinkReport(
+        proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered, faults.held());
+  }
+
+  void beginLoad() {
+    faults.calls().beginLoad();
   }
 
   private LinkReport.Unanswered view(long id, Leftover.Pending one) {

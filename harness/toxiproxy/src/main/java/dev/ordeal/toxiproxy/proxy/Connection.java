@@ -67,6 +67,7 @@ final class Connection implements Leftover {
   private Exchanges exchanges;
   private @Nullable TlsBridge bridge;
   private boolean hasClientSent;
+  private boolean hasClientEnded;
   private boolean hasServerSent;
   private String ending = OPEN;
   private boolean over;
@@ -95,6 +96,7 @@ final class Connection implements Leftover {
   }
 
   private void clientEnded(End how) {
+    hasClientEnded = true;
     exchanges.dropHeldRequests();
     upstream.endInput(how);
   }
@@ -143,6 +145,10 @@ final class Connection implements Leftover {
 
   Exchanges exchanges() {
     return exchanges;
+  }
+
+  boolean hasClientEnded() {
+    return hasClientEnded;
   }
 
   boolean isOver() {

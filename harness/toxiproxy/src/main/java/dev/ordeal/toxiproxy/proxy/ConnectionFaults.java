@@ -6,6 +6,7 @@ import dev.ordeal.toxiproxy.model.Passed;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
+import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.Effects;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,8 +50,8 @@ final class ConnectionFaults {
       return fault.kind() == kind && random.nextDouble() < fault.probability() && claim();
     }
 
-    private boolean selects(Call call) {
-      return scope.request().map(call::hasName).orElse(true);
+    private boolean selects(Call call, CallTable calls) {
+      return scope.request().map(name -> calls.selects(name, call)).orElse(true);
     }
 
     private boolean isNamed() {
@@ -195,11 +196,11 @@ final class ConnectionFaults {
 
   /** Decides at random whether a fault of this kind affects a request, and returns it. */
   @Nullable Active draw(Kind kind, Call call) {
-    return first(active.values(), kind, one -> one.selects(call));
+    return first(active.values(), kind, one -> one.selects(call, calls));
   }
 
   @Nullable Active drawNamed(Kind kind, Call call) {
-    return first(active.values(), kind, one -> one.isNamed() && one.selects(call));
+    return first(active.values(), kind, one -> one.isNamed() && one.selects(call, calls));
   }
 
   @Nullable Active drawUnnamed(Kind kind) {
@@ -210,7 +211,7 @@ final class ConnectionFaults {
   @Nullable Active drawHold(Kind kind, Call call) {
     var newestFirst = new ArrayList<>(active.values());
     Collections.reverse(newestFirst);
-    return first(newestFirst, kind, one -> one.selects(call));
+    return first(newestFirst, kind, one -> one.selects(call, calls));
   }
 
   private static @Nullable Active first(
@@ -232,6 +233,17 @@ final class ConnectionFaults {
                     one.isNamed()
                         || one.fault.kind() == Kind.HOLD_REQUESTS
                         || one.fault.kind() == Kind.HOLD_RESPONSES);
+  }
+
+  /** Returns the named holds for which a client is waiting. */
+  List<LinkReport.Held> held() {
+    return active.values().stream()
+        .filter(one -> one.isNamed() && one.held.stream().anyMatch(HoldQueue::isAwaited))
+        .map(
+            one ->
+                new LinkReport.Held(
+                    one.scope.request().orElseThrow(), one.fault.kind() == Kind.HOLD_RESPONSES))
+        .toList();
   }
 
   /** Adds to the number of held bytes, and returns whether that is within its limit. */

@@ -28,6 +28,11 @@ final class HoldQueue {
     return entries.isEmpty() && !isDropped;
   }
 
+  /** Returns whether something is held, and the client has not closed its connection. */
+  boolean isAwaited() {
+    return !entries.isEmpty() && !connection.isOver() && !connection.hasClientEnded();
+  }
+
   /** Holds all that follows, until the fault is removed. */
   void hold(Active fault) {
     fault.count();

@@ -380,6 +380,11 @@ public final class Proxies {
     return proxies.values().stream().map(proxy -> proxy.clients().report()).toList();
   }
 
+  /** Separates the names of later requests from those of a start. */
+  public void beginLoad() {
+    proxies.values().forEach(proxy -> proxy.clients().beginLoad());
+  }
+
   /** Resets some of the silent or read-only connections of a proxy, or only ends their input. */
   public void endLeftovers(String name, LongPredicate ids, boolean resets) {
     proxy(name).clients().endLeftovers(ids, resets ? Leftover::reset : Leftover::hangUp);

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -80,26 +82,57 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
   }
 
   @Override
+  public void beginLoad() {
+    for (Server server : servers) {
+      server.control.one(
+          "beginning the load", () -> server.api.post("/ordeal/load", new JsonObject()));
+    }
+  }
+
+  @Override
   public List<Request> seen() {
     var all = new LinkedHashMap<List<Object>, Request>();
-    for (Report report : reports()) {
-      report
-          .objects("requests")
-          .map(
-              row ->
-                  new Request(
-                      report.link,
-                      row.get("name").getAsString(),
-                      Role.valueOf(constant(row, "role")),
-                      row.get("response").getAsBoolean(),
-                      row.get("count").getAsLong(),
-                      StreamSupport.stream(row.getAsJsonArray("tables").spliterator(), false)
-                          .map(JsonElement::getAsString)
-                          .toList(),
-                      row.get("unreadable").getAsString()))
-          .forEach(one -> all.merge(List.of(one.link(), one.name()), one, ProxyRequests::sum));
-    }
+    reports().stream()
+        .flatMap(report -> report.objects("requests").map(row -> Map.entry(report.link, row)))
+        .sorted(Comparator.comparingLong(row -> row.getValue().get("first").getAsLong()))
+        .map(row -> request(row.getKey(), row.getValue()))
+        .forEach(one -> all.merge(List.of(one.link(), one.name()), one, ProxyRequests::sum));
     return List.copyOf(all.values());
+  }
+
+  private static Request request(Link link, JsonObject row) {
+    return new Request(
+        link,
+        row.get("name").getAsString(),
+        Role.valueOf(constant(row, "role")),
+        row.get("response").getAsBoolean(),
+        row.get("count").getAsLong(),
+        texts(row, "tables"),
+        row.get("unreadable").getAsString(),
+        row.get("follows_write").getAsBoolean(),
+        texts(row, "former_names"));
+  }
+
+  private static List<String> texts(JsonObject object, String key) {
+    return StreamSupport.stream(object.getAsJsonArray(key).spliterator(), false)
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
+  @Override
+  public List<Held> held() {
+    return reports().stream()
+        .flatMap(
+            report ->
+                report
+                    .objects("held")
+                    .map(
+                        one ->
+                            new Held(
+                                report.link,
+                                one.get("request").getAsString(),
+                                one.get("response").getAsBoolean())))
+        .toList();
   }
 
   private static String constant(JsonObject object, String key) {
@@ -113,8 +146,14 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         Collections.max(List.of(one.role(), other.role())),
         one.hasResponse() || other.hasResponse(),
         one.count() + other.count(),
-        Stream.concat(one.tables().stream(), other.tables().stream()).distinct().toList(),
-        one.unreadable().isEmpty() ? other.unreadable() : one.unreadable());
+        union(one.tables(), other.tables()),
+        one.unreadable().isEmpty() ? other.unreadable() : one.unreadable(),
+        one.alwaysFollowsWrite() && other.alwaysFollowsWrite(),
+        union(one.formerNames(), other.formerNames()));
+  }
+
+  private static List<String> union(List<String> some, List<String> others) {
+    return Stream.concat(some.stream(), others.stream()).distinct().toList();
   }
 
   @Override

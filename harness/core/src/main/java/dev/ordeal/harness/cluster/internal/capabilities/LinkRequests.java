@@ -29,6 +29,8 @@ public interface LinkRequests {
    * @param count how many have been sent since the cluster was opened
    * @param tables the SQL tables to which it wrote, in lower case
    * @param unreadable if it is opaque, the protocol with which its connection began; may be empty
+   * @param alwaysFollowsWrite whether each came after a write of its transaction
+   * @param formerNames what earlier releases called it, if that differs
    */
   record Request(
       Link link,
@@ -37,15 +39,26 @@ public interface LinkRequests {
       boolean hasResponse,
       long count,
       List<String> tables,
-      String unreadable) {
+      String unreadable,
+      boolean alwaysFollowsWrite,
+      List<String> formerNames) {
     /** Creates a readable request that writes to no table. */
     public Request(Link link, String name, Role role, boolean hasResponse, long count) {
-      this(link, name, role, hasResponse, count, List.of(), "");
+      this(link, name, role, hasResponse, count, List.of(), "", false, List.of());
     }
   }
 
-  /** Returns the kinds of request, each link's in the order in which they first occurred. */
+  /** A request or response that a fault holds, and for which its sender still waits. */
+  record Held(Link link, String name, boolean isResponse) {}
+
+  /** Ends the start of the nodes, so that its many names cannot displace those of the load. */
+  void beginLoad();
+
+  /** Returns the kinds of request in the order in which they first occurred, under load if ever. */
   List<Request> seen();
+
+  /** Returns what the holds with a name are holding now. */
+  List<Held> held();
 
   /** Returns the greatest number of connections that were open on a link at once. */
   int mostConnections(Link link);

@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request, without its values.
@@ -8,6 +9,7 @@ import java.util.List;
  * @param subject its table, key or path; may be empty
  * @param parameters the names in its query, which are no part of its name
  * @param tables the SQL tables to which it writes, in lower case
+ * @param previousWrite the name of the latest earlier write of its transaction; may be empty
  */
 public record Call(
     String verb,
@@ -15,12 +17,16 @@ public record Call(
     Role role,
     Wait waiting,
     List<String> parameters,
-    List<String> tables) {
+    List<String> tables,
+    String previousWrite) {
   /** The name of the requests of an unknown protocol. */
   static final String ANY = "any request";
 
   /** Ends a name in place of free text. */
   static final String REST = "X";
+
+  /** Begins the name of an SQL commit, which continues with the writes of its transaction. */
+  static final String COMMIT = "COMMIT after ";
 
   /** What a request does. Of two requests with one name, the later constant describes both. */
   public enum Role {
@@ -47,7 +53,7 @@ public record Call(
   }
 
   public Call(String verb, String subject, Role role, Wait waiting) {
-    this(verb, subject, role, waiting, List.of(), List.of());
+    this(verb, subject, role, waiting, List.of(), List.of(), "");
   }
 
   public Call(String verb, Role role, Wait waiting) {
@@ -55,7 +61,11 @@ public record Call(
   }
 
   Call writing(List<String> written) {
-    return new Call(verb, subject, role, waiting, parameters, written);
+    return new Call(verb, subject, role, waiting, parameters, written, previousWrite);
+  }
+
+  Call after(String write) {
+    return new Call(verb, subject, role, waiting, parameters, tables, write);
   }
 
   public String name() {
@@ -64,10 +74,18 @@ public record Call(
 
   /** Returns whether a name from a {@link CallTable}, also of another run, stands for this. */
   public boolean hasName(String wanted) {
-    String name = name();
+    return standsFor(wanted, name()) || (wanted.equals(ANY) && role != Role.HANDSHAKE);
+  }
+
+  /** Returns the name that earlier releases gave an SQL commit: that of its last write alone. */
+  Optional<String> formerName() {
+    return Optional.of(COMMIT + previousWrite)
+        .filter(former -> verb.startsWith(COMMIT) && !former.equals(name()));
+  }
+
+  static boolean standsFor(String wanted, String name) {
     int prefix = wanted.length() - REST.length();
     return wanted.equals(name)
-        || (wanted.equals(ANY) && role != Role.HANDSHAKE)
         || (prefix > 0
             && wanted.endsWith(REST)
             && Subjects.isSeparator(wanted.charAt(prefix - 1))

@@ -4,14 +4,17 @@ import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Role;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call.Wait;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Counts the requests of one proxy by name. If too many names differ first in the same segment,
- * that segment is free text, and they collapse into one name, such as {@code GET /users/X}.
+ * that segment is free text, and they collapse into one name, such as {@code GET /users/X}. The
+ * names of a start, such as those of a migration, do not count against those of the load.
  */
 public final class CallTable {
   /** A server that takes this long for an HTTP request delays its response on purpose. */
@@ -24,32 +27,57 @@ public final class CallTable {
 
   private static final int MOST_SEGMENTS = 12;
 
-  private static final int MOST_TABLES = 64;
+  private static final int MOST_DETAILS = 64;
+  private static final int MOST_START_NAMES = 4096;
 
   /**
    * The requests of one name.
    *
    * @param tables the SQL tables to which they wrote
    * @param unreadable for opaque requests, the protocol with which their connection began, if any
+   * @param alwaysFollowsWrite whether each came after a write of its transaction
+   * @param formerNames what earlier releases called them, if that differs
+   * @param first the {@link System#nanoTime} of the first one, under load if there was one
    */
   public record Row(
-      Role role, boolean hasResponse, long count, List<String> tables, String unreadable) {
+      Role role,
+      boolean hasResponse,
+      long count,
+      List<String> tables,
+      String unreadable,
+      boolean alwaysFollowsWrite,
+      List<String> formerNames,
+      long first) {
     Row plus(Row other) {
       return new Row(
           role.compareTo(other.role) < 0 ? other.role : role,
           hasResponse || other.hasResponse,
           count + other.count,
-          tables.containsAll(other.tables)
-              ? tables
-              : Stream.concat(tables.stream(), other.tables.stream())
-                  .distinct()
-                  .limit(MOST_TABLES)
-                  .toList(),
-          unreadable.isEmpty() ? other.unreadable : unreadable);
+          union(tables, other.tables),
+          unreadable.isEmpty() ? other.unreadable : unreadable,
+          alwaysFollowsWrite && other.alwaysFollowsWrite,
+          union(formerNames, other.formerNames),
+          first);
+    }
+
+    private static List<String> union(List<String> some, List<String> others) {
+      return some.containsAll(others)
+          ? some
+          : Stream.concat(some.stream(), others.stream()).distinct().limit(MOST_DETAILS).toList();
+    }
+
+    private Row withResponse() {
+      return new Row(role, true, count, tables, unreadable, alwaysFollowsWrite, formerNames, first);
     }
   }
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
+  private final Map<String, Row> beforeLoad = new LinkedHashMap<>();
+
+  /** The queries of tables that preceded the load. Each restart sends them again. */
+  private final Set<String> ofStart = new HashSet<>();
+
+  private boolean hasLoad;
 
   /** How clients wait for the requests whose latest instance was a long poll, by signature. */
   private final Map<String, Wait> longPolls = new HashMap<>();
@@ -73,18 +101,52 @@ public final class CallTable {
             hasResponse,
             1,
             call.tables(),
-            call.role() == Role.OPAQUE ? protocol : "");
+            call.role() == Role.OPAQUE ? protocol : "",
+            !call.previousWrite().isEmpty(),
+            call.formerName().map(List::of).orElse(List.of()),
+            System.nanoTime());
+    if (!hasLoad && ofStart.size() < MOST_START_NAMES && namesTable(call)) {
+      ofStart.add(call.name());
+    }
     if (rows.merge(name, row, Row::plus).count == 1) {
       collapse(name, call.verb().length() + 1);
     }
   }
 
+  /** Ends the start, unless it has ended before. */
+  public void beginLoad() {
+    if (!hasLoad) {
+      hasLoad = true;
+      beforeLoad.putAll(rows);
+      rows.clear();
+    }
+  }
+
+  /** Unlike a key or a path, the subject of an SQL statement is never free text. */
+  private static boolean namesTable(Call call) {
+    return call.waiting() == Wait.EXCLUSIVE
+        && endOfSegment(call.subject(), 0) == call.subject().length();
+  }
+
+  private boolean isOfStart(String name) {
+    return hasLoad && ofStart.contains(name);
+  }
+
+  private Stream<String> limitedNames() {
+    return rows.keySet().stream().filter(name -> !isOfStart(name));
+  }
+
+  /** Returns whether a fault at a name affects a request. A current name precedes a former one. */
+  public boolean selects(String wanted, Call call) {
+    return call.hasName(wanted)
+        || (!rows.containsKey(wanted)
+            && call.formerName().filter(name -> Call.standsFor(wanted, name)).isPresent());
+  }
+
   /** Records a response, which an unknown protocol need not have. */
   public void responded(Call call) {
     if (call.waiting() == Wait.UNKNOWN) {
-      rows.computeIfPresent(
-          call.name(),
-          (name, row) -> new Row(row.role, true, row.count, row.tables, row.unreadable));
+      rows.computeIfPresent(call.name(), (name, row) -> row.withResponse());
     }
   }
 
@@ -119,7 +181,7 @@ public final class CallTable {
   /** Returns the name under which a request is counted. */
   public String nameOf(Call call) {
     String name = call.name();
-    if (rows.containsKey(name)) {
+    if (rows.containsKey(name) || isOfStart(name)) {
       return name;
     }
     for (int at = call.verb().length() + 1; at <= name.length(); at = endOfSegment(name, at) + 1) {
@@ -128,7 +190,7 @@ public final class CallTable {
         return collapsed;
       }
     }
-    return rows.size() < MOST_NAMES ? name : Call.ANY;
+    return limitedNames().count() < MOST_NAMES ? name : Call.ANY;
   }
 
   private static int endOfSegment(String name, int from) {
@@ -143,17 +205,20 @@ public final class CallTable {
     for (int at = subject; at < name.length(); at = endOfSegment(name, at) + 1) {
       String prefix = name.substring(0, at);
       long segments =
-          rows.keySet().stream()
+          limitedNames()
               .filter(one -> one.startsWith(prefix))
               .map(one -> one.substring(0, endOfSegment(one, prefix.length())))
               .distinct()
               .count();
       if (segments > (at == subject ? MOST_FIRST_SEGMENTS : MOST_SEGMENTS)) {
-        var before = rows();
+        var before = new LinkedHashMap<>(rows);
         rows.clear();
         before.forEach(
             (one, row) ->
-                rows.merge(one.startsWith(prefix) ? prefix + Call.REST : one, row, Row::plus));
+                rows.merge(
+                    one.startsWith(prefix) && !isOfStart(one) ? prefix + Call.REST : one,
+                    row,
+                    Row::plus));
         return;
       }
     }
@@ -164,8 +229,10 @@ public final class CallTable {
     return hasBlockingCalls;
   }
 
-  /** Returns a copy of the rows, in the order in which their names first occurred. */
+  /** Returns a copy of the rows, with those of the start. */
   public Map<String, Row> rows() {
-    return new LinkedHashMap<>(rows);
+    var all = new LinkedHashMap<>(beforeLoad);
+    rows.forEach((name, row) -> all.merge(name, row, (early, late) -> late.plus(early)));
+    return all;
   }
 }

@@ -40,7 +40,8 @@ public final class HttpCalls {
         role,
         blocks ? Wait.BLOCKING : waiting,
         PARAMETER.matcher(target).results().map(MatchResult::group).sorted().toList(),
-        List.of());
+        List.of(),
+        "");
   }
 
   /** Returns a call such as {@code Payments/Charge}. */

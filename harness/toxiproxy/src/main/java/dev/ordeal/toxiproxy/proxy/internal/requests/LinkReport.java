@@ -14,7 +14,11 @@ public record LinkReport(
     Map<String, CallTable.Row> requests,
     int mostConnections,
     int leftovers,
-    List<Unanswered> unanswered) {
+    List<Unanswered> unanswered,
+    List<Held> held) {
+  /** A request or response that a fault holds, and for which its client still waits. */
+  public record Held(String request, boolean isResponse) {}
+
   /**
    * A silenced request whose client has kept its connection or stream open.
    *

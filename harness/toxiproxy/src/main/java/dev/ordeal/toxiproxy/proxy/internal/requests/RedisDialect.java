@@ -129,8 +129,9 @@ final class RedisDialect extends FramedDialect {
     Role role = !writes ? Role.READ : isWithinTransaction ? Role.WRITE : Role.COMMIT;
     var call =
         new Call(verb, Subjects.ofKey(key(name)), role, blocks ? Wait.BLOCKING : Wait.SHARED);
-    lastWrite = role == Role.WRITE ? call : lastWrite;
-    return call;
+    Call previous = lastWrite;
+    lastWrite = role == Role.WRITE ? call : previous;
+    return previous == null ? call : call.after(previous.name());
   }
 
   private String key(String name) {

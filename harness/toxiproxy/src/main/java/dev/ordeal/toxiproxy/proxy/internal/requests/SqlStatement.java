@@ -138,7 +138,7 @@ record SqlStatement(
     String table = source(words);
     var writing = applied.stream().filter(SqlFunctions::mayWrite).findFirst();
     if (table.startsWith("pg_") && !applied.contains(table)) {
-      return new SqlStatement("SELECT", table, Role.HANDSHAKE, false);
+      return new SqlStatement("SELECT", table, Role.UPKEEP, false);
     } else if (writing.isPresent()) {
       return new SqlStatement("SELECT", Subjects.ofIdentifier(writing.get()), Role.WRITE, false);
     } else if (words.contains("into")) {

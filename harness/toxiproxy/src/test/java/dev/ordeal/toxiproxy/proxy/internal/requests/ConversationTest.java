@@ -185,7 +185,12 @@ class ConversationTest {
         "select * from (select 1 from orders_2031_01) o | SELECT orders_N | READ",
         "with a as (select 1 from b for update) delete from jobs | DELETE jobs | COMMIT",
         "begin; insert into a values ($x$;commit$x$) | INSERT a | WRITE",
-        "begin; update a; insert into b; rollback to s; commit | COMMIT after INSERT b | COMMIT",
+        "begin; update a; insert into b; rollback to s; commit | COMMIT after INSERT b and UPDATE a"
+            + " | COMMIT",
+        "begin; insert into b; update a; insert into b; commit | COMMIT after INSERT b and UPDATE a"
+            + " | COMMIT",
+        "begin; delete from e; delete from d; delete from c; delete from b; delete from a; commit |"
+            + " COMMIT after DELETE a and DELETE b and DELETE c and 2 more | COMMIT",
         "set autocommit=0; delete from a; set autocommit=1 | COMMIT after DELETE a | COMMIT",
         "select place_order('secret') | SELECT place_order | COMMIT",
         "select * from place_order($1) as result | SELECT place_order | COMMIT",
@@ -207,7 +212,7 @@ class ConversationTest {
             + " READ",
         "select a, (b + 1) * (c) from t join (values (1)) as v(d) using (d) | SELECT t | READ",
         "with a(b) as (select 1 from t) select b from a where b = any($1) | SELECT t | READ",
-        "select format_type(oid, 1) from pg_catalog.pg_type | SELECT pg_type | HANDSHAKE",
+        "select format_type(oid, 1) from pg_catalog.pg_type | SELECT pg_type | UPKEEP",
         "select pg_try_advisory_lock(1) | SELECT pg_try_advisory_lock | READ",
         "savepoint a | SAVEPOINT | READ",
         "select 1 | SELECT | UPKEEP",
@@ -305,19 +310,5 @@ class ConversationTest {
   })
   void keys_lose_the_host_name(String host, String key, String expected) {
     assertThat(HostName.of(host).replacedIn(key)).isEqualTo(expected);
-  }
-
-  @Test
-  void free_text_collapses_into_a_name_that_still_matches() {
-    var table = new CallTable();
-    table.add(HttpCalls.ofLine("GET /stock HTTP/1.1"));
-    "abcdefghijklmnopqrstuvwxyz"
-        .chars()
-        .forEach(one -> table.add(HttpCalls.ofLine("GET /users/" + (char) one + " HTTP/1.1")));
-
-    assertThat(table.rows().keySet()).containsExactly("GET /stock", "GET /users/X");
-    assertThat(table.rows().values()).extracting(CallTable.Row::count).containsExactly(1L, 26L);
-    assertThat(HttpCalls.ofLine("GET /users/ann HTTP/1.1").hasName("GET /users/X")).isTrue();
-    assertThat(HttpCalls.ofLine("GET /stock HTTP/1.1").hasName("GET /users/X")).isFalse();
   }
 }
