@@ -20,23 +20,33 @@ import java.util.Map;
  *
  * <p>A slow response doubles the pause between actions, and a prompt one shortens it. A timeout
  * counts only before the first fault, because faults must meet the full load. Slow observations
- * lengthen the pause too, because every action adds a row to them.
+ * lengthen the pause too, because every action adds a row to them. An application that has rejected
+ * every action for a long time gets only a few more.
  *
  * @param shortest the mean pause of the wrapped generator, in nanoseconds
  * @param began when each busy process began its operation
  * @param reads how long the latest two successful observations of each observer took
+ * @param served when an action last succeeded
  */
 record Pace(
     Generator actions,
     long shortest,
     Control control,
     Map<Integer, Long> began,
-    Map<String, List<Long>> reads)
+    Map<String, List<Long>> reads,
+    long served)
     implements Generator {
   /** A third of the default timeout of a request. It is also the longest pause. */
   private static final long SLOW = Duration.ofSeconds(1).toNanos();
 
   private static final int ACTIONS_PER_OBSERVATION = 10;
+
+  /**
+   * Outlasts the outages of medium length, which show what the full load does to a failing link.
+   */
+  private static final long OUTAGE = Duration.ofSeconds(15).toNanos();
+
+  private static final long PAUSE_IN_OUTAGE = Duration.ofMillis(200).toNanos();
 
   /**
    * The pause that the responses call for.
@@ -67,13 +77,17 @@ record Pace(
             Math.round(1e9 / kind.rate()),
             new Control(0, 0, Long.MAX_VALUE),
             Map.of(),
-            Map.of())
+            Map.of(),
+            Long.MAX_VALUE)
         : fixed;
   }
 
   @Override
   public Next next(Context context) {
     long pause = Math.max(shortest, control.pause);
+    if (context.time() - OUTAGE > Math.max(served, context.disturbed())) {
+      pause = Math.max(pause, PAUSE_IN_OUTAGE);
+    }
     for (List<Long> times : reads.values()) {
       pause = Math.max(pause, Math.min(SLOW, Collections.min(times) / ACTIONS_PER_OBSERVATION));
     }
@@ -90,7 +104,9 @@ record Pace(
             context.disturbed(),
             context.finalPhase(),
             load);
-    return actions.next(paced).withRest(rest -> new Pace(rest, shortest, control, began, reads));
+    return actions
+        .next(paced)
+        .withRest(rest -> new Pace(rest, shortest, control, began, reads, served));
   }
 
   @Override
@@ -117,6 +133,12 @@ record Pace(
           event.f(),
           List.of(event.time() - start, reads.getOrDefault(event.f(), List.of(0L)).get(0)));
     }
-    return new Pace(actions.update(context, event), shortest, next, busy, times);
+    return new Pace(
+        actions.update(context, event),
+        shortest,
+        next,
+        busy,
+        times,
+        isOk && !Observers.isObservation(event.f()) ? event.time() : served);
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,33 @@ class PaceTest {
     assertThat(completions(SECOND / 2, true))
         .hasSizeGreaterThan(60)
         .allMatch(op -> op.type() == Op.Type.OK);
+  }
+
+  /** Returns the actions per second of a server that rejects all between seconds 10 and 70. */
+  private static long[] ratesAroundOutage() {
+    Generator load = Pace.of(new ActionKind(Flows.Kind.plain("order"), node -> Op::ok, 50, true));
+    var all = ProcessSet.of(CLIENTS, false);
+    var rates = new long[80];
+    for (long now = 0; now < rates.length * SECOND; now += SECOND / 200) {
+      long disturbed = now < 10 * SECOND ? 0 : now < 70 * SECOND ? 10 * SECOND : 70 * SECOND;
+      var context = new Context(now, all, all, 1, disturbed);
+      if (load.next(context) instanceof Generator.Emit emit && emit.op().time() <= now) {
+        Op op = emit.op();
+        Op result = disturbed == 10 * SECOND ? op.fail("503") : op.ok();
+        load = emit.rest().update(context, op).update(context, result.withTime(now));
+        rates[(int) (now / SECOND)]++;
+      }
+    }
+    return rates;
+  }
+
+  @Test
+  void a_long_outage_gets_the_full_rate_only_at_its_beginning_and_after_its_heal() {
+    long[] rates = ratesAroundOutage();
+
+    assertThat(Arrays.stream(rates, 10, 22).average().orElseThrow()).isGreaterThan(40);
+    assertThat(Arrays.stream(rates, 30, 70).average().orElseThrow()).isBetween(3.0, 7.0);
+    assertThat(Arrays.stream(rates, 71, 80).average().orElseThrow()).isGreaterThan(40);
   }
 
   @Test
