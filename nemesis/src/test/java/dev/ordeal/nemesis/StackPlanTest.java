@@ -15,17 +15,25 @@ import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
+import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +69,86 @@ class StackPlanTest {
         .asString()
         .contains("lose-disk")
         .doesNotContain("bump-clock", "kill");
+  }
+
+  /** Returns the list of an application whose only transaction has this many writes. */
+  private List<Procedure> listOfTransaction(int writes) throws IOException {
+    var requests = new ArrayList<SeenRequest>();
+    requests.add(new SeenRequest("app", "db", "COMMIT", Role.COMMIT, true, ofSeconds(1)));
+    var names = IntStream.range(0, writes).mapToObj(i -> "INSERT t" + i).toList();
+    names.forEach(
+        name -> requests.add(new SeenRequest("app", "db", name, Role.WRITE, true, ofSeconds(1))));
+    var seen =
+        new Discoveries(
+            requests,
+            List.of(),
+            Set.copyOf(names.subList(1, writes)),
+            1,
+            ofSeconds(1),
+            Set.of(),
+            Set.of(),
+            Set.of(),
+            Set.of(),
+            1,
+            Optional.empty());
+    var list = new ArrayList<Procedure>();
+    run(
+        "kill n1, once for 1 s",
+        2,
+        cluster -> {
+          list.addAll(
+              StackExperiments.of(Plan.everything(), cluster, any -> {})
+                  .orElseThrow()
+                  .experiments(seen));
+          return cluster;
+        });
+    return list;
+  }
+
+  @Test
+  void a_long_transaction_needs_no_more_restarts_than_a_short_one() throws IOException {
+    var restarts = listOfTransaction(20).stream().filter(Procedure::restarts).map(Procedure::name);
+
+    assertThat(restarts)
+        .contains("app: kill before COMMIT to db", "app: stop gracefully during INSERT t0 to db")
+        .isEqualTo(
+            listOfTransaction(2).stream()
+                .filter(Procedure::restarts)
+                .map(Procedure::name)
+                .toList());
+  }
+
+  /** The faults that are still active at the end are healed in the order of their injection. */
+  @Test
+  void no_hold_outlasts_the_restart_of_its_sender() throws IOException {
+    for (Procedure one : listOfTransaction(2).stream().filter(Procedure::restarts).toList()) {
+      var active = new ArrayList<Fault>();
+      for (Instruction step : one.instructions()) {
+        if (step instanceof Instruction.Inject inject) {
+          active.add(inject.fault());
+        } else if (step instanceof Instruction.Heal heal) {
+          active.remove(heal.fault());
+        }
+      }
+      assertThat(active.stream().dropWhile(fault -> !one.mainFaults().contains(fault)))
+          .as(one.name())
+          .noneMatch(fault -> fault.inject().equals("hold"));
+    }
+  }
+
+  @Test
+  void the_quick_list_kills_each_service_once_and_has_no_long_fault() throws IOException {
+    var quick = listOfTransaction(20).stream().filter(Procedure::isQuick).toList();
+
+    assertThat(quick)
+        .filteredOn(Procedure::restarts)
+        .extracting(Procedure::name)
+        .containsExactlyInAnyOrder("db: kill", "cache: kill", "app: kill all replicas");
+    assertThat(quick).allMatch(one -> one.length().toSeconds() < 5);
+    assertThat(quick)
+        .filteredOn(Procedure::isDiscovered)
+        .extracting(Procedure::name)
+        .containsExactly("app->db: lose the response to COMMIT");
   }
 
   @Test

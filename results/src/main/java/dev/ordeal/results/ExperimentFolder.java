@@ -84,6 +84,20 @@ public final class ExperimentFolder {
     }
   }
 
+  /** Writes the reports of a run that will not finish, and returns the text of its results. */
+  public synchronized Optional<String> interrupted() {
+    try {
+      var stored = StoredExperiments.in(root.directory());
+      if (root.writesReport()) {
+        stored.ifPresent(StoredExperiments::writeReports);
+      }
+      return stored.map(all -> ExperimentText.render(all.view()));
+    } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
+      LOG.log(System.Logger.Level.WARNING, "the run could not be stored: " + lost.getMessage());
+      return Optional.empty();
+    }
+  }
+
   /** Returns the verdict text of the concluded run, with all notes and the whole list. */
   public synchronized String details() {
     return ExperimentText.detailed(Objects.requireNonNull(concluded, "the run has no verdict"));

@@ -40,7 +40,12 @@ final class RunProperties {
     settings.put(Trial.SEED_PROPERTY, Long.toString(seed));
     configured.ifPresent(plan -> settings.put(PlanReader.PROPERTY, plan));
     for (var one :
-        List.of(Setting.CONTAINERS_DIRECT, Setting.TIME, Setting.RECOVERY, Setting.EXPERIMENT)) {
+        List.of(
+            Setting.CONTAINERS_DIRECT,
+            Setting.TIME,
+            Setting.RECOVERY,
+            Setting.QUICK,
+            Setting.EXPERIMENT)) {
       one.find().ifPresent(value -> settings.put(one.property(), value));
     }
     return settings;

@@ -267,6 +267,17 @@ public final class Trial {
   }
 
   /**
+   * Returns a copy of this trial that runs only the quick part of {@linkplain #allExperiments its
+   * experiments}, for a pull request. A rule selects them, so they are the same on every machine:
+   * each lost response to a change, a few short faults of each link, and one kill of each service.
+   * The verdict says what only the whole list tests. {@code -Dordeal.quick} overrides this setting.
+   */
+  public Trial quick() {
+    Trial listed = allExperiments();
+    return listed.with(trial -> trial.experiments = listed.experiments.quick(true));
+  }
+
+  /**
    * Returns a copy of this trial that can be valid although some experiments cause a known anomaly.
    * They still run, and any other anomaly fails them. The verdict lists the acceptance, and says
    * when it is no longer needed.

@@ -30,6 +30,8 @@ import dev.ordeal.results.report.internal.text.UntestedText;
 import dev.ordeal.results.report.internal.text.ValidText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -201,6 +203,7 @@ public final class ExperimentText {
               .lines(NodeDiagnosis.LINES));
     }
     ListLimits.addNotRun(screen, rows, most);
+    ListLimits.addWholeList(screen, run.judge().log(), Math.max(most, LEAST_PROOF));
     ListLimits.exceptions(run.judge(), run.verdict().evidence())
         .forEach(one -> screen.lines("%-13s".formatted(one.get(0) + ":"), one.get(1)));
     ListLimits.addNotes(screen, rows, most);
@@ -255,10 +258,11 @@ public final class ExperimentText {
   }
 
   private static void addReport(Screen screen, ExperimentRun run) {
-    if (run.conclusion().isPresent()) {
-      screen.verbatim(
-          "report:      ", List.of(run.directory().resolve(ReportPage.FILE).toString()));
-    } else {
+    Path report = run.directory().resolve(ReportPage.FILE);
+    if (run.conclusion().isPresent() || Files.exists(report)) {
+      screen.verbatim("report:      ", List.of(report.toString()));
+    }
+    if (run.conclusion().isEmpty()) {
       screen.command(
           "to check:    ",
           "ordeal recheck " + ShellSyntax.local().quote(run.directory().toString()));

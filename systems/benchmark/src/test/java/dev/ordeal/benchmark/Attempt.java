@@ -23,11 +23,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * One run of a subject.
  *
- * @param plan {@link #DEFAULT}, {@link #HAND}, or the text of another plan
+ * @param plan {@link #DEFAULT}, {@link #QUICK}, {@link #HAND}, or the text of another plan
  * @param time the length of a trial of another plan
  */
 record Attempt(Subject subject, Variant variant, String plan, Duration time, long seed) {
   static final String DEFAULT = "default";
+  static final String QUICK = "quick";
   static final String HAND = "hand";
 
   /** Limits the clusters that start at once, because a start needs far more CPU than the load. */
@@ -37,6 +38,7 @@ record Attempt(Subject subject, Variant variant, String plan, Duration time, lon
   private Trial configured(Trial trial) {
     return switch (plan) {
       case DEFAULT -> subject.withDefaultPlan(trial);
+      case QUICK -> subject.withDefaultPlan(trial).quick();
       case HAND -> subject.withOwnPlan(trial);
       default -> trial.faults(Plan.parse(plan)).time(time).recovery(Subject.RECOVERY);
     };

@@ -31,7 +31,7 @@ public final class Benchmark implements Callable<Integer> {
       description = "Any of buggy, control, current, written and accepted.")
   private List<Variant> variants = List.of(Variant.BUGGY, Variant.CONTROL, Variant.WRITTEN);
 
-  @Option(names = "--plan", description = "default, hand, or the text of another plan.")
+  @Option(names = "--plan", description = "default, quick, hand, or the text of another plan.")
   private String plan = Attempt.DEFAULT;
 
   @Option(names = "--seconds", description = "The length of a trial of another plan.")
@@ -77,7 +77,7 @@ public final class Benchmark implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<Subject> cases = Cases.named(names);
-    if (!List.of(Attempt.DEFAULT, Attempt.HAND).contains(plan)) {
+    if (!List.of(Attempt.DEFAULT, Attempt.QUICK, Attempt.HAND).contains(plan)) {
       Plan.parse(plan); // Rejects a mistake before any trial starts.
     }
     Path file = Files.createDirectories(out).resolve("results.tsv");

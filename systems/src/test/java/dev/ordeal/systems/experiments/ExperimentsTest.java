@@ -20,11 +20,14 @@ import dev.ordeal.systems.experiments.Warehouse.Bug;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -214,6 +217,30 @@ class ExperimentsTest {
         .last()
         .asString()
         .endsWith(DEATH);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows ends a process without its hooks")
+  void an_interrupted_run_prints_its_results_and_has_a_report(@TempDir Path store)
+      throws Exception {
+    Process jvm = inAnotherJvm(store, "-Dordeal.quick=true");
+    var output = new ArrayList<String>();
+    try {
+      for (String line : (Iterable<String>) jvm.inputReader().lines()::iterator) {
+        output.add(line);
+        if (line.matches("  passed.*app->books.*")) {
+          jvm.toHandle().destroy();
+        }
+      }
+    } finally {
+      jvm.destroyForcibly().waitFor();
+    }
+
+    assertThat(String.join("\n", output))
+        .containsPattern("warehouse: \\d+ experiments, 1 restart, about \\d+ \\w+")
+        .contains(
+            "warehouse is UNFINISHED", "only in the whole list", "kill before", "report.html");
+    assertThat(RunStore.at(store).find("latest").resolve("report.html")).isNotEmptyFile();
   }
 
   @Test

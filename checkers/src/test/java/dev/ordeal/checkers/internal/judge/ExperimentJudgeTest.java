@@ -101,6 +101,49 @@ class ExperimentJudgeTest {
     return VerdictPolicy.outcome(judge().verdict());
   }
 
+  /** Adds a session in which a was the guest of b. */
+  private void shared(Verdict verdict) {
+    session(verdict, "b");
+    Session alone = sessions.remove(sessions.size() - 1);
+    Attempt host = alone.attempts().get(1);
+    var guest =
+        new Attempt(
+            "a", host.position(), host.start(), host.duration(), host.ending(), "", List.of());
+    sessions.add(new Session(alone.number(), List.of(alone.attempts().get(0), guest, host), ""));
+  }
+
+  @Test
+  void experiments_that_shared_a_fault_pass_together() {
+    shared(Verdict.valid());
+
+    assertThat(names(Status.PASSED)).contains("a", "b");
+  }
+
+  @Test
+  void after_a_shared_fault_only_the_experiment_that_fails_alone_is_blamed() {
+    shared(found(11, 15, "repeated-effect"));
+    assertThat(judge().unresolved()).containsExactly("b", "a");
+    assertThat(judge().blames()).allMatch(Blame::awaitsSeparation);
+
+    session(Verdict.valid(), "b");
+    session(found(11, 15, "repeated-effect"), "a");
+
+    assertThat(names(Status.FAILED)).containsExactly("a");
+    assertThat(names(Status.PASSED)).contains("b");
+    assertThat(judge().blames()).noneMatch(Blame::awaitsSeparation);
+  }
+
+  @Test
+  void a_shared_fault_that_none_repeats_alone_still_fails_the_run() {
+    shared(found(11, 15, "repeated-effect"));
+    session(Verdict.valid(), "b");
+    session(Verdict.valid(), "a");
+
+    assertThat(outcome()).isEqualTo(Validity.INVALID);
+    assertThat(names(Status.FAILED)).containsExactly(ExperimentLog.SEQUENCE);
+    assertThat(judge().blames().get(0).detail()).contains("shared a fault", "none causes it alone");
+  }
+
   @Test
   void a_witness_within_one_experiment_blames_it_at_once() {
     session(found(21, 25, "lost-effect"), "a", "b");

@@ -34,7 +34,8 @@ import org.opentest4j.TestAbortedException;
  * }</pre>
  */
 public final class Experiments {
-  private static final Set<Reason> ELSEWHERE = Set.of(Reason.OTHER_SHARD, Reason.NOT_SELECTED);
+  private static final Set<Reason> ELSEWHERE =
+      Set.of(Reason.OTHER_SHARD, Reason.NOT_SELECTED, Reason.NOT_QUICK);
 
   private Experiments() {}
 
@@ -45,7 +46,7 @@ public final class Experiments {
    * <p>The test of a passed or accepted experiment passes. That of a failed one throws a {@link
    * ViolationError}, and that of an inconclusive one an {@link InconclusiveError}. The test of an
    * experiment that was not run is aborted with the reason. Experiments outside {@code
-   * -Dordeal.shard} or {@code -Dordeal.experiment} have no test.
+   * -Dordeal.shard}, {@code -Dordeal.experiment} or {@link Trial#quick} have no test.
    *
    * <p>Filtering the stream or selecting one of its tests neither shortens the run nor hides its
    * verdict. Use {@link Trial#exclude}, {@link Trial#accept} or {@code -Dordeal.experiment}. The

@@ -12,7 +12,9 @@ import java.util.Set;
 /**
  * What a run has seen its system do.
  *
- * @param requests those that recur without faults, and the handshakes; lasting changes come first
+ * @param requests those that recur without faults, and the handshakes; lasting changes come first,
+ *     in the order in which the load caused them
+ * @param innerWrites the names of the writes that never begin a transaction
  * @param connections the most connections that one node had to another
  * @param settling how long the other threads need to make their lasting changes
  * @param idleLinks the names of the links that have never carried traffic
@@ -25,6 +27,7 @@ import java.util.Set;
 public record Discoveries(
     List<SeenRequest> requests,
     List<PointFault> points,
+    Set<String> innerWrites,
     int connections,
     Duration settling,
     Set<String> idleLinks,
@@ -41,6 +44,7 @@ public record Discoveries(
     return new Discoveries(
         List.of(),
         List.of(),
+        Set.of(),
         0,
         Duration.ofSeconds(1),
         Set.of(),
@@ -67,10 +71,11 @@ public record Discoveries(
         .toList();
   }
 
-  /** Returns the requests that a service receives under load. */
-  List<SeenRequest> to(Member service) {
+  /** Returns the requests that a service sends or receives under load. */
+  List<SeenRequest> at(Member service) {
     return requests.stream()
-        .filter(one -> one.to().equals(service.name()) && one.role() != Role.HANDSHAKE)
+        .filter(one -> List.of(one.from(), one.to()).contains(service.name()))
+        .filter(one -> one.role() != Role.HANDSHAKE)
         .toList();
   }
 }

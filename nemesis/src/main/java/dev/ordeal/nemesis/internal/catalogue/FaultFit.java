@@ -77,6 +77,11 @@ public final class FaultFit {
         : "The faults " + kinds + " were left out: " + first.reason() + ".";
   }
 
+  /** Returns the number of nodes of a service. */
+  int replicasOf(String service) {
+    return ClusterNames.asStack(cluster).named(service).map(one -> one.nodes().size()).orElse(1);
+  }
+
   boolean hasServices() {
     return cluster.capability(Services.class).isPresent();
   }

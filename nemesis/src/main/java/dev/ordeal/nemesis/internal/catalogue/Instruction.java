@@ -102,6 +102,31 @@ public sealed interface Instruction {
    */
   record AwaitHolder(List<String> nodes, Duration timeout) implements Instruction {}
 
+  /** A point at which other experiments, the guests, can take part in this one's fault. */
+  sealed interface Sharing extends Instruction {}
+
+  /**
+   * Lets each guest catch its request, now that this experiment has caught one.
+   *
+   * @param fault the name of the shared fault
+   */
+  record Admit(String fault, SeenRequest request, boolean isResponse) implements Sharing {
+    /** Returns the hold that catches one such request. */
+    public Fault hold() {
+      return request.hold(isResponse).atMost(1);
+    }
+  }
+
+  /**
+   * Precedes the fault.
+   *
+   * @param settling how long the other threads need if a request is found to have been let go
+   */
+  record Strike(Duration settling) implements Sharing {}
+
+  /** Lets the requests of the guests continue. */
+  record Release() implements Sharing {}
+
   /** Lets the load run for an exponentially distributed time. */
   record WaitAtRandom(Duration mean) implements Instruction {}
 }

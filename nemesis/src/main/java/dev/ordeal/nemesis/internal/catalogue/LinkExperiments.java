@@ -8,6 +8,9 @@ import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Release;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.time.Duration;
@@ -90,14 +93,15 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
     return Stream.concat(
         requests()
             .filter(SeenRequest::hasResponse)
-            .map(one -> once("lose the response to", one, next)),
+            .map(one -> once("lose the response to", one, next).quickIf(one.isDurable())),
         Stream.of(
             of("lose responses at random")
                 .inject(few)
                 .upTo(few, Procedure.FEW)
                 .heal(few)
                 .inject(many)
-                .upTo(many, beyondPools())));
+                .upTo(many, beyondPools())
+                .quick()));
   }
 
   /** Any other request that is lost before the server is like one whose response is lost. */
@@ -105,7 +109,10 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
     return Stream.concat(
         work()
             .filter(one -> one.isDurable() || !one.hasResponse())
-            .map(one -> repeated("reset connections before", one, Fault.disconnect(link()))),
+            .map(
+                one ->
+                    repeated("reset connections before", one, Fault.disconnect(link()))
+                        .quickIf(!one.hasResponse())),
         Stream.of(flapping()));
   }
 
@@ -141,9 +148,10 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
                 one ->
                     Stream.of(
                         once(
-                            "return 503 after processing",
-                            one,
-                            Fault.httpErrorAfter(link(), 503, 1)),
+                                "return 503 after processing",
+                                one,
+                                Fault.httpErrorAfter(link(), 503, 1))
+                            .quickIf(one.isDurable()),
                         once(
                             "return 500 after processing",
                             one,
@@ -193,7 +201,8 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
                 .inject(open)
                 .upTo(open, 1)
                 .heal(open)
-                .times(SILENCES, again -> again.inject(open).lasting(ofMillis(400)).heal(open)),
+                .times(SILENCES, again -> again.inject(open).lasting(ofMillis(400)).heal(open))
+                .quick(),
             of("silence new connections")
                 .support(reset)
                 .lasting(ofMillis(300))
@@ -208,13 +217,28 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
             .map(one -> once("silence the response to", one, lost)));
   }
 
-  /** Refused connections use up retries, whereas dropped data lets timeouts and sessions expire. */
+  /**
+   * Refused connections use up retries, whereas dropped data lets timeouts and sessions expire.
+   * Only the latter overlap: a worker that gives up must be able to record that on its other links.
+   */
   Procedure outage(Cut cut, Duration length) {
-    Procedure begun = of(outageName(cut, length)).underLoad(Duration.ZERO, Procedure.FEW);
+    String form = outageName(cut, length);
+    Procedure begun =
+        of(form).underLoad(Duration.ZERO, Procedure.FEW).quickIf(length.equals(SHORT));
     Fault outage = Fault.partition(link(), cut);
     return work()
         .findFirst()
-        .map(one -> begun.support(one.hold()).upTo(one.hold(), 1).inject(outage).heal(one.hold()))
+        .map(
+            one -> {
+              var admit = new Admit(form, one, false);
+              Procedure held = begun.support(admit.hold()).upTo(admit.hold(), 1);
+              return (cut == Cut.BLACKHOLE
+                      ? held.then(admit, new Strike(Duration.ZERO))
+                          .inject(outage)
+                          .then(new Release())
+                      : held.inject(outage))
+                  .heal(admit.hold());
+            })
         .orElse(begun.inject(outage))
         .lasting(length);
   }

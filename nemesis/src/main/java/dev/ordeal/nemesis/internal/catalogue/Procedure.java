@@ -5,6 +5,7 @@ import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Group;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param isOfApplication whether its target is an application
  * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
  *     watch begins
+ * @param isChosenAsQuick whether the catalogue has put it on the quick list
  */
 public record Procedure(
     String target,
@@ -39,22 +41,32 @@ public record Procedure(
     boolean isOfApplication,
     Group group,
     boolean pausesLoad,
+    boolean isChosenAsQuick,
     List<Instruction> instructions)
     implements Experiment {
   /** Enough operations for an event that most operations cause, and for recent writes to exist. */
   static final int FEW = 5;
 
   static Procedure of(String target, String form, String event) {
-    return new Procedure(target, form, event, false, Group.GENERAL, false, List.of());
+    return new Procedure(target, form, event, false, Group.GENERAL, false, false, List.of());
   }
 
   Procedure ofService(boolean isApplication, boolean isCluster) {
     Group own = isCluster && !isDiscovered() ? Group.CLUSTER : Group.GENERAL;
-    return new Procedure(target, form, event, isApplication, own, pausesLoad, instructions);
+    return new Procedure(
+        target, form, event, isApplication, own, pausesLoad, isChosenAsQuick, instructions);
   }
 
   Procedure in(Group other) {
-    return new Procedure(target, form, event, isOfApplication, other, pausesLoad, instructions);
+    return with(other, pausesLoad, isChosenAsQuick, instructions);
+  }
+
+  Procedure quick() {
+    return quickIf(true);
+  }
+
+  Procedure quickIf(boolean isChosen) {
+    return with(group, pausesLoad, isChosen, instructions);
   }
 
   Procedure then(Instruction... more) {
@@ -62,7 +74,11 @@ public record Procedure(
   }
 
   private Procedure with(List<Instruction> all) {
-    return new Procedure(target, form, event, isOfApplication, group, pausesLoad, all);
+    return with(group, pausesLoad, isChosenAsQuick, all);
+  }
+
+  private Procedure with(Group own, boolean pauses, boolean isChosen, List<Instruction> all) {
+    return new Procedure(target, form, event, isOfApplication, own, pauses, isChosen, all);
   }
 
   Procedure inject(Fault fault, Mode... modes) {
@@ -103,8 +119,7 @@ public record Procedure(
   }
 
   Procedure idle(Duration time) {
-    return new Procedure(target, form, event, isOfApplication, group, true, instructions)
-        .lasting(time);
+    return with(group, true, isChosenAsQuick, instructions).lasting(time);
   }
 
   Procedure times(int count, UnaryOperator<Procedure> part) {
@@ -134,7 +149,9 @@ public record Procedure(
             ? inject.fault()
             : one instanceof Heal heal
                 ? heal.fault()
-                : one instanceof Count count ? count.fault() : null);
+                : one instanceof Count count
+                    ? count.fault()
+                    : one instanceof Admit admit ? admit.hold() : null);
   }
 
   List<Fault> faults() {
@@ -178,6 +195,22 @@ public record Procedure(
   @Override
   public boolean isDiscovered() {
     return !event.isEmpty();
+  }
+
+  @Override
+  public boolean isQuick() {
+    return isChosenAsQuick
+        || (group == Group.HANDOVER && length().compareTo(LinkExperiments.LONG) < 0);
+  }
+
+  /** Returns the point at which it admits guests, which also describes it as a guest. */
+  public Optional<Admit> admission() {
+    return instructions.stream().filter(Admit.class::isInstance).map(Admit.class::cast).findFirst();
+  }
+
+  @Override
+  public Optional<String> sharedFault() {
+    return admission().map(Admit::fault);
   }
 
   @Override

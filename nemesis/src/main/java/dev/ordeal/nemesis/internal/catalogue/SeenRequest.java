@@ -15,6 +15,7 @@ import java.util.List;
 public record SeenRequest(
     String from, String to, String name, Role role, boolean hasResponse, Duration period) {
   private static final Duration LEAST_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration LEAST_WAIT = Duration.ofMillis(250);
   private static final int PERIODS = 8;
 
   /** Returns whether it may make a lasting change. */
@@ -33,6 +34,22 @@ public record SeenRequest(
 
   Fault hold() {
     return Fault.holdRequests(link()).atRequest(name);
+  }
+
+  Fault hold(boolean isResponse) {
+    return isResponse ? Fault.holdResponses(link()).atRequest(name) : hold();
+  }
+
+  /** Returns the requests of this kind that some of the sender's nodes send. */
+  public SeenRequest sentBy(String nodes) {
+    return new SeenRequest(nodes, to, name, role, hasResponse, period);
+  }
+
+  /** Returns how long it is worth waiting for, if an experiment can do without it. */
+  public Duration usualWait() {
+    Duration wait = period.multipliedBy(PERIODS);
+    return Collections.min(
+        List.of(Instruction.BRIEFLY, Collections.max(List.of(LEAST_WAIT, wait))));
   }
 
   /** Returns its name in an experiment of its sender. */

@@ -9,10 +9,17 @@ import dev.ordeal.nemesis.Failover;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Release;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
 import dev.ordeal.nemesis.internal.injection.Key;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +38,6 @@ record ServiceExperiments(
   static final Duration MOMENT = ofSeconds(1);
   static final Duration STROBE = ofSeconds(2);
   private static final Duration PAUSE = ofSeconds(5);
-  private static final int STEPS = 2;
 
   /** Enough for most programs to notice a signal, and less than the timeouts of most clients. */
   private static final Duration SIGNAL_REACTION = ofMillis(300);
@@ -102,10 +108,7 @@ record ServiceExperiments(
             : sent.stream().min(Comparator.comparing(SeenRequest::name)).stream();
     return chosen
         .filter(any -> !victims.isEmpty())
-        .map(
-            one ->
-                new SeenRequest(
-                    from, one.to(), one.name(), one.role(), one.hasResponse(), one.period()))
+        .map(one -> one.sentBy(from))
         .filter(one -> fit.offers(one.hold()))
         .toList();
   }
@@ -115,50 +118,76 @@ record ServiceExperiments(
     return of(form, request.withReceiver()).support(hold).until(hold, request);
   }
 
+  /** Returns the point at which the other experiments with a fault of this service can join. */
+  private Admit admission(String fault, SeenRequest request, boolean isResponse) {
+    return new Admit(service.name() + ": " + fault, request, isResponse);
+  }
+
   /** No acknowledged write may be recent if the service is allowed to lose those. */
   private Procedure ending(String form, Fault fault) {
     if (!keepsWrites()) {
       return of(form, "").idle(service.lossWindow().plus(MOMENT)).inject(fault).lasting(MOMENT);
     }
-    return Stream.concat(seen.to(service).stream(), seen.from(service).stream())
-        .filter(SeenRequest::hasResponse)
-        .map(request -> Fault.holdResponses(request.link()).atRequest(request.name()))
-        .findFirst()
-        .map(hold -> loaded(form).support(hold).upTo(hold, 1).inject(fault, Mode.CONCURRENT))
-        .orElse(loaded(form).inject(fault))
-        .lasting(MOMENT);
+    var work = seen.at(service);
+    return work.isEmpty()
+        ? loaded(form).inject(fault).lasting(MOMENT)
+        : amidWork(loaded(form), work).inject(fault, Mode.CONCURRENT).lasting(MOMENT);
+  }
+
+  /**
+   * Catches each thread in a request. The last change of the load is held first, because an earlier
+   * hold could leave it without work. The threads that only read are caught last.
+   */
+  private Procedure amidWork(Procedure begun, List<SeenRequest> work) {
+    var changes = new ArrayList<>(work.stream().filter(SeenRequest::isDurable).toList());
+    Collections.reverse(changes);
+    Procedure held = begun;
+    for (SeenRequest change : changes) {
+      Fault hold = change.hold().atMost(fit.replicasOf(change.from()));
+      held = held.support(hold).then(new Count(hold, 1), new Await(change.usualWait(), 0, false));
+    }
+    for (Shape link : work.stream().map(SeenRequest::link).distinct().toList()) {
+      held = held.support(Fault.holdRequests(link));
+    }
+    return held.lasting(SIGNAL_REACTION);
   }
 
   private Stream<Procedure> eachNode(String verb, Function<Targets, Fault> fault) {
     return visited().map(node -> ending(on(verb, node), fault.apply(one(node))));
   }
 
-  /**
-   * The state after one change is that before the next, so only one kill follows a change. The wait
-   * lets other threads acknowledge the work that is held.
-   */
+  /** The state after one change is that before the next, so only one kill follows a change. */
   Stream<Procedure> kills() {
     var changes = changes(Fault::kill);
     if (changes.isEmpty() || !keepsWrites()) {
-      return eachNode("kill", Fault::kill);
+      return eachNode("kill", Fault::kill).map(one -> one.quickIf(nodes.size() == 1));
     }
-    var before = changes.stream().map(one -> holding("kill before", one, one.hold()));
     var after =
         changes.stream()
             .filter(SeenRequest::hasResponse)
-            .min(Comparator.comparing(SeenRequest::name))
-            .stream()
-            .map(
-                one ->
-                    holding(
-                        "kill after", one, Fault.holdResponses(one.link()).atRequest(one.name())));
-    return Stream.concat(before, after)
-        .map(held -> held.lasting(seen.settling()).inject(Fault.kill(all()), Mode.AT_EVENT));
+            .min(Comparator.comparing(SeenRequest::name));
+    return Stream.concat(
+        changes.stream().map(one -> killAt("kill before", one, false)),
+        after.map(one -> killAt("kill after", one, true)).stream());
   }
 
+  /** The wait lets other threads acknowledge the work that is held. */
+  private Procedure killAt(String form, SeenRequest request, boolean isResponse) {
+    Admit admit = admission("kill", request, isResponse);
+    return holding(form, request, admit.hold())
+        .then(admit)
+        .support(request.hold(isResponse))
+        .lasting(seen.settling())
+        .then(new Strike(seen.settling()))
+        .inject(Fault.kill(all()), Mode.AT_EVENT);
+  }
+
+  /** Returns the kill of the whole service, unless {@link #kills} has it. */
   Stream<Procedure> killOfAll() {
-    return victims(Fault::kill).size() == nodes.size() && nodes.size() > 1
-        ? Stream.of(ending("kill all replicas", Fault.kill(all())))
+    boolean isNew = nodes.size() > 1 || (keepsWrites() && !changes(Fault::kill).isEmpty());
+    return victims(Fault::kill).size() == nodes.size() && isNew
+        ? Stream.of(
+            ending(nodes.size() > 1 ? "kill all replicas" : "kill", Fault.kill(all())).quick())
         : Stream.of();
   }
 
@@ -181,29 +210,45 @@ record ServiceExperiments(
    * The first hold catches a batch of one item, and builds a backlog. The others take the consumer
    * to the beginning of a large batch, even if an item needs several requests. After the signal,
    * the request continues before it times out, and the next one is held for a program that reacts
-   * slowly. A batch within one transaction is already finished at its commit, so its writes are
+   * slowly. A batch within one transaction is already finished at its commit, so its first write is
    * held too.
    */
   Stream<Procedure> stops() {
-    var changes = changes(Fault::deploy, one -> one.role() != Role.READ);
+    var changes =
+        changes(
+            Fault::deploy,
+            one ->
+                one.isDurable()
+                    || (one.role() == Role.WRITE && !seen.innerWrites().contains(one.name())));
     if (changes.isEmpty() || !keepsWrites()) {
       return eachNode("stop gracefully", isApplication ? Fault::deploy : Fault::stop);
     }
-    return changes.stream()
-        .map(
-            one ->
-                of("stop gracefully during", one.withReceiver())
-                    .holdingOne(one.hold())
-                    .until(one.hold(), one)
-                    .lasting(MOMENT)
-                    .times(
-                        STEPS,
-                        held -> held.support(one.hold()).heal(one.hold()).upTo(one.hold(), 1))
-                    .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
-                    .lasting(SIGNAL_REACTION)
-                    .support(one.hold())
-                    .heal(one.hold())
-                    .lasting(MOMENT.minus(SIGNAL_REACTION)));
+    return changes.stream().map(this::stopAt);
+  }
+
+  /** The last hold ends before the restart, which may send the same request. */
+  private Procedure stopAt(SeenRequest request) {
+    Admit admit = admission("stop", request, false);
+    Fault hold = request.hold();
+    return of("stop gracefully during", request.withReceiver())
+        .holdingOne(admit.hold())
+        .until(admit.hold(), request)
+        .then(admit)
+        .support(hold)
+        .lasting(MOMENT)
+        .heal(admit.hold())
+        .upTo(hold, 1)
+        .support(hold)
+        .heal(hold)
+        .upTo(hold, 1)
+        .then(new Strike(Duration.ZERO))
+        .inject(Fault.deploy(all()), Mode.AT_EVENT, Mode.CONCURRENT)
+        .lasting(SIGNAL_REACTION)
+        .then(new Release())
+        .support(hold)
+        .heal(hold)
+        .lasting(MOMENT.minus(SIGNAL_REACTION))
+        .heal(hold);
   }
 
   /** Deploys the declared versions in their order. A rollback need not be supported. */
@@ -266,7 +311,7 @@ record ServiceExperiments(
     Fault fault = Fault.failover(all(), mode);
     return mode == Failover.GONE
         ? loaded("fail over to another address").inject(fault).lasting(LinkExperiments.SHORT)
-        : loaded("fail over").inject(fault).upTo(fault, 1).lasting(MOMENT);
+        : loaded("fail over").inject(fault).upTo(fault, 1).lasting(MOMENT).quick();
   }
 
   /** A slow fsync widens the time in which a write is acknowledged, but not yet durable. */

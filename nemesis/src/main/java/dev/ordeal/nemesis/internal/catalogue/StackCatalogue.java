@@ -189,12 +189,13 @@ final class StackCatalogue {
                 Procedure.of(Network.CLIENTS, LinkExperiments.outageName(cut, SHORT), "")
                     .underLoad(Duration.ZERO, Procedure.FEW)
                     .inject(Fault.partition(Shape.CLIENTS, cut))
-                    .lasting(SHORT)));
+                    .lasting(SHORT)
+                    .quick()));
   }
 
   /** A definition names no target, so its fault visits each service, and must affect one. */
   List<Procedure> custom(CustomFault definition) {
-    Procedure visits = Procedure.of("custom", definition.name(), "");
+    Procedure visits = Procedure.of("custom", definition.name(), "").quick();
     for (ServiceExperiments service : services) {
       Fault fault = Fault.custom(definition, Targets.named(service.nodes().get(0)));
       if (service.service().lossWindow().isZero()

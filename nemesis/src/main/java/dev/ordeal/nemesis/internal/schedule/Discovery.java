@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -50,6 +51,7 @@ final class Discovery {
   private final Optional<Lease> lease;
   private final Map<SeenRequest, Long> before;
   private final Set<String> earlyPoints = new HashSet<>();
+  private Map<SeenRequest, Long> atExperiment = Map.of();
   private List<SeenRequest> recurring = List.of();
   private final List<SeenRequest> absent = new ArrayList<>();
   private final Set<List<String>> absentEvents = new HashSet<>();
@@ -70,6 +72,7 @@ final class Discovery {
     this.plan = plan;
     this.stack = ClusterNames.asStack(cluster);
     this.start = now;
+    cluster.capability(LinkRequests.class).ifPresent(LinkRequests::beginLoad);
     this.before = counts();
     this.ofRound = listen();
   }
@@ -167,12 +170,27 @@ final class Discovery {
     return kinds == known && sent == recurring.size();
   }
 
+  /** Takes note that an experiment begins. */
+  void begin(Procedure next) {
+    atExperiment = next.isDiscovered() ? counts() : Map.of();
+  }
+
   /**
    * Records that the event of an experiment did not occur, so that another request takes its place.
+   * The wait for a handshake shows that for all others of its link that only a start sends.
    */
   void forget(Procedure unreached) {
     absentEvents.add(List.of(unreached.target(), unreached.event()));
     recurring.stream().filter(one -> one.isEventOf(unreached)).forEach(absent::add);
+    var now = counts();
+    var handshakes = now.keySet().stream().filter(one -> one.role() == Role.HANDSHAKE).toList();
+    for (SeenRequest awaited :
+        handshakes.stream().filter(one -> one.isEventOf(unreached)).toList()) {
+      handshakes.stream()
+          .filter(one -> one.from().equals(awaited.from()) && one.to().equals(awaited.to()))
+          .filter(one -> Objects.equals(now.get(one), atExperiment.get(one)))
+          .forEach(absent::add);
+    }
     recurring = recurring.stream().filter(one -> !absent.contains(one)).toList();
   }
 
@@ -206,6 +224,7 @@ final class Discovery {
     return new Discoveries(
         recurring,
         points,
+        innerWrites(),
         connections,
         Collections.min(List.of(settling, LONGEST_SETTLING)),
         idleLinks(),
@@ -214,6 +233,16 @@ final class Discovery {
         called,
         seed,
         lease);
+  }
+
+  private Set<String> innerWrites() {
+    var all = seen();
+    return all.stream()
+        .map(LinkRequests.Request::name)
+        .filter(
+            name ->
+                all.stream().noneMatch(one -> one.name().equals(name) && !one.alwaysFollowsWrite()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns a cluster whose leader can be queried, unless this method has returned it before. */

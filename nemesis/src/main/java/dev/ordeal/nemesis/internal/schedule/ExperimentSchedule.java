@@ -15,6 +15,7 @@ import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -24,7 +25,9 @@ import dev.ordeal.nemesis.internal.catalogue.DependencyStages;
 import dev.ordeal.nemesis.internal.catalogue.Discoveries;
 import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -67,6 +70,7 @@ final class ExperimentSchedule {
   private final List<Procedure> withoutEvents;
 
   private final Set<String> tested = new HashSet<>();
+  private final Set<SeenRequest> unsuitableGuests = new HashSet<>();
   private boolean mayHide = true;
   private int begun;
   private int searches;
@@ -236,12 +240,14 @@ final class ExperimentSchedule {
   }
 
   private ProcedureRun run(Place at, Instruction... instructions) {
-    return new ProcedureRun(List.of(instructions), plan, at, clients, failovers, fault -> fault);
+    return new ProcedureRun(
+        List.of(instructions), plan, at, clients, failovers, fault -> fault, Guests.NONE);
   }
 
   private Generator experiment(Procedure procedure) {
     Place at = scope.place().at(InjectionId.EXPERIMENT).at(begun++);
     tested.add(procedure.target());
+    discovery.begin(procedure);
     var idle =
         Optional.of(procedure.mainFaults().get(0).words()).filter(any -> procedure.pausesLoad());
     return then(
@@ -253,6 +259,7 @@ final class ExperimentSchedule {
   }
 
   private Generator attempt(Procedure procedure, Place at, int number, long began) {
+    Guests guests = number == 1 ? guestsOf(procedure) : Guests.NONE;
     var run =
         new ProcedureRun(
             procedure.instructions(),
@@ -260,10 +267,12 @@ final class ExperimentSchedule {
             at.at(number - 1),
             clients,
             failovers,
-            number == 1 ? fault -> fault : DependencyStages::certain);
+            number == 1 ? fault -> fault : DependencyStages::certain,
+            guests);
     return then(
         run,
         now -> {
+          guests.settle(run.confirmed());
           if (procedure.restarts() && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
@@ -282,6 +291,16 @@ final class ExperimentSchedule {
               ? attempt(procedure, at, number + 1, now)
               : unconfirmed(procedure, at, run.results());
         });
+  }
+
+  private Guests guestsOf(Procedure host) {
+    var requests = plan.cluster().capability(LinkRequests.class);
+    if (host.sharedFault().isEmpty() || requests.isEmpty()) {
+      return Guests.NONE;
+    }
+    return host.restarts()
+        ? new RestartGuests(host, queue, requests.get(), unsuitableGuests)
+        : new OutageGuests(host, queue, requests.get(), ClusterNames.asStack(plan.cluster()));
   }
 
   /** The list gets the same kind of fault without an event, so that the target still meets it. */

@@ -29,6 +29,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Sharing;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
@@ -41,6 +42,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -62,6 +64,7 @@ final class ProcedureRun implements Generator {
   private final UnaryOperator<Fault> strength;
   private final ClientWatch clients;
   private final FailoverTime failovers;
+  private final Guests guests;
   private final Cast cast = new Cast();
 
   /** The injections that are not healed, oldest first. */
@@ -73,6 +76,8 @@ final class ProcedureRun implements Generator {
    */
   private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
+  private final Map<InjectionId, Fault> injections = new HashMap<>();
+  private final Set<Fault> confirmed = new HashSet<>();
   private final Set<InjectionId> repeated = new HashSet<>();
   private final Set<InjectionId> main = new HashSet<>();
   private final Map<InjectionId, String> inFlight = new HashMap<>();
@@ -110,7 +115,9 @@ final class ProcedureRun implements Generator {
       Place place,
       ClientWatch clients,
       FailoverTime failovers,
-      UnaryOperator<Fault> strength) {
+      UnaryOperator<Fault> strength,
+      Guests guests) {
+    this.guests = guests;
     this.clients = clients;
     this.failovers = failovers;
     this.todo = new ArrayDeque<>(instructions);
@@ -127,6 +134,11 @@ final class ProcedureRun implements Generator {
   /** Returns the results of the injections and heals of the main faults. */
   List<RunEvent.FaultResult> results() {
     return results;
+  }
+
+  /** Returns the faults that have taken effect, including the auxiliary ones. */
+  Set<Fault> confirmed() {
+    return confirmed;
   }
 
   @Override
@@ -228,6 +240,12 @@ final class ProcedureRun implements Generator {
     } else if (next instanceof Join && !obstructed.isEmpty()) {
       todo.addFirst(next);
       repeatObstructed();
+    } else if (next instanceof Sharing point) {
+      var inserted = guests.at(point, Optional.ofNullable(node), context);
+      for (int i = inserted.size() - 1; i >= 0; i--) {
+        todo.addFirst(inserted.get(i));
+      }
+      node = guests.node().orElse(node);
     } else if (next instanceof Count count) {
       var all = injections(count.fault());
       watch(
@@ -262,6 +280,7 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
+    injections.put(id, inject.fault());
     followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
@@ -287,6 +306,7 @@ final class ProcedureRun implements Generator {
   public Generator update(Context context, Op event) {
     if (!event.isNemesis()) {
       completions += event.type().completes() ? 1 : 0;
+      guests.record(event);
     } else if (EventCodec.decode(event) instanceof Hit hit) {
       if (event.type().completes() && hit.id().equals(watch)) {
         watch = InjectionId.NONE;
@@ -319,8 +339,15 @@ final class ProcedureRun implements Generator {
       injected = event.time();
       clients.begin();
     }
-    if (main.contains(id)) {
-      results.add(EventCodec.result(event.value()));
+    Fault fault = injections.get(id);
+    if (fault != null) {
+      var result = EventCodec.result(event.value());
+      if (result.probe().isConfirmed()) {
+        confirmed.add(fault);
+      }
+      if (main.contains(id)) {
+        results.add(result);
+      }
     }
     // The timeout of an event begins when the restart that leads to it has ended.
     since = id != null && todo.peek() instanceof Await ? -1 : since;

@@ -24,7 +24,9 @@ class SurveyTest {
             true,
             count,
             List.of(tables),
-            role == Role.OPAQUE ? "mysql" : ""));
+            role == Role.OPAQUE ? "mysql" : "",
+            false,
+            List.of()));
   }
 
   @Test
@@ -49,6 +51,7 @@ class SurveyTest {
                 "INSERT orders to db",
                 true,
                 Experiment.Group.GENERAL,
+                false,
                 false,
                 List.of())));
     send("app-1", "INSERT errors", Role.COMMIT, 9, "errors");

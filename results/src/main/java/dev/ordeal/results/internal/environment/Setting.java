@@ -39,6 +39,11 @@ public enum Setting {
    * With {@code true}, a list of experiments ends at its first failure. Default: each trial's own.
    */
   FAIL_FAST,
+  /**
+   * With {@code true}, only the quick list of experiments runs, and with {@code false}, the whole
+   * list. Default: each trial's own.
+   */
+  QUICK,
   /** The number of copies of a stack that run experiments at once. Default: each trial's own. */
   COPIES,
   /**

@@ -46,7 +46,12 @@ public record ExperimentLog(
   public record Entry(String name, String target, String command, Optional<Omission> omission) {}
 
   /** Why an experiment is not run, with a clause for display. */
-  public record Omission(Reason reason, String text) {}
+  public record Omission(Reason reason, String text) {
+    /** Returns the clause. */
+    public String clause() {
+      return reason == Reason.NOT_QUICK ? "only in the whole list" : text;
+    }
+  }
 
   /** Why an experiment is not run. */
   public enum Reason {
@@ -54,6 +59,8 @@ public record ExperimentLog(
     TIME,
     EXCLUDED,
     NOT_SELECTED,
+    /** Only the whole list has it. The text is its form, such as {@code kill before}. */
+    NOT_QUICK,
     OTHER_SHARD,
     /** It cannot be run on this stack. */
     UNSUPPORTED,
@@ -76,12 +83,23 @@ public record ExperimentLog(
     public Session(int number, List<Attempt> attempts, String error) {
       this(number, attempts, error, Optional.empty());
     }
+
+    /** Returns the attempts that had the same fault and check as one, including that. */
+    public List<Attempt> sharing(Attempt attempt) {
+      return attempts.stream().filter(one -> one.position() == attempt.position()).toList();
+    }
+
+    /** Returns whether anything followed its first load. */
+    public boolean hasSteps() {
+      return attempts.stream().anyMatch(one -> one.position() > attempts.get(0).position());
+    }
   }
 
   /**
    * One execution of an experiment.
    *
-   * @param position where it begins in the history of its session; it lasts until the next one
+   * @param position where it begins in the history of its session; it lasts until a later one.
+   *     Experiments that shared a fault have the same position.
    * @param start the time of that position
    * @param detail why its fault had no effect; otherwise empty
    */

@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 /**
  * Decides which experiment caused the anomalies of one symptom in a session. Damage can surface
  * late, as a delayed retry or a leak does. An experiment is therefore blamed only if a witness lies
- * within it, or if it has the same symptom as the only experiment on a fresh stack.
+ * within it, or if it has the same symptom as the only experiment on a fresh stack. Only the latter
+ * counts for experiments that shared a fault.
  *
  * @param attempt the attempt that the result shows
  * @param detail why a rerun of only that experiment may not show the anomalies
@@ -99,6 +100,11 @@ public record Blame(
                     && (one.session.attempts().size() > 1 || ended.add(one.symptom())));
   }
 
+  /** Returns whether experiments that shared a fault must still run alone to find the cause. */
+  public boolean awaitsSeparation() {
+    return suspect.isPresent() && isShared(attempt, session);
+  }
+
   private boolean isOfBaseline() {
     return experiment.equals(BASELINE);
   }
@@ -152,17 +158,10 @@ public record Blame(
 
     var late =
         origin(first, session)
-            .filter(any -> untried.isEmpty() && mayBeLate(first))
+            .filter(one -> untried.isEmpty() && mayBeLate(first) && !isShared(one, session))
             .filter(one -> !one.experiment().equals(BASELINE));
     String detail =
-        late.isPresent()
-            ? lateness(first, late.get())
-            : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
-                .formatted(
-                    seen.experiment(),
-                    experiments(session).indexOf(seen.experiment()) + 1,
-                    session.number(),
-                    untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
+        late.map(one -> lateness(first, one)).orElseGet(() -> appearance(seen, session, untried));
     return new Blame(
         late.map(Attempt::experiment).orElse(SEQUENCE),
         session,
@@ -170,6 +169,27 @@ public record Blame(
         alike,
         detail,
         untried.stream().findFirst());
+  }
+
+  private static String appearance(Attempt seen, Session session, List<String> untried) {
+    int others = session.sharing(seen).size() - 1;
+    return others > 0
+        ? "it appeared when \"%s\" and %d more shared a fault in session %d; %s on a fresh stack"
+            .formatted(
+                seen.experiment(),
+                others,
+                session.number(),
+                untried.isEmpty() ? "none causes it alone" : "not all were repeated")
+        : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
+            .formatted(
+                seen.experiment(),
+                experiments(session).indexOf(seen.experiment()) + 1,
+                session.number(),
+                untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
+  }
+
+  private static boolean isShared(Attempt attempt, Session session) {
+    return session.sharing(attempt).size() > 1;
   }
 
   /**
@@ -232,9 +252,10 @@ public record Blame(
   /** The witness of a stuck system shows when it was stuck, but not since when it was damaged. */
   private static boolean isWithinOne(Anomaly anomaly, Session session) {
     Attempt seen = at(anomaly.breaks(), session);
-    return anomaly.name().equals(HangRule.HUNG_CALL)
-        || (!AnomalyTrait.LIVENESS.isOf(anomaly.name())
-            && origin(anomaly, session).orElse(seen).equals(seen));
+    return !isShared(seen, session)
+        && (anomaly.name().equals(HangRule.HUNG_CALL)
+            || (!AnomalyTrait.LIVENESS.isOf(anomaly.name())
+                && origin(anomaly, session).orElse(seen).equals(seen)));
   }
 
   /**

@@ -74,7 +74,7 @@ public final class ExperimentJudge {
     this.verdicts = Map.copyOf(verdicts);
     var complete =
         log.sessions().stream()
-            .filter(one -> one.attempts().size() > 1)
+            .filter(Session::hasSteps)
             .filter(
                 one -> one.attempts().stream().noneMatch(any -> any.ending() == Ending.UNFINISHED));
     blames = Blame.in(log, verdicts);
@@ -220,7 +220,7 @@ public final class ExperimentJudge {
     } else if (!entry.name().equals(BASELINE)) {
       Collections.reverse(results);
     }
-    String why = entry.omission().map(Omission::text).orElse(ENDED);
+    String why = entry.omission().map(Omission::clause).orElse(ENDED);
     return results.stream()
         .reduce(BinaryOperator.maxBy(Comparator.comparing(ExperimentRow::status)))
         .orElse(
@@ -414,7 +414,8 @@ public final class ExperimentJudge {
             .toList();
     boolean isEmptyShare =
         (reasons.contains(Reason.OTHER_SHARD)
-                && Set.of(Reason.OTHER_SHARD, Reason.EXCLUDED).containsAll(reasons))
+                && Set.of(Reason.OTHER_SHARD, Reason.EXCLUDED, Reason.NOT_QUICK)
+                    .containsAll(reasons))
             || Set.copyOf(reasons).equals(Set.of(Reason.NOT_SELECTED));
     return isEmptyShare || rows.stream().skip(1).anyMatch(ExperimentJudge::isDecided)
         ? Optional.empty()

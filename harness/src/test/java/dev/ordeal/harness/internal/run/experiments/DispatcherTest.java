@@ -4,9 +4,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,9 +51,54 @@ class DispatcherTest {
   private static Dispatcher dispatcher(
       ExperimentOptions options, Optional<Shard> shard, Optional<Duration> cap) {
     var dispatcher =
-        new Dispatcher(options, new Selection(Optional.empty(), shard, options.exclusions()), cap);
+        new Dispatcher(
+            options,
+            new Selection(Optional.empty(), options.isQuick(), shard, options.exclusions()),
+            cap);
     dispatcher.offer(LIST);
     return dispatcher;
+  }
+
+  private static Dispatcher of(ExperimentOptions options, Experiment... list) {
+    var selection = new Selection(Optional.empty(), options.isQuick(), Optional.empty(), List.of());
+    var dispatcher = new Dispatcher(options, selection, Optional.empty());
+    dispatcher.offer(List.of(list));
+    return dispatcher;
+  }
+
+  @Test
+  void the_quick_list_leaves_the_others_to_the_whole_list() {
+    var dispatcher =
+        of(
+            ExperimentOptions.DEFAULT.quick(true),
+            Listed.named("a", false),
+            Listed.named("b", true));
+
+    assertThat(session(dispatcher, false)).containsExactly("b");
+    assertThat(dispatcher.entries(name -> name).get(1).omission())
+        .contains(new ExperimentLog.Omission(ExperimentLog.Reason.NOT_QUICK, "a"));
+  }
+
+  @Test
+  void a_guest_needs_the_same_fault_no_acceptance_and_fresh_stacks() {
+    var host = Listed.sharing("host", "kill", 0, Repair.RESTART);
+    var guest = Listed.sharing("guest", "kill", 0, Repair.RESTART);
+    var dispatcher =
+        of(
+            ExperimentOptions.DEFAULT.accepting("accepted", "lost-effect", "known"),
+            host,
+            Listed.sharing("accepted", "kill", 0, Repair.RESTART),
+            Listed.sharing("other", "stop", 0, Repair.RESTART),
+            guest);
+    assertThat(dispatcher.take(List.of(), false, false)).contains(host);
+
+    assertThat(dispatcher.takeGuest(host, any -> true)).contains(guest);
+    assertThat(dispatcher.takeGuest(host, any -> true)).isEmpty();
+
+    dispatcher.putBack(List.of(guest));
+    dispatcher.haveNoFreshStack("it is open");
+
+    assertThat(dispatcher.takeGuest(host, any -> true)).isEmpty();
   }
 
   private static Dispatcher capped(int seconds) {

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import java.util.ArrayList;
@@ -58,6 +59,18 @@ public final class ListLimits {
             .toList();
     screen.lines("not run:     ", counts.stream().limit(most).collect(Collectors.joining("\n")));
     addRest(screen, counts.size() - most);
+  }
+
+  /** Adds the forms of the experiments that a quick list has left out. */
+  public static void addWholeList(Screen screen, ExperimentLog log, int most) {
+    var forms =
+        log.entries().stream()
+            .flatMap(one -> one.omission().stream())
+            .filter(one -> one.reason() == ExperimentLog.Reason.NOT_QUICK)
+            .map(ExperimentLog.Omission::text)
+            .distinct()
+            .collect(Collectors.joining(", "));
+    screen.paragraph("whole list:  ", forms, most);
   }
 
   /** Adds the notes of the experiments that have not failed. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.internal.capabilities;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** A named fault of the default plan, after which the system is checked. */
 public interface Experiment {
@@ -32,6 +33,18 @@ public interface Experiment {
   /** Returns whether its faults depend on the seed, so that its name does not explain a failure. */
   default boolean isRandom() {
     return group() == Group.MIX;
+  }
+
+  /** Returns whether the quick list has it. */
+  default boolean isQuick() {
+    return false;
+  }
+
+  /**
+   * Returns the name of its fault if the experiments with the same name can share one injection.
+   */
+  default Optional<String> sharedFault() {
+    return Optional.empty();
   }
 
   /** Returns how long it takes if its events come at once, without restarts and its check. */

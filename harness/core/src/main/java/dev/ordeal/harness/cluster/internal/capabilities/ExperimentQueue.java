@@ -8,6 +8,7 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Supplies the experiments that the default plan runs on one cluster. */
@@ -67,6 +68,20 @@ public interface ExperimentQueue {
    */
   Optional<Experiment> take(Duration spent, boolean mayHide);
 
+  /**
+   * Reserves an experiment that can share the fault of the one just taken. It must then be {@link
+   * #shared} or {@link #putBack}.
+   */
+  default Optional<Experiment> takeGuest(Predicate<Experiment> isWanted) {
+    return Optional.empty();
+  }
+
+  /** Records that a reserved experiment has met its fault, so that the next check covers it too. */
+  default void shared(Experiment guest) {}
+
+  /** Makes a reserved experiment due again. */
+  default void putBack(Experiment guest) {}
+
   /** Records that the event of an experiment did not occur. */
   void skip(Experiment unreached);
 
@@ -96,6 +111,11 @@ public interface ExperimentQueue {
    * damage must then get the {@link #trailingLoad} first.
    */
   default boolean changesAcceptances() {
+    return false;
+  }
+
+  /** Returns whether the load only continues for late damage, because no experiment is left. */
+  default boolean isTrailing() {
     return false;
   }
 

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
  * How a trial runs the experiments of the default plan.
  *
  * @param isWhole whether the trial requests the whole list
+ * @param isQuick whether only the quick part of it runs
  * @param isSharded whether {@code -Dordeal.shard} splits the list
  * @param copies the number of stacks that run at once
  */
 public record ExperimentOptions(
     boolean isWhole,
+    boolean isQuick,
     boolean isSharded,
     boolean failsFast,
     int copies,
@@ -30,7 +32,7 @@ public record ExperimentOptions(
     List<Exclusion> exclusions) {
   /** The options of a trial that sets none. */
   public static final ExperimentOptions DEFAULT =
-      new ExperimentOptions(false, false, false, 1, List.of(), List.of());
+      new ExperimentOptions(false, false, false, false, 1, List.of(), List.of());
 
   private static final int MOST_COPIES = 32;
 
@@ -44,22 +46,37 @@ public record ExperimentOptions(
 
   /** Returns a copy that requests the whole list. */
   public ExperimentOptions whole() {
-    return new ExperimentOptions(true, true, failsFast, copies, acceptances, exclusions);
+    return new ExperimentOptions(true, isQuick, true, failsFast, copies, acceptances, exclusions);
+  }
+
+  /** Returns a copy that does or does not run only the quick list. */
+  public ExperimentOptions quick(boolean isOnlyQuick) {
+    return new ExperimentOptions(
+        isWhole, isOnlyQuick, isSharded, failsFast, copies, acceptances, exclusions);
+  }
+
+  /** Returns a copy with other acceptances and exclusions. */
+  public ExperimentOptions with(List<Acceptance> accepted, List<Exclusion> excluded) {
+    return new ExperimentOptions(
+        isWhole, isQuick, isSharded, failsFast, copies, accepted, excluded);
   }
 
   /** Returns a copy for a trial whose seeds are split among the shards instead. */
   public ExperimentOptions unsharded() {
-    return new ExperimentOptions(isWhole, false, failsFast, copies, acceptances, exclusions);
+    return new ExperimentOptions(
+        isWhole, isQuick, false, failsFast, copies, acceptances, exclusions);
   }
 
   /** Returns a copy that does or does not end at the first failure. */
   public ExperimentOptions failingFast(boolean endsEarly) {
-    return new ExperimentOptions(isWhole, isSharded, endsEarly, copies, acceptances, exclusions);
+    return new ExperimentOptions(
+        isWhole, isQuick, isSharded, endsEarly, copies, acceptances, exclusions);
   }
 
   /** Returns a copy with this many stacks. */
   public ExperimentOptions withCopies(int count) {
-    return new ExperimentOptions(isWhole, isSharded, failsFast, count, acceptances, exclusions);
+    return new ExperimentOptions(
+        isWhole, isQuick, isSharded, failsFast, count, acceptances, exclusions);
   }
 
   /** Returns a copy with one more acceptance. */
@@ -74,15 +91,13 @@ public record ExperimentOptions(
           "anomaly must be one name, such as hung-call, but was \"" + anomaly + "\"");
     }
     var added = new Acceptance(new NamePattern(experiment), symptom, required(reason));
-    return new ExperimentOptions(
-        isWhole, isSharded, failsFast, copies, and(acceptances, added), exclusions);
+    return with(and(acceptances, added), exclusions);
   }
 
   /** Returns a copy with one more exclusion. */
   public ExperimentOptions excluding(String experiment, String reason) {
     var added = new Exclusion(new NamePattern(experiment), required(reason));
-    return new ExperimentOptions(
-        isWhole, isSharded, failsFast, copies, acceptances, and(exclusions, added));
+    return with(acceptances, and(exclusions, added));
   }
 
   private static String required(String reason) {
@@ -99,6 +114,7 @@ public record ExperimentOptions(
   /** Returns a copy in which the settings override the trial. */
   public ExperimentOptions configured() {
     return failingFast(Overrides.flag(Setting.FAIL_FAST).orElse(failsFast))
+        .quick(Overrides.flag(Setting.QUICK).orElse(isQuick))
         .withCopies(
             Setting.DEBUG.find().isPresent() ? 1 : Overrides.count(Setting.COPIES).orElse(copies));
   }
@@ -114,8 +130,9 @@ public record ExperimentOptions(
       throw new IllegalStateException(
           "trial "
               + trial
-              + " has no list of experiments, which allExperiments, accept, exclude, failFast and"
-              + " copies need: add allExperiments(), and use no plan other than Plan.everything()");
+              + " has no list of experiments, which allExperiments, quick, accept, exclude,"
+              + " failFast and copies need: add allExperiments(), and use no plan other than"
+              + " Plan.everything()");
     }
   }
 

@@ -45,7 +45,7 @@ final class StepChecks {
   private final UnaryOperator<Duration> stretch;
   private final CheckerPace pace;
   private final Optional<Generator> reads;
-  private final boolean isList;
+  private final Optional<ExperimentQueue> queue;
 
   /** The size of the history when it last had no violation. */
   private int checked;
@@ -59,8 +59,7 @@ final class StepChecks {
       NodeWatch nodes,
       Cluster cluster) {
     var virtual = cluster.capability(VirtualTime.class);
-    var queue = cluster.capability(ExperimentQueue.class);
-    this.isList = queue.isPresent();
+    this.queue = cluster.capability(ExperimentQueue.class);
     this.reads =
         settings.workload().finalGenerator() instanceof Rereadable phase
                 && queue.filter(one -> !one.isSolitary()).isPresent()
@@ -91,6 +90,11 @@ final class StepChecks {
     return Resumable.is(settings.workload());
   }
 
+  /** Returns whether actions only continue so that late damage appears. */
+  boolean isTrailing() {
+    return pausesLoad() && queue.filter(ExperimentQueue::isTrailing).isPresent();
+  }
+
   /** Returns whether a check under load is followed by the final reads. */
   boolean rereads() {
     return reads.isPresent();
@@ -98,7 +102,7 @@ final class StepChecks {
 
   /** Returns whether those reads consume data, so that the load must receive their events. */
   boolean consumesData() {
-    return isList
+    return queue.isPresent()
         && settings.workload().finalGenerator() instanceof Rereadable phase
         && phase.consumes();
   }
@@ -193,7 +197,7 @@ final class StepChecks {
 
   /** Returns whether a check under load may search for a violation while it waits. */
   boolean searchesUnderLoad() {
-    return isList && Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
+    return queue.isPresent() && Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
   }
 
   /** Returns whether the checker has passed a history without a final phase. */

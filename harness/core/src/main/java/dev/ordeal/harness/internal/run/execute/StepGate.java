@@ -14,6 +14,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -45,6 +46,9 @@ final class StepGate implements Generator {
   }
 
   private static final long FIRST_SEARCH = Duration.ofSeconds(2).toNanos();
+
+  /** After the last experiment, the actions only keep the consumers from going idle. */
+  private static final double TRAILING_PACE = 0.1;
 
   private final StepChecks checks;
   private final Releases releases;
@@ -96,7 +100,21 @@ final class StepGate implements Generator {
       }
       pause.end();
     }
-    return work.next(context);
+    return work.next(checks.isTrailing() ? thinned(context) : context);
+  }
+
+  private static Context thinned(Context context) {
+    var load =
+        new Load(
+            Math.max(0.001, context.load().pace() * TRAILING_PACE), context.load().contention());
+    return new Context(
+        context.time(),
+        context.processes(),
+        context.free(),
+        context.seed(),
+        context.disturbed(),
+        context.finalPhase(),
+        load);
   }
 
   private Next open(Context context) {

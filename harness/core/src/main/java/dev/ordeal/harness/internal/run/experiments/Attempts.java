@@ -9,7 +9,9 @@ import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,6 +20,10 @@ final class Attempts {
   private final Waivers waivers;
   private final Supplier<List<String>> notes;
   private final List<Attempt> all = new ArrayList<>();
+
+  /** The other experiments that have shared the fault of each attempt, by its position. */
+  private final Map<Integer, List<String>> guests = new HashMap<>();
+
   private Ending ending = Ending.CHECKED;
   private String detail = "";
   private Duration now = Duration.ZERO;
@@ -33,8 +39,34 @@ final class Attempts {
     begin(first, 0);
   }
 
+  /** Returns the attempts. That of a guest precedes that of its host, and differs only in name. */
   List<Attempt> all() {
-    return List.copyOf(all);
+    var expanded = new ArrayList<Attempt>();
+    for (Attempt host : all) {
+      guests.getOrDefault(host.position(), List.of()).forEach(name -> expanded.add(as(name, host)));
+      expanded.add(host);
+    }
+    return expanded;
+  }
+
+  private static Attempt as(String name, Attempt other) {
+    return new Attempt(
+        name,
+        other.position(),
+        other.start(),
+        other.duration(),
+        other.ending(),
+        other.detail(),
+        List.of());
+  }
+
+  boolean hasSteps() {
+    return all.size() > 1;
+  }
+
+  /** Records that another experiment has shared the fault of the current one. */
+  void share(String guest) {
+    guests.computeIfAbsent(last().position(), any -> new ArrayList<>()).add(guest);
   }
 
   Attempt last() {

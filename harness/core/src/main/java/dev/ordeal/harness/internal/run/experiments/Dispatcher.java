@@ -40,8 +40,10 @@ final class Dispatcher {
 
   private static final Predicate<Experiment> NEEDS_START = FirstStartCrash.class::isInstance;
 
-  private final ExperimentOptions options;
-  private final Selection selection;
+  private final ExperimentOptions givenOptions;
+  private final Selection givenSelection;
+  private volatile ExperimentOptions options;
+  private volatile Selection selection;
   private final ExperimentBacklog backlog;
   private final Map<String, Omission> omissions = new HashMap<>();
   private final Set<String> repeated = new HashSet<>();
@@ -57,9 +59,10 @@ final class Dispatcher {
    *
    * @param first absent if the session chooses it
    * @param isSolitary whether it runs no further experiment
+   * @param isRepetition whether it looks for the cause of a failure
    */
-  record Assignment(Optional<Experiment> first, boolean isSolitary) {
-    static final Assignment ANY = new Assignment(Optional.empty(), false);
+  record Assignment(Optional<Experiment> first, boolean isSolitary, boolean isRepetition) {
+    static final Assignment ANY = new Assignment(Optional.empty(), false, false);
 
     Optional<FirstStartCrash> crash() {
       return first.filter(FirstStartCrash.class::isInstance).map(FirstStartCrash.class::cast);
@@ -67,10 +70,31 @@ final class Dispatcher {
   }
 
   Dispatcher(ExperimentOptions options, Selection selection, Optional<Duration> cap) {
+    this.givenOptions = options;
+    this.givenSelection = selection;
     this.options = options;
     this.selection = selection;
     this.isCapped = cap.isPresent() && selection.only().isEmpty();
     this.backlog = new ExperimentBacklog(cap.filter(any -> isCapped));
+  }
+
+  /** Lets the trial's patterns match what the baseline has found so far. */
+  void translate(FormerNames names) {
+    options = names.translate(givenOptions);
+    selection = names.translate(givenSelection);
+  }
+
+  ExperimentOptions options() {
+    return options;
+  }
+
+  Selection selection() {
+    return selection;
+  }
+
+  /** Returns the experiments that will run, unless that depends on the time. */
+  synchronized Optional<List<Experiment>> planned() {
+    return Optional.of(backlog.left()).filter(due -> !isCapped && !due.isEmpty());
   }
 
   synchronized boolean hasList() {
@@ -104,7 +128,7 @@ final class Dispatcher {
       if (backlog.add(one)) {
         int key = backlog.round(one) == Round.LONG ? longOnes++ : one.name().hashCode();
         selection
-            .omission(one.name(), hasList ? OptionalInt.empty() : OptionalInt.of(key))
+            .omission(one, hasList ? OptionalInt.empty() : OptionalInt.of(key))
             .ifPresent(why -> omit(one, why));
       }
     }
@@ -165,12 +189,12 @@ final class Dispatcher {
             .flatMap(name -> backlog.all().stream().filter(one -> one.name().equals(name)));
     for (Experiment one : suspects.toList()) {
       if (mayRepeat && repeated.add(one.name())) {
-        return Optional.of(new Assignment(Optional.of(one), true));
+        return Optional.of(new Assignment(Optional.of(one), true, true));
       }
     }
     return first(stop.isPresent() ? List.of() : backlog.due(NEEDS_START), prefersLong)
         .map(backlog::take)
-        .map(one -> new Assignment(Optional.of(one), needsOwnSession(one)));
+        .map(one -> new Assignment(Optional.of(one), needsOwnSession(one), false));
   }
 
   /** Gives each of some experiments a session of its own, if there can be fresh stacks. */
@@ -231,15 +255,31 @@ final class Dispatcher {
   }
 
   /**
+   * Returns another experiment for the fault of a running one. There must be fresh stacks to
+   * separate them after a failure. An accepted anomaly would make that necessary in every run.
+   */
+  synchronized Optional<Experiment> takeGuest(Experiment host, Predicate<Experiment> isWanted) {
+    boolean mayShare = host.sharedFault().isPresent() && stop.isEmpty() && hasFreshStacks();
+    return backlog.due(any -> false).stream()
+        .filter(one -> mayShare && one.sharedFault().equals(host.sharedFault()))
+        .filter(one -> acceptances(one).isEmpty() && acceptances(host).isEmpty())
+        .filter(isWanted)
+        .findFirst()
+        .map(backlog::take);
+  }
+
+  /**
    * Returns whether the load continues for the recovery time after an experiment, so that late
-   * damage appears. A cap or a rerun asks for speed instead. A session with one experiment does not
-   * wait either, except that the mixes do if no experiments of the cluster share a session.
+   * damage appears. A cap, a rerun or the quick list asks for speed instead. A session with one
+   * experiment does not wait either, except that the mixes do if no experiments of the cluster
+   * share a session.
    */
   boolean awaitsLateDamage(Experiment one) {
     boolean isOnlyChance =
         one.isRandom()
             && list().stream().filter(Experiment::isOfCluster).allMatch(this::needsOwnSession);
-    boolean isBrief = isCapped || isNamed(one) || (needsOwnSession(one) && !isOnlyChance);
+    boolean isBrief =
+        isCapped || selection.isQuick() || isNamed(one) || (needsOwnSession(one) && !isOnlyChance);
     return !acceptances(one).isEmpty() || !isBrief;
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.judge.Blame;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.HarnessFailure;
@@ -43,7 +44,6 @@ import java.util.stream.Collectors;
 public final class ExperimentRunner {
   private final TrialSettings settings;
   private final ExperimentOptions options;
-  private final Selection selection;
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final StoredOutput output;
   private final ExperimentFolder folder;
@@ -82,7 +82,7 @@ public final class ExperimentRunner {
     this.settings = settings;
     this.options = options;
     fitted = settings.faults();
-    selection = Selection.configured(options);
+    var selection = Selection.configured(options);
     output = new StoredOutput(settings, Instant.now(), problems);
     folder = new ExperimentFolder(output.folder());
     dispatcher = new Dispatcher(options, selection, cap);
@@ -94,14 +94,14 @@ public final class ExperimentRunner {
                 new ExperimentLog(
                     dispatcher.entries(name -> commands.computeIfAbsent(name, command)),
                     all,
-                    options.acceptances(),
-                    options.exclusions(),
+                    dispatcher.options().acceptances(),
+                    dispatcher.options().exclusions(),
                     selection.shard(),
                     again),
             folder,
             this::print);
     var stacks = new Stacks(settings, options.copies(), dispatcher::haveNoFreshStack);
-    var control = new Control(settings, output, site -> stacks.open(site, Optional.empty()));
+    var control = new Control(settings, output, site -> stacks.open(site, List.of()));
     shared =
         new SessionRunner.Shared(settings, stacks, dispatcher, board, control, this::startCopies);
     oldState = new OldState(stacks, control);
@@ -152,12 +152,16 @@ public final class ExperimentRunner {
             .orElseGet(() -> Describe.open(settings.cluster().orElseThrow(), "services")));
     settings.backend().ifPresent(own -> output.dropData());
     boolean isInterrupted;
+    Thread atExit = new Thread(() -> abandon(), "ordeal-verdict-so-far");
+    Runtime.getRuntime().addShutdownHook(atExit);
     try (var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
       if (!settings.isQuiet()) {
         line.start();
       }
       work(false);
       isInterrupted = awaitCopies();
+    } finally {
+      remove(atExit);
     }
     try {
       dispatcher.close(sessions.stream().allMatch(SessionRunner::isFinished));
@@ -166,6 +170,19 @@ public final class ExperimentRunner {
       if (isInterrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  private void abandon() {
+    board.abandon();
+    folder.interrupted().ifPresent(this::print);
+  }
+
+  private static void remove(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
+      // The hook is running.
     }
   }
 
@@ -181,7 +198,7 @@ public final class ExperimentRunner {
         !failed.isEmpty()
             && random.toList().containsAll(failed)
             && dispatcher.hasFreshStacks()
-            && selection.only().isEmpty()
+            && dispatcher.selection().only().isEmpty()
             && !settings.isQuiet();
     return isWanted && settings.faults().nemesis() instanceof ExperimentQueue.Source plan
         ? Optional.of(plan)
@@ -292,13 +309,15 @@ public final class ExperimentRunner {
     } else if (repeatsObserverFailure(session)) {
       dispatcher.stop("the same observer has failed on two stacks");
     } else if (options.failsFast()
-        && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)) {
+        && judge.rows().stream().anyMatch(row -> row.status() == Status.FAILED)
+        && judge.blames().stream().noneMatch(Blame::awaitsSeparation)) {
       dispatcher.stop("the trial ended at its first failure");
     }
   }
 
   private Result conclude(ExperimentJudge judge, Consumer<Result> observer) {
     Verdict verdict = judge.verdict();
+    Selection selection = dispatcher.selection();
     if (dispatcher.hasList() && selection.isMissingFrom(dispatcher.list())) {
       errors.add(
           new SetupFailure(
@@ -310,6 +329,9 @@ public final class ExperimentRunner {
                           .collect(Collectors.joining("\n  ")))));
     }
     if (!errors.isEmpty() && verdict.anomalies().isEmpty()) {
+      if (errors.get(0) instanceof InterruptedException) {
+        folder.interrupted().ifPresent(this::print);
+      }
       throw concluded(errors.get(0));
     }
     errors.stream()

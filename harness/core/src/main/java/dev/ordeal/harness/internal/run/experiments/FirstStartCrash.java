@@ -3,9 +3,11 @@ package dev.ordeal.harness.internal.run.experiments;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
- * The experiment that kills a node during its first start, and so needs a session of its own.
+ * The experiment that kills a node during its first start, and so needs a fresh stack. One start
+ * can meet several, because a restart continues it.
  *
  * @param change the durable change after which it does, counted from 1
  */
@@ -33,6 +35,11 @@ record FirstStartCrash(String service, int change) implements Experiment {
   @Override
   public boolean isDiscovered() {
     return true;
+  }
+
+  @Override
+  public Optional<String> sharedFault() {
+    return Optional.of(kind());
   }
 
   @Override

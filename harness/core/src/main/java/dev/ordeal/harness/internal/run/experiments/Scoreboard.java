@@ -30,6 +30,7 @@ final class Scoreboard {
   private final Map<String, Status> printed = new HashMap<>();
   private final long began = System.nanoTime();
   private int begun;
+  private boolean isAbandoned;
 
   Scoreboard(
       Function<List<Session>, ExperimentLog> log,
@@ -42,6 +43,7 @@ final class Scoreboard {
 
   /** Returns the number of a new session. */
   synchronized int begin() {
+    awaitHaltIfAbandoned();
     return ++begun;
   }
 
@@ -57,7 +59,31 @@ final class Scoreboard {
   }
 
   synchronized void show(int number, String phase) {
+    awaitHaltIfAbandoned();
     phases.put(number, phase);
+  }
+
+  void announce(String line) {
+    console.accept(line);
+  }
+
+  /**
+   * Ends the run for a JVM that is shutting down. The nodes end now, which the sessions must not
+   * take for a failure, so none of them gets past this object again.
+   */
+  synchronized void abandon() {
+    publish(false);
+    isAbandoned = true;
+  }
+
+  private void awaitHaltIfAbandoned() {
+    while (isAbandoned) {
+      try {
+        wait();
+      } catch (InterruptedException irrelevant) {
+        // The JVM halts when its shutdown hooks have ended.
+      }
+    }
   }
 
   synchronized void end(Session session, Optional<Verdict> verdict) {
@@ -71,6 +97,7 @@ final class Scoreboard {
    * Stores the results, and prints those that are new, unless a repetition may still change them.
    */
   synchronized ExperimentJudge publish(boolean isFinal) {
+    awaitHaltIfAbandoned();
     ExperimentJudge judge = judge();
     folder.save(judge.log());
     var open = new HashSet<>(isFinal ? List.<String>of() : judge.unresolved());

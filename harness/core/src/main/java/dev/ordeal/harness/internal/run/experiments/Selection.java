@@ -18,8 +18,13 @@ import java.util.OptionalInt;
  * The part of the list that the user wants to run.
  *
  * @param only the experiments that {@code -Dordeal.experiment} names
+ * @param isQuick whether only the quick list runs; a name overrides that
  */
-record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusion> exclusions) {
+record Selection(
+    Optional<NamePattern> only,
+    boolean isQuick,
+    Optional<Shard> shard,
+    List<Exclusion> exclusions) {
   static Selection configured(ExperimentOptions options) {
     var only = Setting.EXPERIMENT.find().map(NamePattern::new);
     var shard =
@@ -27,7 +32,7 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
             .filter(any -> options.isSharded())
             .map(Shard::parse)
             .filter(any -> only.stream().allMatch(Selection::hasWildcard));
-    return new Selection(only, shard, options.exclusions());
+    return new Selection(only, options.isQuick() && only.isEmpty(), shard, options.exclusions());
   }
 
   private static boolean hasWildcard(NamePattern name) {
@@ -52,9 +57,12 @@ record Selection(Optional<NamePattern> only, Optional<Shard> shard, List<Exclusi
    *
    * @param key the same number in every shard; absent if the others may not have this experiment
    */
-  Optional<Omission> omission(String name, OptionalInt key) {
+  Optional<Omission> omission(Experiment experiment, OptionalInt key) {
+    String name = experiment.name();
     if (only.filter(wanted -> !wanted.matches(name)).isPresent()) {
       return Optional.of(new Omission(Reason.NOT_SELECTED, "not selected"));
+    } else if (isQuick && !experiment.isQuick()) {
+      return Optional.of(new Omission(Reason.NOT_QUICK, experiment.form()));
     }
     return exclusions.stream()
         .filter(one -> one.experiments().matches(name))

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
@@ -19,6 +20,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -47,10 +50,17 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private final boolean checksBaseline;
   private final List<String> knownSymptoms;
   private final List<Experiment> taken = new ArrayList<>();
+  private final List<Experiment> guests = new ArrayList<>();
+  private final List<Experiment> reserved = new ArrayList<>();
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
   private Duration reportedTime = Duration.ZERO;
   private Supplier<List<Inventory.Item>> inventory = List::of;
+  private Supplier<List<LinkRequests.Request>> requests = List::of;
+  private Duration startTime = Duration.ZERO;
+  private long checkBegan;
+  private long checkTime;
+  private boolean isTrailing;
   private Optional<TrialRun.Result> result = Optional.empty();
   private Optional<RuntimeException> error = Optional.empty();
 
@@ -103,12 +113,14 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
       error = Optional.of(failure);
     }
     attempts.close();
+    shared.dispatcher.putBack(reserved);
     return this;
   }
 
   /** Drops what refers to its cluster, which in a simulation holds all data and messages. */
   void forgetCluster() {
     inventory = List::of;
+    requests = List::of;
     result =
         result.map(
             one ->
@@ -122,11 +134,13 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   @Override
   public FirstStart open(Supplier<Site> site) {
-    FirstStart start = shared.stacks.open(site, assignment.crash());
-    start
-        .report()
-        .filter(report -> assignment.crash().isPresent() && report.crashes().isEmpty())
-        .ifPresent(report -> attempts.skip(report.omission()));
+    long began = System.nanoTime();
+    FirstStart start =
+        assignment.crash().isPresent()
+            ? openWithCrashes(site, assignment.crash().get())
+            : shared.stacks.open(site, List.of());
+    startTime = Duration.ofNanos(System.nanoTime() - began);
+    start.cluster().capability(LinkRequests.class).ifPresent(all -> requests = all::seen);
     shared.dispatcher.separate(shared.stacks::needsOwnStack);
     deadThreads.follow(
         start.cluster(),
@@ -142,6 +156,56 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
           }
         };
     return new FirstStart(withQueue, start.report(), start.isUsable());
+  }
+
+  /** The crashes after later changes join the start, and count if it reaches those changes. */
+  private FirstStart openWithCrashes(Supplier<Site> site, FirstStartCrash first) {
+    var chosen = new ArrayList<>(List.of(first));
+    Predicate<Experiment> isLater = one -> ((FirstStartCrash) one).change() > first.change();
+    for (Optional<Experiment> next; (next = reserve(first, isLater)).isPresent(); ) {
+      chosen.add((FirstStartCrash) next.get());
+    }
+    FirstStart start = shared.stacks.open(site, chosen);
+    FirstStartReport report = start.report().orElseThrow();
+    if (report.crashes().isEmpty()) {
+      attempts.skip(report.omission());
+    }
+    for (FirstStartCrash guest : chosen.subList(1, chosen.size())) {
+      // The first crash is that of the host, even if it came late.
+      if (report.crashes().stream().skip(1).anyMatch(one -> one.change() == guest.change())) {
+        shared(guest);
+      } else {
+        putBack(guest);
+      }
+    }
+    return start;
+  }
+
+  private Optional<Experiment> reserve(Experiment host, Predicate<Experiment> isWanted) {
+    var guest =
+        assignment.isRepetition()
+            ? Optional.<Experiment>empty()
+            : shared.dispatcher.takeGuest(host, isWanted);
+    guest.ifPresent(reserved::add);
+    return guest;
+  }
+
+  @Override
+  public Optional<Experiment> takeGuest(Predicate<Experiment> isWanted) {
+    return reserve(taken.get(taken.size() - 1), isWanted);
+  }
+
+  @Override
+  public void shared(Experiment guest) {
+    reserved.remove(guest);
+    guests.add(guest);
+    attempts.share(guest.name());
+  }
+
+  @Override
+  public void putBack(Experiment guest) {
+    reserved.remove(guest);
+    shared.dispatcher.putBack(List.of(guest));
   }
 
   @Override
@@ -175,12 +239,27 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   @Override
   public boolean suffices(List<? extends Experiment> found, boolean isSettled, Duration elapsed) {
+    shared.dispatcher.translate(FormerNames.of(withFirstStart(found), requests.get()));
     return shared.dispatcher.suffices(withFirstStart(found), isSettled, elapsed);
   }
 
   @Override
   public void offer(List<? extends Experiment> experiments) {
+    boolean isFirst = needsList();
     shared.dispatcher.offer(withFirstStart(experiments));
+    if (isFirst && !shared.stacks.isSimulated()) {
+      shared.dispatcher.planned().ifPresent(this::announce);
+    }
+  }
+
+  private void announce(List<Experiment> due) {
+    var estimate =
+        new Estimate(
+            startTime,
+            Duration.ofNanos(checkTime),
+            trailingLoad(due),
+            shared.dispatcher.options().copies());
+    shared.board.announce(shared.settings.name() + ": " + estimate.text(due));
   }
 
   @Override
@@ -198,6 +277,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
                         : shared.dispatcher.take(
                             taken, mayHide && !isClusterWithCompleteChecks(), isCopy));
     next.ifPresent(taken::add);
+    isTrailing = next.isEmpty();
     shared.onList.run();
     return next;
   }
@@ -235,9 +315,18 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   @Override
   public Duration trailingLoad() {
-    return taken.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
+    return trailingLoad(taken);
+  }
+
+  private Duration trailingLoad(List<Experiment> after) {
+    return after.stream().anyMatch(shared.dispatcher::awaitsLateDamage)
         ? shared.settings.recovery()
         : Duration.ZERO;
+  }
+
+  @Override
+  public boolean isTrailing() {
+    return isTrailing;
   }
 
   @Override
@@ -245,7 +334,10 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     if (attempts.record(event)) {
       show(isFinished() ? "the final check" : attempts.last().experiment());
     } else if (!event.type().completes() && EventCodec.is(event, RunEvent.RecoveryCheck.class)) {
+      checkBegan = event.time();
       shared.board.show(number, "checking after " + attempts.last().experiment());
+    } else if (!event.type().completes() && EventCodec.is(event, RunEvent.Recovered.class)) {
+      checkTime = event.time() - checkBegan;
     }
   }
 
@@ -268,7 +360,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   /** Returns whether it ended before its first step. */
   boolean hasFailedEarly() {
-    return attempts.all().size() == 1 && (!isFinished() || hasAnomalies());
+    return !attempts.hasSteps() && (!isFinished() || hasAnomalies());
   }
 
   List<Anomaly> anomalies() {
@@ -296,7 +388,10 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   /** Returns the experiments that it was given. */
   List<Experiment> experiments() {
-    return Stream.concat(assignment.first().stream(), taken.stream()).distinct().toList();
+    return Stream.of(assignment.first().stream(), taken.stream(), guests.stream())
+        .flatMap(some -> some)
+        .distinct()
+        .toList();
   }
 
   /** Makes its experiments due again, with the trial time that they have used. */

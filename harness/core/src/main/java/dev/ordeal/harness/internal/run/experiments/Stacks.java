@@ -75,6 +75,10 @@ final class Stacks {
         || Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
   }
 
+  boolean isSimulated() {
+    return isSimulated;
+  }
+
   /** Returns whether no service outlives a session, and the workload expects old data anyway. */
   boolean isIndependent() {
     return isIsolated && toleratesOldData();
@@ -103,7 +107,7 @@ final class Stacks {
             .allMatch(one -> one.isHttp() && Collections.disjoint(serving, one.nodes()));
   }
 
-  FirstStart open(Supplier<Site> site, Optional<FirstStartCrash> crash) {
+  FirstStart open(Supplier<Site> site, List<FirstStartCrash> chosen) {
     if (settings.cluster().isPresent()) {
       String why = "the trial runs on a cluster that is already open";
       noFreshStack.accept(why);
@@ -111,10 +115,9 @@ final class Stacks {
       return FirstStart.plain(settings.cluster().get());
     }
     Backend backend = settings.backend().orElseThrow();
-    if (crash.isPresent()) {
-      return survey
-          .orElseThrow()
-          .crashAfter(List.of(crash.get().change()), backend, site.get(), settings);
+    if (!chosen.isEmpty()) {
+      var changes = chosen.stream().map(FirstStartCrash::change).sorted().toList();
+      return survey.orElseThrow().crashAfterEach(changes, backend, site.get(), settings);
     } else if (hasOpened) {
       return FirstStart.plain(
           backend.open(site.get().with(FirstStartHook.class, FirstStartHook.AGAIN)));

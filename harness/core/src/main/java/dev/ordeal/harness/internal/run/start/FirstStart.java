@@ -51,8 +51,7 @@ public record FirstStart(Cluster cluster, Optional<FirstStartReport> report, boo
       return survey.start();
     }
     discard(survey.start().cluster, site, false);
-    FirstStart crashed =
-        survey.crashAfter(survey.requestedChanges(site.seed()), backend, site, settings);
+    FirstStart crashed = survey.crashAsRequested(backend, site, settings);
     if (crashed.isUsable || request.isRequired()) {
       return crashed;
     }

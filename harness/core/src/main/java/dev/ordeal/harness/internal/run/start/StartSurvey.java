@@ -65,7 +65,7 @@ public final class StartSurvey {
   }
 
   /** Returns the changes that the request names, or else as many as fit into its budget. */
-  List<Integer> requestedChanges(long seed) {
+  private List<Integer> requestedChanges(long seed) {
     return request.changes().isEmpty()
         ? CrashChoice.within(request.budget(), baseline.steps(), seed)
         : request.changes();
@@ -81,10 +81,28 @@ public final class StartSurvey {
     return nodes;
   }
 
-  /** Opens another cluster on empty data, with a crash after each of these changes. */
-  public FirstStart crashAfter(
+  /** Opens another cluster on empty data, with a crash after each of these ascending changes. */
+  public FirstStart crashAfterEach(
       List<Integer> chosen, Backend backend, Site site, TrialSettings settings) {
-    var crashing = new Crashing(request, baseline, chosen, settings.recovery(), slowdown);
+    var named =
+        new FirstStartCrashes(request.targets(), request.budget(), chosen, request.isRequired());
+    return crashAfter(named, chosen, backend, site, settings);
+  }
+
+  /**
+   * Opens another cluster on empty data, with the crashes that the request names or has time for.
+   */
+  FirstStart crashAsRequested(Backend backend, Site site, TrialSettings settings) {
+    return crashAfter(request, requestedChanges(site.seed()), backend, site, settings);
+  }
+
+  private FirstStart crashAfter(
+      FirstStartCrashes wanted,
+      List<Integer> chosen,
+      Backend backend,
+      Site site,
+      TrialSettings settings) {
+    var crashing = new Crashing(wanted, baseline, chosen, settings.recovery(), slowdown);
     Cluster second = backend.open(site.with(FirstStartHook.class, crashing));
     crashing.detach();
     String why =

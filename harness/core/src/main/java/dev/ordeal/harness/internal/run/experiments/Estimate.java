@@ -1,0 +1,84 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+
+/**
+ * Predicts the cost of a list from its baseline, if no experiment fails. The result is a range,
+ * because only the run shows which experiments can share a restart.
+ *
+ * @param start how long the stack took to start
+ * @param check how long the last check of the baseline took
+ * @param trailing how long the load continues after the last experiment
+ */
+record Estimate(Duration start, Duration check, Duration trailing, int copies) {
+  /** The time for which an experiment waits for its requests and operations, roughly. */
+  private static final Duration EVENTS = Duration.ofSeconds(1);
+
+  /** Returns a text such as {@code 31 experiments, 4 to 6 restarts, about 4 to 5 min}. */
+  String text(List<Experiment> due) {
+    var fewest = rounds(due, any -> true);
+    var most = rounds(due, one -> !restarts(one));
+    long least = seconds(fewest);
+    long longest = seconds(most);
+    String time =
+        longest < 100
+            ? range(roundedUp(least, 10) * 10, roundedUp(longest, 10) * 10) + " s"
+            : range(roundedUp(least, 60), roundedUp(longest, 60)) + " min";
+    return "%s, %s, about %s"
+        .formatted(
+            counted(due.size(), due.size(), "experiment"),
+            counted(restarts(fewest), restarts(most), "restart"),
+            time);
+  }
+
+  /** Returns one experiment for each injection. */
+  private static List<Experiment> rounds(List<Experiment> due, Predicate<Experiment> shares) {
+    var faults = new HashSet<String>();
+    return due.stream()
+        .filter(
+            one ->
+                one instanceof FirstStartCrash
+                    || one.sharedFault()
+                        .filter(any -> shares.test(one))
+                        .map(faults::add)
+                        .orElse(true))
+        .toList();
+  }
+
+  private static boolean restarts(Experiment one) {
+    return one.repair().compareTo(Repair.RESET) < 0;
+  }
+
+  private static long restarts(List<Experiment> rounds) {
+    return rounds.stream().filter(Estimate::restarts).count();
+  }
+
+  /** Copies overlap their waits, but compete for the processors when they start. */
+  private long seconds(List<Experiment> rounds) {
+    var lengths = rounds.stream().map(one -> one.length().plus(EVENTS).plus(check)).toList();
+    Duration share = lengths.stream().reduce(Duration.ZERO, Duration::plus).dividedBy(copies);
+    return lengths.stream()
+        .reduce(share, BinaryOperator.maxBy(Duration::compareTo))
+        .plus(start.multipliedBy(restarts(rounds) + copies - 1))
+        .plus(trailing)
+        .toSeconds();
+  }
+
+  private static long roundedUp(long seconds, int unit) {
+    return Math.max(1, (seconds + unit - 1) / unit);
+  }
+
+  private static String counted(long least, long most, String noun) {
+    return range(least, most) + " " + noun + (most == 1 ? "" : "s");
+  }
+
+  private static String range(long least, long most) {
+    return least == most ? Long.toString(most) : least + " to " + most;
+  }
+}

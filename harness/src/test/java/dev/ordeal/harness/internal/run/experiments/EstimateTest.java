@@ -1,0 +1,29 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EstimateTest {
+  private static final List<Experiment> LIST =
+      List.of(
+          Listed.sharing("kill a", "kill", 0, Experiment.Repair.RESTART),
+          Listed.sharing("kill b", "kill", 0, Experiment.Repair.RESTART),
+          Listed.sharing("drop a", "drop", 60, Experiment.Repair.RESET),
+          Listed.sharing("drop b", "drop", 60, Experiment.Repair.RESET));
+
+  @Test
+  void outages_count_once_and_restarts_give_a_range() {
+    assertThat(new Estimate(ofSeconds(100), ofSeconds(1), ofSeconds(10), 1).text(LIST))
+        .isEqualTo("4 experiments, 1 to 2 restarts, about 3 to 5 min");
+  }
+
+  @Test
+  void copies_do_not_shorten_the_longest_experiment() {
+    assertThat(new Estimate(ofSeconds(1), ofSeconds(1), ofSeconds(0), 4).text(LIST))
+        .endsWith("about 70 s");
+  }
+}

@@ -1,0 +1,38 @@
+package dev.ordeal.harness.internal.run.experiments;
+
+import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import java.time.Duration;
+import java.util.Optional;
+
+/** An experiment of the target {@code app} that has a name, but no faults. */
+record Listed(
+    String name, Optional<String> sharedFault, Duration length, Repair repair, boolean isQuick)
+    implements Experiment {
+  static Listed named(String name, boolean isQuick) {
+    return new Listed(name, Optional.empty(), Duration.ZERO, Repair.RESET, isQuick);
+  }
+
+  static Listed sharing(String name, String fault, int seconds, Repair repair) {
+    return new Listed(name, Optional.of(fault), Duration.ofSeconds(seconds), repair, false);
+  }
+
+  @Override
+  public String target() {
+    return "app";
+  }
+
+  @Override
+  public String kind() {
+    return name;
+  }
+
+  @Override
+  public String form() {
+    return name;
+  }
+
+  @Override
+  public boolean isDiscovered() {
+    return true;
+  }
+}

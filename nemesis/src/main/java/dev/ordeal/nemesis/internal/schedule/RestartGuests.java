@@ -1,0 +1,208 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Sharing;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
+import dev.ordeal.nemesis.internal.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Holds one action at the request of each guest, so that one kill or stop meets them all.
+ *
+ * <p>Only a request for which a client waits qualifies, and only while other actions succeed. To
+ * hold background work could hide the host's bug, because it may be the early acknowledgement of
+ * the host's work. It would also lack the backlog that its own stop needs. This class is mutable.
+ */
+final class RestartGuests implements Guests {
+  private enum Stage {
+    BEGINNING,
+    /** The hold of a candidate has caught nothing yet. */
+    CATCHING,
+    /** The latest hold has caught a request, and other actions must show that they pass it. */
+    PASSING
+  }
+
+  /** A reserved experiment, and the operations that its hold keeps waiting. */
+  private record Guest(Procedure procedure, Admit own, Fault hold, List<Long> operations) {}
+
+  private final Procedure host;
+  private final ExperimentQueue queue;
+  private final LinkRequests requests;
+  private final Set<SeenRequest> unsuitable;
+  private final WaitingOperations operations = new WaitingOperations();
+  private final List<Guest> admitted = new ArrayList<>();
+  private Optional<Guest> candidate = Optional.empty();
+  private Optional<Procedure> next = Optional.empty();
+  private Stage stage = Stage.BEGINNING;
+  private String node = "";
+  private long deadline;
+  private boolean hasAwaitedHost;
+  private boolean hasStruck;
+
+  /**
+   * Prepares one execution of the host.
+   *
+   * @param unsuitable the requests that could not be held for a guest on this stack; it grows
+   */
+  RestartGuests(
+      Procedure host, ExperimentQueue queue, LinkRequests requests, Set<SeenRequest> unsuitable) {
+    this.host = host;
+    this.queue = queue;
+    this.requests = requests;
+    this.unsuitable = unsuitable;
+  }
+
+  @Override
+  public List<Instruction> at(Sharing point, Optional<String> sender, Context context) {
+    if (point instanceof Strike strike) {
+      return strike(strike);
+    } else if (!(point instanceof Admit)) {
+      return admitted.stream().map(RestartGuests::release).toList();
+    }
+    return switch (stage) {
+      case BEGINNING -> {
+        node = sender.orElseThrow();
+        next = reserve();
+        yield next.isEmpty() ? List.of() : awaitPassing(point, context);
+      }
+      case CATCHING -> {
+        if (isHeld(candidate.orElseThrow().own, requests.held())) {
+          yield awaitPassing(point, context);
+        }
+        // On a busy machine, the actions that would send the request take longer too.
+        long limit = deadline + (operations.areOvertaken() ? 0 : Instruction.BRIEFLY.toNanos());
+        yield context.time() < limit
+            ? List.of(POLL, point)
+            : proceed(point, context, operations.areOvertaken());
+      }
+      case PASSING -> {
+        if (!operations.areOvertaken()) {
+          yield context.time() < deadline ? List.of(POLL, point) : proceed(point, context, false);
+        }
+        var waiting = operations.claim();
+        if (candidate.isPresent() && !waiting.isEmpty()) {
+          candidate.get().operations.addAll(waiting);
+          admitted.add(candidate.get());
+          candidate = Optional.empty();
+        }
+        yield proceed(point, context, true);
+      }
+    };
+  }
+
+  private Optional<Procedure> reserve() {
+    return queue
+        .takeGuest(
+            one -> !unsuitable.contains(((Procedure) one).admission().orElseThrow().request()))
+        .map(Procedure.class::cast);
+  }
+
+  private List<Instruction> awaitPassing(Sharing point, Context context) {
+    stage = Stage.PASSING;
+    operations.mark();
+    deadline = context.time() + Instruction.BRIEFLY.toNanos();
+    return List.of(POLL, point);
+  }
+
+  /**
+   * Dismisses a candidate that was not admitted, and tries the next one.
+   *
+   * @param areActionsPassing false if a lock stops them, or if all clients or connections are held
+   */
+  private List<Instruction> proceed(Sharing point, Context context, boolean areActionsPassing) {
+    var steps = new ArrayList<Instruction>();
+    candidate.ifPresent(rejected -> steps.add(dismiss(rejected)));
+    candidate = Optional.empty();
+    if (!areActionsPassing) {
+      return steps;
+    }
+    candidate = next.or(this::reserve).map(this::atNode);
+    next = Optional.empty();
+    candidate.ifPresent(
+        one -> {
+          stage = Stage.CATCHING;
+          operations.mark();
+          deadline = context.time() + one.own.request().usualWait().toNanos();
+          steps.addAll(List.of(new Inject(one.hold, Set.of(Mode.AUXILIARY)), POLL, point));
+        });
+    return steps;
+  }
+
+  private Guest atNode(Procedure procedure) {
+    Admit own = procedure.admission().orElseThrow();
+    Fault hold = new Admit(own.fault(), own.request().sentBy(node), own.isResponse()).hold();
+    return new Guest(procedure, own, hold, new ArrayList<>());
+  }
+
+  private Instruction dismiss(Guest guest) {
+    unsuitable.add(guest.own.request());
+    queue.putBack(guest.procedure);
+    return release(guest);
+  }
+
+  private static Instruction release(Guest guest) {
+    return new Heal(guest.hold, true);
+  }
+
+  private boolean isHeld(Admit own, List<LinkRequests.Held> held) {
+    return held.stream()
+        .anyMatch(
+            one ->
+                one.link().from().equals(node)
+                    && one.name().equals(own.request().name())
+                    && one.isResponse() == own.isResponse());
+  }
+
+  /** A sender may have given up its request by now, or an operation may only have been slow. */
+  private List<Instruction> strike(Strike point) {
+    if (stage == Stage.BEGINNING) {
+      return List.of();
+    }
+    var held = requests.held();
+    var lost =
+        admitted.stream()
+            .filter(one -> !isHeld(one.own, held) || !operations.isAnyWaiting(one.operations))
+            .toList();
+    boolean awaitsHost = !hasAwaitedHost && !isHeld(host.admission().orElseThrow(), held);
+    hasAwaitedHost |= awaitsHost;
+    hasStruck = lost.isEmpty() && !awaitsHost;
+    admitted.removeAll(lost);
+    return hasStruck
+        ? List.of()
+        : Stream.concat(
+                lost.stream().map(this::dismiss), Stream.of(new Wait(point.settling(), 0), point))
+            .toList();
+  }
+
+  @Override
+  public Optional<String> node() {
+    return Optional.of(node).filter(any -> !admitted.isEmpty());
+  }
+
+  @Override
+  public void record(Op event) {
+    operations.record(event);
+  }
+
+  @Override
+  public void settle(Set<Fault> confirmed) {
+    next.ifPresent(queue::putBack);
+    boolean hasMetFault = hasStruck && confirmed.containsAll(host.mainFaults());
+    admitted.stream().map(Guest::procedure).forEach(hasMetFault ? queue::shared : queue::putBack);
+  }
+}
