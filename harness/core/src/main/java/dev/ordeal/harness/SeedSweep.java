@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,15 +75,17 @@ final class SeedSweep {
       String what = mismatch(seed).orElse(expected);
       counts.merge(what, 1, Integer::sum);
       double seconds = (System.nanoTime() - begin) / 1e9;
-      System.out.printf(Locale.ROOT, "%s seed %d: %s, %.1f s%n", trial.name(), seed, what, seconds);
+      StandardStreams.out()
+          .printf(Locale.ROOT, "%s seed %d: %s, %.1f s%n", trial.name(), seed, what, seconds);
     }
-    System.out.printf(
-        "%s, %d %s: %s%s%n",
-        trial.name(),
-        seeds,
-        isOne ? "seed" : "seeds",
-        counts,
-        repeats == 0 ? "" : "; repeated runs: " + repeats);
+    StandardStreams.out()
+        .printf(
+            "%s, %d %s: %s%s%n",
+            trial.name(),
+            seeds,
+            isOne ? "seed" : "seeds",
+            counts,
+            repeats == 0 ? "" : "; repeated runs: " + repeats);
     return this;
   }
 
@@ -130,9 +133,10 @@ final class SeedSweep {
     Run run = seeded.run();
     for (int attempt = 2; attempt <= attempts && isRepeated(run); attempt++) {
       repeats++;
-      System.out.printf(
-          "%s seed %d: %s; attempt %d of %d%n",
-          trial.name(), seeded.seed(), words(run), attempt, attempts);
+      StandardStreams.out()
+          .printf(
+              "%s seed %d: %s; attempt %d of %d%n",
+              trial.name(), seeded.seed(), words(run), attempt, attempts);
       run = seeded.run();
     }
     return run;

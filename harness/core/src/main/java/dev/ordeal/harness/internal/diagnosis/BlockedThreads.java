@@ -1,11 +1,13 @@
 package dev.ordeal.harness.internal.diagnosis;
 
 import dev.ordeal.checkers.internal.events.SilencedCall;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The threads of one JVM that wait in a call, and have not run between some thread dumps.
@@ -39,7 +41,7 @@ public record BlockedThreads(Map<String, String> stacks) {
     }
     boolean isWhole =
         !stacks.isEmpty()
-            && dump.contains(Diagnostics.LAST_LINE)
+            && dump.contains(JvmThreads.LAST_LINE)
             && !dump.contains("\"VirtualThread-");
     stacks.values().removeIf(ON_PURPOSE.asPredicate());
     return Optional.of(new BlockedThreads(stacks)).filter(any -> isWhole);
@@ -80,11 +82,28 @@ public record BlockedThreads(Map<String, String> stacks) {
                 call.waiting() == SilencedCall.Wait.EXCLUSIVE || call.protocol().equals("redis"));
   }
 
+  /** Returns the stack of the {@link #caller}. */
+  public Optional<String> callerStack(SilencedCall call) {
+    return caller(call)
+        .flatMap(
+            name ->
+                Stream.concat(waiting(READ, call), waiting(RESULT, call))
+                    .filter(one -> name(one).equals(name))
+                    .findFirst())
+        .map(Map.Entry::getValue);
+  }
+
   private Optional<String> first(Pattern frame, SilencedCall call) {
+    return waiting(frame, call).map(BlockedThreads::name).findFirst();
+  }
+
+  private Stream<Map.Entry<String, String>> waiting(Pattern frame, SilencedCall call) {
     return stacks.entrySet().stream()
         .filter(one -> frame.matcher(one.getValue()).find())
-        .filter(one -> !call.isSql() || SQL.matcher(one.getValue()).find())
-        .map(one -> one.getKey().substring(1, one.getKey().lastIndexOf('"')))
-        .findFirst();
+        .filter(one -> !call.isSql() || SQL.matcher(one.getValue()).find());
+  }
+
+  private static String name(Map.Entry<String, String> thread) {
+    return thread.getKey().substring(1, thread.getKey().lastIndexOf('"'));
   }
 }

@@ -9,7 +9,6 @@ import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.results.run.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,15 +26,10 @@ import java.util.regex.Pattern;
 
 /**
  * Writes the {@link DiagnosisFiles} of one run. It writes nothing for a run that is not stored, or
- * whose nodes Ordeal did not start as processes or containers.
+ * whose cluster can read neither the logs nor the threads of its nodes.
  */
 public final class Diagnostics implements AutoCloseable {
   private static final Duration LISTING = Duration.ofSeconds(2);
-  private static final Duration DUMPING = Duration.ofSeconds(10);
-  private static final Duration POLL = Duration.ofMillis(50);
-  private static final int DUMP_BYTES = 8 << 20;
-  private static final String FIRST_LINE = "Full thread dump";
-  static final String LAST_LINE = "JNI global ref";
 
   /** The threads that the JDK ends when they are idle, and those that have no name. */
   private static final Pattern TRANSIENT =
@@ -89,10 +83,10 @@ public final class Diagnostics implements AutoCloseable {
     var found = new ConcurrentHashMap<String, Object>();
     List<String> problems =
         onEachJvm(
-            DUMPING.plus(LISTING),
+            JvmThreads.DUMPING.plus(LISTING),
             (node, jvm) -> {
               found.put(node, Map.of(DiagnosisFiles.ENDED, ended(node, jvm)));
-              texts.put(node, Secrets.redact(dump(jvm)));
+              texts.put(node, Secrets.redact(jvm.dump().take()));
             });
     return new Dumps(texts, found, problems);
   }
@@ -139,28 +133,6 @@ public final class Diagnostics implements AutoCloseable {
 
   private static String pool(String thread) {
     return thread.replaceAll("[\\d\\W]", "");
-  }
-
-  private static String dump(JvmThreads jvm) throws IOException {
-    long from = Files.size(jvm.log());
-    long began = System.nanoTime();
-    jvm.requestDump().run();
-    while (true) {
-      Waiting.pause(POLL);
-      String text;
-      try (var log = Files.newInputStream(jvm.log())) {
-        log.skipNBytes(from);
-        text = new String(log.readNBytes(DUMP_BYTES), StandardCharsets.UTF_8);
-      }
-      int first = text.indexOf(FIRST_LINE);
-      boolean isLate = System.nanoTime() - began > DUMPING.toNanos();
-      if (first >= 0 && (isLate || text.indexOf(LAST_LINE, first) >= 0)) {
-        return text.substring(first);
-      }
-      if (isLate) {
-        throw new IOException("the JVM printed none; its standard output may be redirected");
-      }
-    }
   }
 
   private interface Work {

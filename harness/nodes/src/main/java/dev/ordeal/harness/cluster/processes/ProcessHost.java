@@ -27,6 +27,7 @@ import dev.ordeal.harness.internal.services.StartingHost;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ final class ProcessHost extends StartingHost {
     List<String> program =
         version.command() instanceof JavaCommand java
             ? java.apply(place, version.environment())
-            : version.command().apply(place);
+            : withAbsoluteProgram(version.command().apply(place));
     var environment = new HashMap<>(environment(place));
     temporary.addTo(environment, name, program);
     // A copy would differ in what has been synced, or in the time of a skewed clock.
@@ -177,6 +178,18 @@ final class ProcessHost extends StartingHost {
                     parts().ports().take(),
                     name.equals(spec().nodeNames().get(0)))
         : () -> process(node).spawn(place, command, environment);
+  }
+
+  /**
+   * A node runs in its data folder, but a user writes a path from the test's working directory. A
+   * bare name is still searched on the PATH.
+   */
+  private static List<String> withAbsoluteProgram(List<String> command) {
+    var program = new File(command.isEmpty() ? "" : command.get(0));
+    if (program.getParent() == null || program.isAbsolute() || !program.isFile()) {
+      return command;
+    }
+    return Stream.concat(Stream.of(program.getAbsolutePath()), command.stream().skip(1)).toList();
   }
 
   @Override

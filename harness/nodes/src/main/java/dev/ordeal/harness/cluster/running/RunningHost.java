@@ -5,8 +5,11 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.internal.StandardStreams;
+import dev.ordeal.harness.internal.jvm.OwnThreads;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.services.ClusterParts;
@@ -17,6 +20,8 @@ import dev.ordeal.harness.internal.services.StubSource;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +35,8 @@ import java.util.function.Function;
 
 /**
  * Stands in for nodes that were running before the cluster opened, and keep running after it
- * closes, or for a stub that lives as long as the cluster. Their exits and logs are unknown.
+ * closes, or for a stub that lives as long as the cluster. Their exits are unknown. So are their
+ * logs and threads, except for the application of a stack that is in the test's JVM.
  */
 final class RunningHost extends ServiceHost {
   private final RunningRunner runner;
@@ -48,6 +54,9 @@ final class RunningHost extends ServiceHost {
 
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile Optional<StubSource.Stub> stub = Optional.empty();
+
+  /** Present if the application's output is diverted into its log; ends that. */
+  private volatile Optional<Runnable> diversion = Optional.empty();
 
   RunningHost(ServiceSpec spec, RunningRunner runner, ClusterParts parts) {
     super(spec, parts);
@@ -71,6 +80,29 @@ final class RunningHost extends ServiceHost {
       spec().nodeNames().forEach(name -> homes.put(name, lookUp(name)));
     }
     runner.links().forEach(link -> parts().wiring().add(link.apply(parts())));
+  }
+
+  @Override
+  protected void opened() {
+    String node = spec().nodeNames().get(0);
+    if (isApplicationInThisJvm(node)) {
+      Path log = parts().logFile(node);
+      diversion = Optional.of(StandardStreams.divertTo(log));
+      StandardStreams.out().println(node + " runs in this JVM, whose output now goes to " + log);
+    }
+  }
+
+  /** Copies of a stack may each have a stub, whose output and threads could not be told apart. */
+  private boolean isApplicationInThisJvm(String node) {
+    return spec().isNamed()
+        && stub.isEmpty()
+        && parts().topology().servesClients(node)
+        && sockets(node, LocalSockets.open(Platform.current())).view() == NodeSockets.View.TEST_JVM;
+  }
+
+  @Override
+  protected Optional<JvmThreads> threads(String node) {
+    return diversion.map(any -> OwnThreads.now());
   }
 
   private HostPort lookUp(String name) {
@@ -225,6 +257,7 @@ final class RunningHost extends ServiceHost {
   @Override
   public void close() {
     if (!isClosed.getAndSet(true)) {
+      diversion.ifPresent(Runnable::run);
       stub.ifPresent(StubSource.Stub::close);
     }
   }

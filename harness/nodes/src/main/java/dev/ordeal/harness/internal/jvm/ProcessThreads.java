@@ -24,7 +24,7 @@ public final class ProcessThreads {
     return Proc.LOCAL.lines(pid + "/status").stream()
         .filter(line -> line.startsWith("SigCgt:") && JvmThreads.isDumpable(names, line))
         .findFirst()
-        .map(any -> new JvmThreads(names, quit, log));
+        .map(any -> JvmThreads.signalled(names, quit, log));
   }
 
   private static List<String> names(long pid) {

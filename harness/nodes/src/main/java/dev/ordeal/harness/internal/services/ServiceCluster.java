@@ -97,6 +97,8 @@ public final class ServiceCluster implements Cluster {
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
       capabilities.with(DataArchiving.class, parts.data()::kept);
+    }
+    if (startsNodes() || topology.isNamed()) {
       JvmThreads.Finder jvms = node -> host(node).threads(node);
       capabilities.with(JvmThreads.Finder.class, () -> jvms);
     }

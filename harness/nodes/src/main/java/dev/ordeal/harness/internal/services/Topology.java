@@ -107,7 +107,7 @@ public final class Topology {
   }
 
   /** Returns whether a node belongs to the service to which clients connect. */
-  boolean servesClients(String node) {
+  public boolean servesClients(String node) {
     return of(node).name().equals(entry.name());
   }
 

@@ -84,7 +84,12 @@ public final class Service {
     return process(name, command);
   }
 
-  /** Returns a service that runs a command line with placeholders as a child process. */
+  /**
+   * Returns a service that runs a command line with placeholders as a child process. A relative
+   * path of the program, such as {@code target/app}, begins in the test's working directory, if
+   * that file exists. The process runs in its data folder, so a path among its arguments begins
+   * there.
+   */
   public static Service process(String name, String program, String... arguments) {
     return process(name, place -> List.of(place.fill(program))).arguments(arguments);
   }

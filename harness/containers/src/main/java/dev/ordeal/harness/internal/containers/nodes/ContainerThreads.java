@@ -36,7 +36,7 @@ final class ContainerThreads {
         List<String> names =
             Arrays.stream(rows).filter(one -> one[0].equals(row[0])).map(one -> one[2]).toList();
         boolean isMain = row[0].equals(main.get().toString());
-        return Optional.of(new JvmThreads(names, () -> quit(container, isMain), log));
+        return Optional.of(JvmThreads.signalled(names, () -> quit(container, isMain), log));
       }
     }
     return Optional.empty();

@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.Supervision;
@@ -130,9 +131,10 @@ final class CutPlan implements FaultPlan, Nemesis {
       long began = RunClock.nanoTime();
       long seconds = TimeUnit.NANOSECONDS.toSeconds(began - start);
       if (seconds >= nextLine && !settings.isQuiet()) {
-        System.out.printf(
-            "%s: cutting %s to see whether it carries the traffic, %d s%n",
-            settings.name(), subject, seconds);
+        StandardStreams.out()
+            .printf(
+                "%s: cutting %s to see whether it carries the traffic, %d s%n",
+                settings.name(), subject, seconds);
         nextLine = seconds + PROGRESS_SECONDS;
       }
       TimeUnit.NANOSECONDS.sleep(POLL.toNanos());

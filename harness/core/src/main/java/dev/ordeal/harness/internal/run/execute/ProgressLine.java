@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.interpreter.Progress;
 import dev.ordeal.results.internal.environment.Daemons;
@@ -34,7 +35,8 @@ public final class ProgressLine implements AutoCloseable {
   /** Creates a progress line on standard output. */
   public static ProgressLine of(Supplier<String> text) {
     boolean terminal = onTerminal();
-    return new ProgressLine(text, System.out, terminal, terminal ? TERMINAL_PERIOD : PLAIN_PERIOD);
+    return new ProgressLine(
+        text, StandardStreams.out(), terminal, terminal ? TERMINAL_PERIOD : PLAIN_PERIOD);
   }
 
   static ProgressLine of(TrialSettings settings, Supplier<Progress> progress) {
@@ -43,7 +45,7 @@ public final class ProgressLine implements AutoCloseable {
 
   /** Prints a text that stays, while a progress line may be on the terminal. */
   public static void printAbove(String text) {
-    System.out.println((onTerminal() ? "\r\u001b[K" : "") + text);
+    StandardStreams.out().println((onTerminal() ? "\r\u001b[K" : "") + text);
   }
 
   /** Begins to print. */

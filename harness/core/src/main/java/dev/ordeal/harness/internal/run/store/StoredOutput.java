@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.store;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.time.RunClock;
@@ -97,8 +98,8 @@ public final class StoredOutput implements RunOutput {
     sweep(settings.store());
     tryNotify(() -> settings.onStart().accept(folder.directory()));
     if (!settings.isQuiet()) {
-      System.out.printf(
-          "%s: seed %d; %s%n", settings.name(), settings.seed(), settings.faults().text());
+      StandardStreams.out()
+          .printf("%s: seed %d; %s%n", settings.name(), settings.seed(), settings.faults().text());
     }
   }
 
@@ -202,7 +203,7 @@ public final class StoredOutput implements RunOutput {
     Report reported =
         tryNotify(() -> observer.accept(report)) ? report : conclude(conclusion, history);
     if (!settings.isQuiet()) {
-      System.out.println(reported.text());
+      StandardStreams.out().println(reported.text());
     }
     return reported;
   }
