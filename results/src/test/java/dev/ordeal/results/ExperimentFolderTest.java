@@ -8,12 +8,14 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.history.History;
 import dev.ordeal.results.report.FailureText;
+import dev.ordeal.results.report.internal.page.PageExperiments;
 import dev.ordeal.results.run.Conclusion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +61,24 @@ class ExperimentFolderTest {
     assertThat(run.directory().resolve("sessions/2/verdict.txt"))
         .content()
         .doesNotContain("suspect", "culprit");
+  }
+
+  @Test
+  void the_report_has_no_rows_that_were_not_selected() {
+    var run =
+        sample()
+            .passed(PASSES)
+            .omitted("elsewhere", Reason.NOT_QUICK)
+            .omitted("unwanted", Reason.NOT_SELECTED)
+            .omitted("belated", Reason.TIME);
+    run.conclude();
+    var whole =
+        new PageExperiments(StoredExperiments.in(run.directory()).orElseThrow().view())
+            .ofWhole(Map.of());
+
+    assertThat(String.valueOf(whole.get("experiments")))
+        .contains("name=belated", "2 x not selected", "3 not run")
+        .doesNotContain("name=elsewhere", "name=unwanted");
   }
 
   @Test

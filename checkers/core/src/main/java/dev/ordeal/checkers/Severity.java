@@ -11,6 +11,7 @@ enum Severity {
   DATA_LOSS,
   OVERWRITE,
   OTHER,
+  HANG,
   CONSEQUENCE;
 
   /** Data loss is recognised by a prefix, so that it includes the anomalies of custom checkers. */
@@ -20,6 +21,9 @@ enum Severity {
     }
     if (name.startsWith("lost-") || name.startsWith("vanished-")) {
       return DATA_LOSS;
+    }
+    if (AnomalyTrait.HANG.isOf(name)) {
+      return HANG;
     }
     return AnomalyTrait.CONSEQUENCE.isOf(name) ? CONSEQUENCE : OTHER;
   }

@@ -16,6 +16,7 @@ import dev.ordeal.results.internal.contents.DataArchives;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import dev.ordeal.results.internal.experiments.ExperimentRun;
 import dev.ordeal.results.internal.experiments.SessionRun;
+import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.EvidenceText;
 import dev.ordeal.results.report.internal.text.FailureGroup;
@@ -163,10 +164,14 @@ public final class ExperimentText {
     var diagnosis = NodeDiagnosis.ofStuck(session);
     screen.cause("", group.symptom() + ": " + anomaly.because());
     var below = new Screen();
+    var responses = new OddResponses(session.history(), group.blame().anomalies());
+    var services = session.info().cluster().services();
     below.paragraph(
         "hint:        ",
-        Suspect.of(group.blame(), timeline).hint(anomaly, session.info().cluster().services()),
-        2);
+        responses
+            .hint(anomaly)
+            .orElseGet(() -> Suspect.of(group.blame(), timeline).hint(anomaly, services)),
+        FailureText.HINT_LINES);
     // A client that reports wrong completion types can make a correct system look buggy.
     SuspiciousEndings.of(session.history()).stream()
         .limit(1)
@@ -182,7 +187,7 @@ public final class ExperimentText {
         OpLines.NO_PLACES,
         Math.max(LEAST_PROOF, end - screen.height() - below.height()));
     var explanation = new Screen();
-    FailureText.explain(explanation, anomaly);
+    FailureText.explain(explanation, anomaly, responses);
     if (screen.height() + explanation.height() + below.height() <= end) {
       screen.add(explanation);
     }

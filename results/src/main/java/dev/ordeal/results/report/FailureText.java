@@ -14,6 +14,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.contents.DataArchives;
 import dev.ordeal.results.internal.contents.SessionFolders;
+import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.EvidenceText;
 import dev.ordeal.results.report.internal.text.FaultSummary;
@@ -43,6 +44,8 @@ import org.apiguardian.api.API;
 public final class FailureText {
   /** The maximum number of lines of a verdict, unless the explanations of a failure need more. */
   public static final int LINES = 25;
+
+  static final int HINT_LINES = 3;
 
   /** The minimum number of lines for the witness, however little room is left. */
   private static final int LEAST_WITNESS = 3;
@@ -170,13 +173,16 @@ public final class FailureText {
     History history = summary.timeline().history();
     Anomaly first = verdict.anomalies().get(0);
     var below = new Screen();
+    var responses = new OddResponses(history, verdict.anomalies());
     if (!isBrief) {
-      explain(below, first);
+      explain(below, first, responses);
     }
     below.paragraph("isolation:   ", IsolationText.of(verdict), 1);
     suspect.ifPresent(one -> below.paragraph(one.label() + ":     ", one.text(), 2));
-    suspect.ifPresent(
-        one -> below.paragraph("hint:        ", one.hint(first, info.cluster().services()), 2));
+    responses
+        .hint(first)
+        .or(() -> suspect.map(one -> one.hint(first, info.cluster().services())))
+        .ifPresent(hint -> below.paragraph("hint:        ", hint, HINT_LINES));
     below.paragraph("also:        ", hiddenFirstStart(verdict), 2);
     below.paragraph("faults then: ", faults.text(), 2);
     below.paragraph("clients:     ", clients(info, first.witness()), 1);
@@ -210,13 +216,13 @@ public final class FailureText {
   }
 
   /** Adds the meaning and the usual cause of an anomaly, if its name is known. */
-  static void explain(Screen below, Anomaly anomaly) {
+  static void explain(Screen below, Anomaly anomaly, OddResponses responses) {
     AnomalyTable.named(anomaly.name())
         .ifPresent(
             kind ->
                 below
                     .paragraph("meaning:     ", kind.explained(), 1)
-                    .paragraph("usual cause: ", kind.causes(), 2));
+                    .paragraph("usual cause: ", responses.causes(anomaly, kind), 2));
   }
 
   /** Formats the node that the interpreter assigned to each process of the witness. */

@@ -103,7 +103,7 @@ record RandomEvents(SplittableRandom random) {
             any(SilencedCall.Wait.values()),
             Duration.ofMillis(random.nextInt(9999)),
             flag());
-    return new EndedCall(call, flag(), flag(), maybe(text()));
+    return new EndedCall(call, flag(), flag(), maybe(text()), maybe(text()));
   }
 
   private Impact impact() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.events.TimeoutSettings;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -108,10 +109,40 @@ class HangRuleTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"lost-effect", "partial-effect", "repeated-effect"})
+  void damage_comes_before_the_hang(String damage) {
+    String call = "from app, to db, protocol postgresql, wait exclusive, read true";
+
+    assertThat(judged("passed true", "calls [{" + call + "}]", damage, "").anomalies())
+        .map(one -> one.name())
+        .containsExactly(damage, "hung-call");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http, okhttp3.Call.execute org.springframework.web.client.RestTemplate.execute,"
+        + " org.springframework.web.client.RestTemplate",
+    "http, okhttp3.Call.execute io.grpc.stub.ServerCalls.run, okhttp3.",
+    "mysql, org.mariadb.jdbc.Statement.execute, org.mariadb.jdbc.",
+    "tls, org.postgresql.core.PGStream.receive, org.postgresql.",
+    "redis, org.postgresql.core.PGStream.receive shop.jvm.any, ''"
+  })
+  void the_stack_shows_the_client_whose_setting_the_user_knows(
+      String protocol, String frames, String client) {
+    String stack = (" " + frames).replace(" ", "\tat ");
+
+    assertThat(TimeoutSettings.clientIn(stack, protocol).orElse("")).isEqualTo(client);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "dumped true, thread t | a socket timeout (pgjdbc: socketTimeout, in seconds)",
+        "dumped true, thread t, client reactor.core.publisher.Mono.block | a timeout (Reactor:"
+            + " Mono.timeout, or block(Duration))",
+        "dumped true, thread t, client of.a.later.release | a socket timeout (pgjdbc:"
+            + " socketTimeout, in seconds)",
         "dumped false | a socket timeout or a client-side query deadline"
       })
   void the_advice_names_a_java_driver_only_for_a_jvm(String caller, String setting) {

@@ -6,6 +6,8 @@ public enum AnomalyTrait {
   OVERWRITE,
   /** The system is stuck. */
   LIVENESS,
+  /** A call hung until the harness ended it. Damage that remained afterwards matters more. */
+  HANG,
   /** Work was still undone when the recovery time was over. */
   UNFINISHED,
   /** An observer shows it for certain, so checks can pass beside it if the baseline has it too. */

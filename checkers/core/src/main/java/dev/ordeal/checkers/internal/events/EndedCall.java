@@ -10,9 +10,14 @@ import java.util.Optional;
  * @param wasRead whether the sender noticed the end, and closed the connection
  * @param areThreadsKnown whether thread dumps showed all threads of the sender
  * @param thread a thread that was blocked in a call until then, and then continued
+ * @param client the library in the stack of the caller, as {@link TimeoutSettings} names it
  */
 public record EndedCall(
-    SilencedCall call, boolean wasRead, boolean areThreadsKnown, Optional<String> thread) {
+    SilencedCall call,
+    boolean wasRead,
+    boolean areThreadsKnown,
+    Optional<String> thread,
+    Optional<String> client) {
 
   /**
    * Returns whether a caller was still waiting. An SQL driver's thread is known by its frames, and

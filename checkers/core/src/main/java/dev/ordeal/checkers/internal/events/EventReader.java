@@ -207,7 +207,11 @@ final class EventReader {
             millis(in, "age-ms"),
             in.flag("undetectable"));
     return new EndedCall(
-        call, in.flag("read"), in.flag("dumped"), in.maybe("thread", PlainFields::text));
+        call,
+        in.flag("read"),
+        in.flag("dumped"),
+        in.maybe("thread", PlainFields::text),
+        in.maybe("client", PlainFields::text));
   }
 
   private static ListPoints listPoints(PlainFields in) {

@@ -180,7 +180,8 @@ final class EventWriter {
     put("wait", word(call.waiting())).putIf(call.isUndetectable(), "undetectable", true);
     return put("read", ended.wasRead())
         .put("dumped", ended.areThreadsKnown())
-        .maybe("thread", ended.thread());
+        .maybe("thread", ended.thread())
+        .maybe("client", ended.client());
   }
 
   private void listing(PointListing listing) {

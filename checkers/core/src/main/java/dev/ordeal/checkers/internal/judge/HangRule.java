@@ -15,6 +15,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.SilencedCall;
 import dev.ordeal.checkers.internal.events.Stall;
+import dev.ordeal.checkers.internal.events.TimeoutSettings;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
@@ -186,7 +187,7 @@ public final class HangRule {
     return new Anomaly(
         HUNG_CALL,
         "%s%s. Set %s, or raise the recovery time above it"
-            .formatted(described(link, calls), thread, setting(calls.get(0))),
+            .formatted(described(link, calls), thread, TimeoutSettings.of(calls.get(0))),
         witness);
   }
 
@@ -212,37 +213,5 @@ public final class HangRule {
             calls.size() == 1 ? "" : " and " + (calls.size() - 1) + " more",
             link,
             Notation.moment(shown.age().toNanos()));
-  }
-
-  /** Only a thread dump shows that the caller is a JVM. Without one, it may be anything. */
-  private static String setting(EndedCall ended) {
-    String protocol = ended.call().protocol();
-    if (ended.areThreadsKnown() || ended.thread().isPresent()) {
-      return jvmSetting(protocol);
-    }
-    return switch (protocol) {
-      case "postgresql", "mysql" -> "a socket timeout or a client-side query deadline";
-      case "http", "http2", "kafka" -> "a request timeout";
-      case "grpc" -> "a deadline";
-      case "mqtt" -> "a keep-alive interval and a timeout";
-      case "amqp" -> "a heartbeat";
-      default -> "a timeout in the client";
-    };
-  }
-
-  private static String jvmSetting(String protocol) {
-    return switch (protocol) {
-      case "postgresql" -> "a socket timeout (pgjdbc: socketTimeout, in seconds)";
-      case "mysql" -> "a socket timeout (Connector/J: socketTimeout, in milliseconds)";
-      case "redis" -> "a timeout (Jedis: socketTimeoutMillis; Lettuce: TimeoutOptions)";
-      case "mongodb" -> "a timeout (timeoutMS or socketTimeoutMS)";
-      case "http", "http2" ->
-          "a request timeout (JDK: HttpRequest.Builder.timeout, or setReadTimeout)";
-      case "grpc" -> "a deadline (grpc-java: withDeadlineAfter)";
-      case "kafka" -> "request.timeout.ms";
-      case "mqtt" -> "a keep-alive interval and a timeout (Paho: setTimeToWait)";
-      case "amqp" -> "a heartbeat (RabbitMQ: setRequestedHeartbeat)";
-      default -> "a timeout in the client";
-    };
   }
 }

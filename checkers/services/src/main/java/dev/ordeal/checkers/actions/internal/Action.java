@@ -37,7 +37,7 @@ public record Action(Object id, Op.Type outcome, List<Attempt> attempts) {
 
     /** Returns the id in an acknowledgement, unless it only echoes the input. */
     public Optional<Object> generatedId() {
-      return Optional.ofNullable(last.value())
+      return Optional.ofNullable(ResponseShape.unwrapped(last))
           .filter(id -> outcome() == Op.Type.OK && (id instanceof Long || id instanceof String))
           .filter(id -> !id.equals(invocation.value()));
     }

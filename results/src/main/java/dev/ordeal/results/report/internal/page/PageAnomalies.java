@@ -12,6 +12,7 @@ import dev.ordeal.history.Op.Type;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.report.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.LossSuspects;
+import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.diagnosis.WitnessCycle;
 import dev.ordeal.results.report.internal.text.Suspect;
 import java.util.ArrayList;
@@ -48,21 +49,27 @@ final class PageAnomalies {
       List<Cycle> cycles,
       FaultTimeline timeline,
       Function<Anomaly, Optional<Suspect>> blame) {
+    var responses = new OddResponses(timeline.history(), anomalies);
     return anomalies.stream()
         .limit(MOST)
-        .map(anomaly -> one(anomaly, cycles, timeline, blame.apply(anomaly)))
+        .map(anomaly -> one(anomaly, cycles, timeline, blame.apply(anomaly), responses))
         .toList();
   }
 
   private static Map<String, @Nullable Object> one(
-      Anomaly anomaly, List<Cycle> cycles, FaultTimeline timeline, Optional<Suspect> suspect) {
+      Anomaly anomaly,
+      List<Cycle> cycles,
+      FaultTimeline timeline,
+      Optional<Suspect> suspect,
+      OddResponses responses) {
     var suspects = LossSuspects.of(timeline.history(), anomaly, timeline.faults());
     var data = new LinkedHashMap<String, @Nullable Object>();
     data.put("name", ValueText.escape(anomaly.name(), WORDS));
     data.put("because", lines(anomaly.because()));
     var kind = AnomalyTable.named(anomaly.name());
     data.put("meaning", kind.map(AnomalyKind::explained).orElse(""));
-    data.put("causes", kind.map(AnomalyKind::causes).orElse(""));
+    data.put("causes", kind.map(one -> responses.causes(anomaly, one)).orElse(""));
+    responses.hint(anomaly).ifPresent(hint -> data.put("hint", hint));
     data.put(
         "argument",
         anomaly.argument().stream()

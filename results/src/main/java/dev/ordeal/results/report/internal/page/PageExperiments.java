@@ -1,6 +1,9 @@
 package dev.ordeal.results.report.internal.page;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.UntestedGroup;
@@ -11,6 +14,7 @@ import dev.ordeal.results.internal.experiments.ExperimentRun;
 import dev.ordeal.results.internal.experiments.SessionRun;
 import dev.ordeal.results.report.PagePart;
 import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.FailureGroup;
 import dev.ordeal.results.report.internal.text.FaultSummary;
@@ -20,11 +24,14 @@ import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;
 import dev.ordeal.results.run.Conclusion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +42,18 @@ import org.jspecify.annotations.Nullable;
 public final class PageExperiments {
   private static final int WORDS = 2_000;
   private static final int WITNESS_LINES = 20;
+  private static final Set<Reason> UNSELECTED =
+      Set.of(Reason.NOT_SELECTED, Reason.NOT_QUICK, Reason.OTHER_SHARD);
 
   private final ExperimentRun run;
   private final int leadingSession;
+  private final List<Symptom> symptoms;
   private final Map<String, Map<String, Object>> evidence = new HashMap<>();
 
   public PageExperiments(ExperimentRun run) {
     this.run = run;
     this.leadingSession = run.judge().leadingSession();
+    this.symptoms = run.verdict().anomalies().stream().map(Symptom::of).distinct().toList();
   }
 
   /** Returns the data of a session's report, which lists the results that rest on that session. */
@@ -91,6 +102,16 @@ public final class PageExperiments {
           .forEach(gap -> remarks.add(List.of("missing", gap.text())));
       remarks.addAll(ListLimits.exceptions(run.judge(), run.verdict().evidence()));
     }
+    Set<String> unselected = unselected();
+    var listed =
+        rows.stream()
+            .filter(row -> row.status() != Status.NOT_RUN || !unselected.contains(row.name()))
+            .sorted(Comparator.comparingInt(this::severity))
+            .toList();
+    if (listed.size() < rows.size()) {
+      remarks.add(
+          List.of("not listed", (rows.size() - listed.size()) + " x not selected for this run"));
+    }
     var shown = new ArrayList<>(remarks.stream().map(PageExperiments::messages).toList());
     if (isWhole) {
       UntestedGroup.of(run.untested())
@@ -104,8 +125,24 @@ public final class PageExperiments {
     data.put("session", session);
     data.put("isWhole", isWhole);
     data.put("remarks", shown);
-    data.put("rows", rows.stream().map(this::plain).toList());
+    data.put("rows", listed.stream().map(this::plain).toList());
     return data;
+  }
+
+  private Set<String> unselected() {
+    return run.judge().log().entries().stream()
+        .filter(one -> one.omission().filter(why -> UNSELECTED.contains(why.reason())).isPresent())
+        .map(ExperimentLog.Entry::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Failures follow the order of the verdict, which has lost data first and hangs late. */
+  private int severity(ExperimentRow row) {
+    return row.symptoms().stream()
+        .mapToInt(symptoms::indexOf)
+        .filter(at -> at >= 0 && row.status() == Status.FAILED)
+        .min()
+        .orElse(symptoms.size());
   }
 
   private Map<String, Object> plain(ExperimentRow row) {
@@ -131,7 +168,7 @@ public final class PageExperiments {
     var rows = rowsOf(session.number());
     var logs = AttemptLogs.of(session, rows);
     var timeline = new FaultSummary(session.info(), session.history()).timeline();
-    var symptoms =
+    var ofSession =
         session.conclusion().flatMap(Conclusion::verdict).stream()
             .flatMap(one -> one.anomalies().stream())
             .map(Symptom::of)
@@ -142,7 +179,7 @@ public final class PageExperiments {
       data.put("from", PageOps.micros(log.from()));
       data.put("to", PageOps.micros(log.to()));
       data.put(
-          "anomaly", log.row().symptoms().stream().findFirst().map(symptoms::indexOf).orElse(-1));
+          "anomaly", log.row().symptoms().stream().findFirst().map(ofSession::indexOf).orElse(-1));
       data.put("witness", witnesses(log.row(), timeline));
       data.put("logs", messages(log.lines()));
       evidence.put(log.row().name(), data);
@@ -152,6 +189,7 @@ public final class PageExperiments {
   private static String witnesses(ExperimentRow row, FaultTimeline timeline) {
     var screen = new Screen();
     var shown = new HashSet<Symptom>();
+    var responses = new OddResponses(timeline.history(), row.anomalies());
     for (Anomaly anomaly : row.anomalies()) {
       if (shown.add(Symptom.of(anomaly))) {
         screen
@@ -159,6 +197,7 @@ public final class PageExperiments {
             .all(
                 OpLines.witness(
                     anomaly, ActiveFaults.of(timeline, anomaly), OpLines.NO_PLACES, WITNESS_LINES));
+        responses.hint(anomaly).ifPresent(hint -> screen.cause("hint: ", hint));
       }
     }
     return screen.text();

@@ -29,7 +29,7 @@ let CycleStep;
 
 /**
  * An anomaly. `origin` is the operation whose effect a later read proves to be lost or wrong.
- * @typedef {{name: string, because: string, meaning: string, causes: string,
+ * @typedef {{name: string, because: string, meaning: string, hint: (string|undefined), causes: string,
  *   argument: !Array<string>, bars: !Array<!Bar>, cycle: !Array<!CycleStep>, notation: string,
  *   suspects: !Array<number>, culprit: string, suspect: string,
  *   origin: ?{at: number, from: number, to: number}}}

@@ -219,7 +219,8 @@ function showAnomaly(i) {
   byId('argument').replaceChildren(...anomaly.argument.map((step) => lights(html('li', {}, step))));
   const faults = blamed(anomaly).map((fault) => fault.f + ' ' + fault.text + ', from ' + seconds(fault.from)
     + (fault.to === null ? ' onwards' : ' to ' + seconds(fault.to)));
-  describe('meaning', [['guarantee', run.promise], ['meaning', anomaly.meaning], ['usual cause', anomaly.causes],
+  describe('meaning', [['guarantee', run.promise], ['meaning', anomaly.meaning], ['hint', anomaly.hint ?? ''],
+    ['usual cause', anomaly.causes],
     ['culprit', anomaly.culprit], ['suspect', anomaly.suspect],
     ['faults then', faults.join('\n')], ['node logs', said(anomaly).join('\n')]]);
   document.querySelectorAll('#anomalies button').forEach((button, k) =>

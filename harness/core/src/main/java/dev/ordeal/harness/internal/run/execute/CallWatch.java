@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.internal.events.EndedCall;
 import dev.ordeal.checkers.internal.events.SilencedCall;
+import dev.ordeal.checkers.internal.events.TimeoutSettings;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections;
 import dev.ordeal.harness.cluster.internal.capabilities.LeftoverConnections.Pending;
@@ -176,12 +177,18 @@ final class CallWatch {
       SilencedCall call = one.call();
       var freed =
           late.threads(call).flatMap(before -> after.blocked(call.from()).map(before::goneIn));
+      // If the caller is not known, a client in any thread is still a good hint.
+      var frames =
+          freed.isPresent()
+              ? freed.get().callerStack(call)
+              : Optional.ofNullable(late.dumps.texts().get(call.from()));
       ended.add(
           new EndedCall(
               call,
               !open.contains(one),
               freed.isPresent(),
-              freed.flatMap(threads -> threads.caller(call))));
+              freed.flatMap(threads -> threads.caller(call)),
+              frames.flatMap(text -> TimeoutSettings.clientIn(text, call.protocol()))));
     }
     return ended;
   }
