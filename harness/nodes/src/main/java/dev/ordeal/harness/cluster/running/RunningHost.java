@@ -97,7 +97,7 @@ final class RunningHost extends ServiceHost {
     return spec().isNamed()
         && stub.isEmpty()
         && parts().topology().servesClients(node)
-        && sockets(node, LocalSockets.open(Platform.current())).view() == NodeSockets.View.TEST_JVM;
+        && sockets(node, new LocalSockets(Platform.current())).view() == NodeSockets.View.TEST_JVM;
   }
 
   @Override
