@@ -153,6 +153,29 @@ class TimeWaitTableTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "::1"})
+  void sock_diag_lists_the_same_rows_as_proc(String host) throws IOException {
+    try (var server = listen(host);
+        var client = new Socket(host, server.getLocalPort());
+        var accepted = server.accept()) {
+      var listed = DiagTable.read(Platform.current());
+      assumeTrue(listed.isPresent(), "sock_diag is unavailable");
+      var ports = List.of(accepted.getLocalPort(), client.getLocalPort());
+      var printed =
+          TcpSocket.parse(TcpSocket.tables(Platform.current().proc(), LocalSockets.THIS_JVM))
+              .stream()
+              .filter(
+                  row ->
+                      row.key() != 0
+                          && row.local().getPort() == ports.get(0)
+                          && (row.isListening() || row.remote().getPort() == ports.get(1)))
+              .toList();
+
+      assertThat(listed.orElseThrow()).containsAll(printed);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "::1"})
   void the_table_names_the_owner_of_an_open_connection(String host) throws IOException {
     try (var server = listen(host);
         var client = new Socket(host, server.getLocalPort());

@@ -61,10 +61,7 @@ public final class LocalSockets {
   private Tables tablesOrNone(Platform platform) {
     if (hasProc) {
       return new Tables(
-          TcpSocket.parse(
-              TcpSocket.tables(proc, THIS_JVM).stream()
-                  .filter(row -> !TcpSocket.isInTimeWait(row))
-                  .toList()),
+          DiagTable.read(platform).orElseGet(this::printedTable),
           TcpSocket.parse(SideChannels.udpTables(proc, THIS_JVM)));
     }
     try {
@@ -75,6 +72,13 @@ public final class LocalSockets {
       failure = String.valueOf(unreadable.getMessage());
       return new Tables(List.of(), List.of());
     }
+  }
+
+  private List<TcpSocket> printedTable() {
+    return TcpSocket.parse(
+        TcpSocket.tables(proc, THIS_JVM).stream()
+            .filter(row -> !TcpSocket.isInTimeWait(row))
+            .toList());
   }
 
   /** Returns why no socket could be read, or an empty string. */

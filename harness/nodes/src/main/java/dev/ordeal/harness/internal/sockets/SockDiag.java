@@ -101,8 +101,7 @@ final class SockDiag implements ClosedSockets {
       throw new IOException("the subscription to sock_diag has ended");
     }
     if (includesOpen) {
-      listOpen(SocketReport.AF_INET);
-      listOpen(SocketReport.AF_INET6);
+      isComplete &= list(queries, ONLY_ESTABLISHED, true, messages);
     }
     var reports =
         new Reports(SocketReport.parse(messages.toByteArray(), Strays.since(previous)), isComplete);
@@ -111,19 +110,29 @@ final class SockDiag implements ClosedSockets {
     return reports;
   }
 
-  private void listOpen(byte family) throws IOException {
-    var request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
-    request
-        .putInt(REQUEST_BYTES)
-        .putShort(SocketReport.SOCK_DIAG_BY_FAMILY)
-        .putShort(DUMP_REQUEST)
-        .putLong(0);
-    request.put(new byte[] {family, IPPROTO_TCP, WITH_TCP_INFO, 0}).putInt(ONLY_ESTABLISHED);
-    queries.send(request.array());
-    // Each read makes the kernel queue the next part.
-    var response = new ByteArrayOutputStream();
-    isComplete &= queries.drainTo(response);
-    response.writeTo(messages);
+  /**
+   * Appends the reports on the TCP sockets in some states. Returns false if some were lost.
+   *
+   * @param states a bit mask
+   */
+  static boolean list(Netlink queries, int states, boolean withInfo, ByteArrayOutputStream messages)
+      throws IOException {
+    boolean isWhole = true;
+    for (byte family : new byte[] {SocketReport.AF_INET, SocketReport.AF_INET6}) {
+      var request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
+      request
+          .putInt(REQUEST_BYTES)
+          .putShort(SocketReport.SOCK_DIAG_BY_FAMILY)
+          .putShort(DUMP_REQUEST)
+          .putLong(0);
+      request.put(new byte[] {family, IPPROTO_TCP, withInfo ? WITH_TCP_INFO : 0, 0}).putInt(states);
+      queries.send(request.array());
+      // Each read makes the kernel queue the next part.
+      var response = new ByteArrayOutputStream();
+      isWhole &= queries.drainTo(response);
+      response.writeTo(messages);
+    }
+    return isWhole;
   }
 
   @Override

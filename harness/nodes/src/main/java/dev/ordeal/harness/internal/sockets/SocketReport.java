@@ -30,6 +30,8 @@ record SocketReport(
   static final short SOCK_DIAG_BY_FAMILY = 20;
   static final byte AF_INET = 2;
   static final byte AF_INET6 = 10;
+  private static final int TCP_FIN_WAIT2 = 5;
+  private static final int TCP_TIME_WAIT = 6;
   private static final int TCP_CLOSE = 7;
   private static final int IPPROTO_UDP = 17;
   private static final int INET_DIAG_INFO = 2;
@@ -41,6 +43,8 @@ record SocketReport(
   private static final int STATE = 17;
   private static final int PORTS = 20;
   private static final int ADDRESSES = 24;
+  private static final int USER = 80;
+  private static final int INODE = 84;
   private static final int ATTRIBUTES = 88;
 
   // Offsets in tcp_info.
@@ -51,14 +55,34 @@ record SocketReport(
 
   /** Returns the sockets in a sequence of netlink messages that were created in an interval. */
   static List<SocketReport> parse(byte[] messages, Interval time) throws IOException {
-    var all = ByteBuffer.wrap(messages).order(ByteOrder.nativeOrder());
     var reports = new ArrayList<SocketReport>();
-    for (int at = 0; at < messages.length; at += aligned(all.getInt(at))) {
-      if (all.getShort(at + TYPE) == SOCK_DIAG_BY_FAMILY) {
-        of(all.slice(at, all.getInt(at)).order(all.order()), time).ifPresent(reports::add);
-      }
+    for (ByteBuffer message : split(messages)) {
+      of(message, time).ifPresent(reports::add);
     }
     return reports;
+  }
+
+  /** Returns the sockets in a sequence of netlink messages as the rows of a table. */
+  static List<TcpSocket> rows(byte[] messages) throws IOException {
+    var rows = new ArrayList<TcpSocket>();
+    for (ByteBuffer one : split(messages)) {
+      boolean isClosed = one.get(STATE) == TCP_FIN_WAIT2 || one.get(STATE) == TCP_TIME_WAIT;
+      rows.add(
+          new TcpSocket(
+              end(one, 0), end(one, 1), unsigned(one, INODE), unsigned(one, USER), isClosed));
+    }
+    return rows;
+  }
+
+  private static List<ByteBuffer> split(byte[] messages) {
+    var all = ByteBuffer.wrap(messages).order(ByteOrder.nativeOrder());
+    var sockets = new ArrayList<ByteBuffer>();
+    for (int at = 0; at < messages.length; at += aligned(all.getInt(at))) {
+      if (all.getShort(at + TYPE) == SOCK_DIAG_BY_FAMILY) {
+        sockets.add(all.slice(at, all.getInt(at)).order(all.order()));
+      }
+    }
+    return sockets;
   }
 
   private static Optional<SocketReport> of(ByteBuffer message, Interval time) throws IOException {

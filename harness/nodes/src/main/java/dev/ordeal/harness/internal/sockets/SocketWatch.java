@@ -99,10 +99,17 @@ public final class SocketWatch implements LinkMonitor {
     this.isProven = isProven(links, tallies.keySet());
   }
 
-  /** No sample can attribute a connection to the clients, so their links need no proof here. */
+  /**
+   * No sample can attribute a connection to the clients, so their links need no proof here. The
+   * receiver of a proven link is a server as Ordeal has configured it, and calls no node.
+   */
   private static boolean isProven(ProxiedLinks links, Set<Link> all) {
     var ofNodes = all.stream().filter(link -> !link.from().equals(Network.CLIENTS)).toList();
-    return !ofNodes.isEmpty() && ofNodes.stream().allMatch(links::isOnlyRoute);
+    return !ofNodes.isEmpty()
+        && ofNodes.stream()
+            .allMatch(
+                link ->
+                    links.isOnlyRoute(link) || links.isOnlyRoute(new Link(link.to(), link.from())));
   }
 
   /**

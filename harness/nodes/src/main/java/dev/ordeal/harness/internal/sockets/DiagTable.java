@@ -1,0 +1,44 @@
+package dev.ordeal.harness.internal.sockets;
+
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists this machine's TCP sockets through sock_diag(7), except those in TIME_WAIT. That takes a
+ * fraction of the time that the kernel needs to print its tables in proc(5).
+ */
+final class DiagTable {
+  /** The bits of the states from ESTABLISHED to CLOSING, without that of TIME_WAIT. */
+  private static final int NOT_IN_TIME_WAIT = 0xffe & ~(1 << 6);
+
+  /** Stays open, because loading the C library is slow. */
+  private static @Nullable Netlink queries;
+
+  private static boolean hasFailed;
+
+  private DiagTable() {}
+
+  /** Returns the sockets, or empty if sock_diag is unavailable or lists none. */
+  static synchronized Optional<List<TcpSocket>> read(Platform platform) {
+    if (hasFailed || !platform.isLinux() || !platform.proc().equals(Proc.LOCAL)) {
+      return Optional.empty();
+    }
+    try {
+      if (queries == null) {
+        queries = Netlink.open(0);
+      }
+      var messages = new ByteArrayOutputStream();
+      hasFailed = !SockDiag.list(queries, NOT_IN_TIME_WAIT, false, messages);
+      return Optional.of(SocketReport.rows(messages.toByteArray()))
+          .filter(rows -> !hasFailed && !rows.isEmpty());
+    } catch (IOException unavailable) {
+      hasFailed = true;
+      return Optional.empty();
+    }
+  }
+}
