@@ -22,6 +22,9 @@ public record DumpedThread(String name, String state, List<String> frames) {
               + "|com\\.(?:zaxxer|mysql|rabbitmq|mongodb|google)|ch\\.qos|redis\\.clients"
               + "|reactor|okhttp3|okio|jakarta|kotlinx?|scala|kafka|dev\\.ordeal\\.agent)\\.");
 
+  /** A proxy may be in the application's package, but has no line to look at. */
+  private static final Pattern GENERATED = Pattern.compile("\\$Proxy\\d+\\.|\\$\\$SpringCGLIB");
+
   private static final String AGENT_THREADS = "ordeal-agent";
 
   private static final Pattern IDLE =
@@ -80,7 +83,7 @@ public record DumpedThread(String name, String state, List<String> frames) {
       String frame = frames.get(at);
       if (LIBRARY.matcher(frame).lookingAt()) {
         library = library < 0 ? at : library;
-      } else if (!JDK.matcher(frame).lookingAt()) {
+      } else if (!JDK.matcher(frame).lookingAt() && !GENERATED.matcher(frame).find()) {
         return at;
       }
     }
