@@ -208,7 +208,6 @@ public final class ExperimentText {
               .lines(NodeDiagnosis.LINES));
     }
     ListLimits.addNotRun(screen, rows, most);
-    ListLimits.addWholeList(screen, run.judge().log(), Math.max(most, LEAST_PROOF));
     ListLimits.exceptions(run.judge(), run.verdict().evidence())
         .forEach(one -> screen.lines("%-13s".formatted(one.get(0) + ":"), one.get(1)));
     ListLimits.addNotes(screen, rows, most);
@@ -221,6 +220,7 @@ public final class ExperimentText {
       screen.paragraph("checked:     ", ValidText.checked(evidence, run.info().checker()), most);
       screen.paragraph("tested:      ", ValidText.tested(evidence, summary), most);
     }
+    ListLimits.addWholeList(screen, run.judge().log(), Math.max(most, LEAST_PROOF));
     // A run without a list has tested nothing, which its headline says.
     List<Untested.Entry> untested = run.judge().rows().size() > 1 ? run.untested() : List.of();
     var groups =

@@ -209,7 +209,8 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
                 .inject(lost)
                 .heal(reset)
                 .upTo(lost, 1)
-                .lasting(SHORT)),
+                .lasting(SHORT)
+                .quick()),
         work()
             .filter(one -> one.isDurable() && one.hasResponse())
             .min(Comparator.comparing(SeenRequest::name))

@@ -67,8 +67,12 @@ public final class ListLimits {
         log.entries().stream()
             .flatMap(one -> one.omission().stream())
             .filter(one -> one.reason() == ExperimentLog.Reason.NOT_QUICK)
-            .map(ExperimentLog.Omission::text)
-            .distinct()
+            .collect(
+                Collectors.groupingBy(
+                    ExperimentLog.Omission::text, LinkedHashMap::new, Collectors.counting()))
+            .entrySet()
+            .stream()
+            .map(form -> form.getValue() + " x " + form.getKey())
             .collect(Collectors.joining(", "));
     screen.paragraph("whole list:  ", forms, most);
   }
