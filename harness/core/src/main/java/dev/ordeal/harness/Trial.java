@@ -315,7 +315,8 @@ public final class Trial {
    * Returns a copy of this trial that runs its experiments on this many copies of the stack at
    * once, so that long faults overlap. The default is 1. Clients, observers and hooks must keep no
    * state that the copies would share. A stack with a running service or a fixed port is a setup
-   * failure. {@code -Dordeal.copies} overrides this setting.
+   * failure; {@code Service.stub} gives each copy its own stub. {@code -Dordeal.copies} overrides
+   * this setting.
    *
    * @throws IllegalArgumentException if {@code count} is not between 1 and 32
    */
