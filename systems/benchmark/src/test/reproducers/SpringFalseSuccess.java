@@ -104,7 +104,8 @@ public final class SpringFalseSuccess {
                 HttpResponse.BodyHandlers.ofString());
     int rows = direct.queryForObject("select count(*) from orders where id = ?", Integer.class, id);
     var result =
-        new Result(response.statusCode(), response.statusCode() == 200 ? response.body() : "...", rows);
+        new Result(
+            response.statusCode(), response.statusCode() == 200 ? response.body() : "...", rows);
     System.out.println(what + ": " + result);
     return result;
   }
