@@ -37,8 +37,8 @@ class GracefulStopIT {
     Trial stop =
         trial.on(Stack.of(app)).workload(actions).recovery(Duration.ofSeconds(5)).allExperiments();
     for (String other :
-        List.of("*db: *", "*kill*", "*pause*", "*restart*", "*queue*", "*COMMIT*")) {
-      stop = stop.exclude(other, "it does not stop the worker at an insert");
+        List.of("*db: *", "*kill*", "*pause*", "*restart*", "*INSERT queue*", "*COMMIT*")) {
+      stop = stop.exclude(other, "it does not stop the worker within its batch");
     }
 
     Run run = stop.run();
