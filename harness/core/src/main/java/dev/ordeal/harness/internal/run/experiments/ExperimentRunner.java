@@ -263,6 +263,7 @@ public final class ExperimentRunner {
     var session = new SessionRunner(shared, assignment, isCopy).run(folder);
     session.result().ifPresent(own -> fitted = own.faults());
     session.forgetCluster();
+    board.awaitHaltIfAbandoned();
     Optional<String> failedControl = oldState.failedControl(session, sessions);
     board.end(session.facts(failedControl), session.result().map(TrialRun.Result::verdict));
     if (failedControl.isPresent()) {

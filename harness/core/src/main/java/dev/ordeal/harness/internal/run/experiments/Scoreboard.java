@@ -76,7 +76,7 @@ final class Scoreboard {
     isAbandoned = true;
   }
 
-  private void awaitHaltIfAbandoned() {
+  synchronized void awaitHaltIfAbandoned() {
     while (isAbandoned) {
       try {
         wait();
