@@ -13,7 +13,7 @@ import java.util.Set;
  * What a run has seen its system do.
  *
  * @param requests those that recur without faults, and the handshakes; lasting changes come first,
- *     in the order in which the load caused them
+ *     in the order in which they first occurred
  * @param innerWrites the names of the writes that never begin a transaction
  * @param connections the most connections that one node had to another
  * @param settling how long the other threads need to make their lasting changes

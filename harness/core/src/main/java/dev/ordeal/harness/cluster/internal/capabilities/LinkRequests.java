@@ -54,7 +54,7 @@ public interface LinkRequests {
   /** Ends the start of the nodes, so that its many names cannot displace those of the load. */
   void beginLoad();
 
-  /** Returns the kinds of request in the order in which they first occurred, under load if ever. */
+  /** Returns the kinds of request in the order in which they first occurred. */
   List<Request> seen();
 
   /** Returns what the holds with a name are holding now. */

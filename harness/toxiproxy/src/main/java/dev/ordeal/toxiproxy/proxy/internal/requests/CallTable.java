@@ -37,7 +37,7 @@ public final class CallTable {
    * @param unreadable for opaque requests, the protocol with which their connection began, if any
    * @param alwaysFollowsWrite whether each came after a write of its transaction
    * @param formerNames what earlier releases called them, if that differs
-   * @param first the {@link System#nanoTime} of the first one, under load if there was one
+   * @param first the {@link System#nanoTime} of the first one
    */
   public record Row(
       Role role,
@@ -232,7 +232,7 @@ public final class CallTable {
   /** Returns a copy of the rows, with those of the start. */
   public Map<String, Row> rows() {
     var all = new LinkedHashMap<>(beforeLoad);
-    rows.forEach((name, row) -> all.merge(name, row, (early, late) -> late.plus(early)));
+    rows.forEach((name, row) -> all.merge(name, row, Row::plus));
     return all;
   }
 }

@@ -51,6 +51,17 @@ class CallTableTest {
   }
 
   @Test
+  void a_name_keeps_the_time_of_its_first_request() {
+    send("insert into a");
+    long first = table.rows().values().iterator().next().first();
+    table.beginLoad();
+    send("insert into b", "insert into a");
+
+    assertThat(table.rows())
+        .hasEntrySatisfying("INSERT a", row -> assertThat(row.first()).isEqualTo(first));
+  }
+
+  @Test
   void only_the_first_write_begins_a_transaction() {
     send("begin", "insert into b", "insert into a", "insert into b", "commit");
 
