@@ -177,7 +177,8 @@ final class Discovery {
 
   /**
    * Records that the event of an experiment did not occur, so that another request takes its place.
-   * The wait for a handshake shows that for all others of its link that only a start sends.
+   * If the event is a handshake, the other handshakes of its link that did not recur during the
+   * experiment are absent too.
    */
   void forget(Procedure unreached) {
     absentEvents.add(List.of(unreached.target(), unreached.event()));
