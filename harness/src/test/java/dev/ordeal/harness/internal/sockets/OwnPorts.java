@@ -30,7 +30,7 @@ final class OwnPorts implements ProxiedLinks {
 
   @Override
   public Map<Link, Long> requests() {
-    return Map.of();
+    return Map.of(new Link("app", "db"), 0L);
   }
 
   @Override

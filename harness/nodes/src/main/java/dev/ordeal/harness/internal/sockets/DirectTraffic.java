@@ -49,10 +49,16 @@ final class DirectTraffic {
     };
   }
 
-  /** Takes note of the connections whose owners a new sample shows. */
-  void add(SocketSample sample) {
+  /**
+   * Takes note of the connections whose owners a new sample shows.
+   *
+   * @param calledFromTestJvm the nodes that have a link from a sender in the test's JVM. Its
+   *     connections to any other are those of observers, and need no watch.
+   */
+  void add(SocketSample sample, Set<String> calledFromTestJvm) {
     directOf(sample.local().all(), sample).forEach(sampled::add);
     directOf(sample.local().ofThisJvm().sockets(), sample)
+        .filter(one -> sample.candidatesAt(one.server()).anyMatch(calledFromTestJvm::contains))
         .forEach(one -> ofTestJvm.putIfAbsent(one, 0L));
   }
 

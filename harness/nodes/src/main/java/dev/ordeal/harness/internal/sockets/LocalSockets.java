@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +32,11 @@ public final class LocalSockets {
   private final Proc proc;
   private final boolean hasProc;
   private final List<TcpSocket> all;
-  private final List<TcpSocket> listeners;
-  private final BitSet listeningPorts = new BitSet();
+  private final Map<Integer, List<TcpSocket>> listenersByPort;
   private final List<TcpSocket> udp;
   private final List<String> unix;
   private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
+  private final Map<InetSocketAddress, Optional<Owner>> owners = new HashMap<>();
   private @Nullable NodeSockets thisJvm;
   private String failure = "";
 
@@ -49,8 +49,10 @@ public final class LocalSockets {
     this.hasProc = proc.exists();
     Tables tables = tablesOrNone(platform);
     this.all = tables.tcp;
-    this.listeners = all.stream().filter(TcpSocket::isListening).toList();
-    listeners.forEach(listener -> listeningPorts.set(listener.local().getPort()));
+    this.listenersByPort =
+        all.stream()
+            .filter(TcpSocket::isListening)
+            .collect(Collectors.groupingBy(one -> one.local().getPort()));
     this.udp = tables.udp;
     this.unix = UnixSockets.named(proc.lines(THIS_JVM + "/net/unix"));
   }
@@ -92,8 +94,8 @@ public final class LocalSockets {
 
   /** Returns whether an address is the server's end of a connection on this machine. */
   boolean listensAt(InetSocketAddress address) {
-    return listeningPorts.get(address.getPort())
-        && listeners.stream().anyMatch(listener -> leadsTo(address, listener.local()));
+    return listenersByPort.containsKey(address.getPort())
+        && listenersAt(address).findAny().isPresent();
   }
 
   /** Returns the client's end of a connection that this JVM has accepted from this machine. */
@@ -147,11 +149,7 @@ public final class LocalSockets {
    *     do
    */
   public NodeSockets ofServer(InetSocketAddress address, List<Long> earlier) {
-    var keys =
-        listeners.stream()
-            .filter(socket -> leadsTo(address, socket.local()))
-            .map(TcpSocket::key)
-            .toList();
+    var keys = listenersAt(address).map(TcpSocket::key).toList();
     if (keys.isEmpty()) {
       return NodeSockets.unread(NodeSockets.View.HIDDEN);
     } else if (holdsAny(THIS_JVM, keys)) {
@@ -197,10 +195,17 @@ public final class LocalSockets {
   private record Owner(long user, boolean isThisJvm) {}
 
   private Optional<Owner> owner(InetSocketAddress address) {
-    return listeners.stream()
-        .filter(listener -> leadsTo(address, listener.local()))
-        .findFirst()
-        .map(listener -> new Owner(listener.user(), ofThisJvm().sockets().contains(listener)));
+    return owners.computeIfAbsent(
+        address,
+        any ->
+            listenersAt(address)
+                .findFirst()
+                .map(one -> new Owner(one.user(), ofThisJvm().sockets().contains(one))));
+  }
+
+  private Stream<TcpSocket> listenersAt(InetSocketAddress address) {
+    return listenersByPort.getOrDefault(address.getPort(), List.of()).stream()
+        .filter(listener -> leadsTo(address, listener.local()));
   }
 
   private boolean isLocal(InetSocketAddress address) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.checkers.internal.facts.StrayTraffic;
+import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,12 @@ final class Strays implements AutoCloseable {
   /** Takes the nodes' current addresses, and the owners of the open connections. */
   synchronized void add(SocketSample latest) {
     sample = latest;
-    traffic.add(latest);
+    traffic.add(
+        latest,
+        links.requests().keySet().stream()
+            .filter(link -> latest.view(link.from()) == NodeSockets.View.TEST_JVM)
+            .map(Link::to)
+            .collect(Collectors.toSet()));
     latest
         .nodes()
         .forEach(
