@@ -221,6 +221,7 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   /**
    * Refused connections use up retries, whereas dropped data lets timeouts and sessions expire.
    * Only the latter overlap: a worker that gives up must be able to record that on its other links.
+   * An outage begins with a request in progress, because a proxy cannot see attempts to connect.
    */
   Procedure outage(Cut cut, Duration length) {
     String form = outageName(cut, length);
@@ -232,7 +233,12 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
         .map(
             one -> {
               var admit = new Admit(form, one, false);
-              Procedure held = begun.support(admit.hold()).upTo(admit.hold(), 1);
+              Procedure held =
+                  begun
+                      .support(admit.hold())
+                      .then(
+                          new Instruction.Count(admit.hold(), 1),
+                          new Instruction.Await(one.timeout(), Procedure.FEW, false));
               return (cut == Cut.BLACKHOLE
                       ? held.then(admit, new Strike(Duration.ZERO))
                           .inject(outage)

@@ -37,7 +37,8 @@ public final class LinkTraffic {
 
   private final Cluster cluster;
   private final Optional<Traffic> traffic;
-  private final Set<Link> used;
+  private final Optional<Traffic.Ear> recent;
+  private volatile Set<Link> used;
   private volatile boolean mayBeHandshake;
 
   /**
@@ -49,8 +50,8 @@ public final class LinkTraffic {
   private LinkTraffic(Cluster cluster, Optional<Traffic> traffic, boolean mayBeHandshake) {
     this.cluster = cluster;
     this.traffic = traffic;
-    this.used =
-        traffic.map(links -> links.since(Thresholds.RECENT_TRAFFIC).heard()).orElse(Set.of());
+    this.recent = traffic.map(links -> links.since(Thresholds.RECENT_TRAFFIC));
+    this.used = recent.map(Traffic.Ear::heard).orElse(Set.of());
     this.mayBeHandshake = mayBeHandshake;
   }
 
@@ -83,6 +84,13 @@ public final class LinkTraffic {
     affectsBothWays = closes && cluster.capability(Services.class).isPresent();
     if (closes && isUsedAgain(disturbed, Duration.ZERO, BEFORE_FAULT)) {
       mayBeHandshake = false;
+    }
+  }
+
+  /** Adds the traffic that came while the fault was being injected, which may take a while. */
+  public void afterInjection(Set<Link> disturbed) {
+    if (!isInUse(disturbed)) {
+      used = recent.map(Traffic.Ear::heard).orElse(Set.of());
     }
   }
 

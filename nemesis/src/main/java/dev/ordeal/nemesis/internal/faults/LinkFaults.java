@@ -145,6 +145,7 @@ public final class LinkFaults {
       var claim = undo.links().claim(grudge.links());
       undo.add(claim::release);
       undo.add(network.impose(grudge.links(), wanted)::lift);
+      traffic.afterInjection(grudge.links());
       Impact done = parameters.impactOn(grudge);
 
       var observer = new LinkObserver(cluster, probe, claim, traffic);
