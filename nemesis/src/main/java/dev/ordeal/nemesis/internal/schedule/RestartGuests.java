@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  *
  * <p>Only a request for which a client waits qualifies, and only while other actions succeed. To
  * hold background work could hide the host's bug, because it may be the early acknowledgement of
- * the host's work. It would also lack the backlog that its own stop needs. This class is mutable.
+ * the host's work. It would also lack the backlog that its own stop needs. An operation may also
+ * wait for a lock or for a busy machine, so the first request is released to show the cause, and
+ * the second is kept. This class is mutable.
  */
 final class RestartGuests implements Guests {
   private enum Stage {
@@ -34,7 +36,9 @@ final class RestartGuests implements Guests {
     /** The hold of a candidate has caught nothing yet. */
     CATCHING,
     /** The latest hold has caught a request, and other actions must show that they pass it. */
-    PASSING
+    PASSING,
+    /** The candidate's first request was released, which must let a waiting operation end. */
+    RELEASING
   }
 
   /** A reserved experiment, and the operations that its hold keeps waiting. */
@@ -51,6 +55,10 @@ final class RestartGuests implements Guests {
   private Stage stage = Stage.BEGINNING;
   private String node = "";
   private long deadline;
+
+  /** The operations that waited while the candidate's first request was held. */
+  private List<Long> released = List.of();
+
   private boolean hasAwaitedHost;
   private boolean hasStruck;
 
@@ -96,9 +104,23 @@ final class RestartGuests implements Guests {
         }
         var waiting = operations.claim();
         if (candidate.isPresent() && !waiting.isEmpty()) {
+          if (released.isEmpty()) {
+            released = waiting;
+            stage = Stage.RELEASING;
+            deadline = context.time() + Instruction.BRIEFLY.toNanos();
+            yield List.of(release(candidate.get()), point);
+          }
           candidate.get().operations.addAll(waiting);
           admitted.add(candidate.get());
           candidate = Optional.empty();
+        }
+        yield proceed(point, context, true);
+      }
+      case RELEASING -> {
+        if (operations.hasAnyResult(released)) {
+          yield catching(candidate.orElseThrow(), point, context);
+        } else if (operations.isAnyInFlight(released) && context.time() < deadline) {
+          yield List.of(POLL, point);
         }
         yield proceed(point, context, true);
       }
@@ -126,21 +148,27 @@ final class RestartGuests implements Guests {
    */
   private List<Instruction> proceed(Sharing point, Context context, boolean areActionsPassing) {
     var steps = new ArrayList<Instruction>();
-    candidate.ifPresent(rejected -> steps.add(dismiss(rejected)));
-    candidate = Optional.empty();
-    if (!areActionsPassing) {
-      return steps;
+    if (candidate.isPresent()) {
+      Instruction release = dismiss(candidate.get());
+      if (stage != Stage.RELEASING) {
+        steps.add(release);
+      }
     }
-    candidate = next.or(this::reserve).map(this::atNode);
-    next = Optional.empty();
-    candidate.ifPresent(
-        one -> {
-          stage = Stage.CATCHING;
-          operations.mark();
-          deadline = context.time() + one.own.request().usualWait().toNanos();
-          steps.addAll(List.of(new Inject(one.hold, Set.of(Mode.AUXILIARY)), POLL, point));
-        });
+    released = List.of();
+    candidate = Optional.empty();
+    if (areActionsPassing) {
+      candidate = next.or(this::reserve).map(this::atNode);
+      next = Optional.empty();
+      candidate.ifPresent(one -> steps.addAll(catching(one, point, context)));
+    }
     return steps;
+  }
+
+  private List<Instruction> catching(Guest guest, Sharing point, Context context) {
+    stage = Stage.CATCHING;
+    operations.mark();
+    deadline = context.time() + guest.own.request().usualWait().toNanos();
+    return List.of(new Inject(guest.hold, Set.of(Mode.AUXILIARY)), POLL, point);
   }
 
   private Guest atNode(Procedure procedure) {

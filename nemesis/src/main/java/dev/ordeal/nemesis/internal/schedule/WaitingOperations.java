@@ -20,6 +20,9 @@ final class WaitingOperations {
   /** The operations that were found waiting, and have had no response since. */
   private final Set<Long> claimed = new HashSet<>();
 
+  /** The operations that were found waiting, and have a definite result by now. */
+  private final Set<Long> ended = new HashSet<>();
+
   private long invocations;
   private long mark;
   private int successes;
@@ -35,8 +38,10 @@ final class WaitingOperations {
     if (position != null && position >= mark && event.type() == Op.Type.OK) {
       successes++;
     }
-    if (event.cause() != FailureCause.NO_RESPONSE) {
-      claimed.remove(position);
+    if (event.cause() != FailureCause.NO_RESPONSE
+        && claimed.remove(position)
+        && event.type() != Op.Type.INFO) {
+      ended.add(position);
     }
   }
 
@@ -54,6 +59,14 @@ final class WaitingOperations {
   /** Returns the operations before the mark that are in flight, unless it returned them before. */
   List<Long> claim() {
     return inFlight.values().stream().filter(one -> one < mark && claimed.add(one)).toList();
+  }
+
+  boolean hasAnyResult(List<Long> some) {
+    return some.stream().anyMatch(ended::contains);
+  }
+
+  boolean isAnyInFlight(List<Long> some) {
+    return some.stream().anyMatch(inFlight::containsValue);
   }
 
   /** Returns whether one of these has had no response. Its client may have stopped waiting. */
