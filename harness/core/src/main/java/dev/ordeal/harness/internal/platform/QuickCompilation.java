@@ -47,9 +47,17 @@ public final class QuickCompilation implements AutoCloseable {
     this.isOpen = isOpen;
   }
 
-  /** Begins, unless the user has turned it off or has configured the compilers. */
+  /**
+   * Begins, unless the user has turned it off or has configured the compilers.
+   *
+   * @throws IllegalArgumentException if the setting has an unknown value
+   */
   public static synchronized QuickCompilation begin() {
-    if (Setting.JIT.find().equals(Optional.of("full")) || (users == 0 && !addDirectives())) {
+    Optional<String> setting = Setting.JIT.find();
+    if (!setting.orElse("full").equals("full")) {
+      throw new IllegalArgumentException(
+          "%s must be full or unset, but was %s".formatted(Setting.JIT.property(), setting.get()));
+    } else if (setting.isPresent() || (users == 0 && !addDirectives())) {
       return NONE;
     }
     users++;
