@@ -5,7 +5,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generator.Next;
 import dev.ordeal.harness.generator.Generators;
-import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.phases.Pacing;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -91,21 +91,8 @@ record Pace(
     for (List<Long> times : reads.values()) {
       pause = Math.max(pause, Math.min(SLOW, Collections.min(times) / ACTIONS_PER_OBSERVATION));
     }
-    var load =
-        new Load(
-            Math.max(0.001, context.load().pace() * ((double) shortest / pause)),
-            context.load().contention());
-    var paced =
-        new Context(
-            context.time(),
-            context.processes(),
-            context.free(),
-            context.seed(),
-            context.disturbed(),
-            context.finalPhase(),
-            load);
     return actions
-        .next(paced)
+        .next(Pacing.slowed(context, (double) shortest / pause))
         .withRest(rest -> new Pace(rest, shortest, control, began, reads, served));
   }
 

@@ -14,8 +14,8 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.harness.internal.phases.Pacing;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.Objects;
@@ -100,21 +100,7 @@ final class StepGate implements Generator {
       }
       pause.end();
     }
-    return work.next(checks.isTrailing() ? thinned(context) : context);
-  }
-
-  private static Context thinned(Context context) {
-    var load =
-        new Load(
-            Math.max(0.001, context.load().pace() * TRAILING_PACE), context.load().contention());
-    return new Context(
-        context.time(),
-        context.processes(),
-        context.free(),
-        context.seed(),
-        context.disturbed(),
-        context.finalPhase(),
-        load);
+    return work.next(checks.isTrailing() ? Pacing.slowed(context, TRAILING_PACE) : context);
   }
 
   private Next open(Context context) {
