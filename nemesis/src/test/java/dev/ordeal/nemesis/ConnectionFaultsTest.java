@@ -255,7 +255,7 @@ class ConnectionFaultsTest {
     var requests = cluster.capability(LinkRequests.class).orElseThrow();
     assertThat(requests.seen())
         .containsExactly(new LinkRequests.Request(link, "GET /", LinkRequests.Role.READ, true, 3));
-    assertThat(requests.mostConnections(link)).isEqualTo(3);
+    assertThat(requests.mostConnections(link::equals)).isEqualTo(3);
     assertThat(Testbed.takeBack(other, wrong, cluster))
         .asString()
         .contains("bit=false", "the links have carried: GET /");

@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,18 +70,16 @@ class StackPlanTest {
         .doesNotContain("bump-clock", "kill");
   }
 
-  /** Returns the list of an application whose only transaction has this many writes. */
-  private List<Procedure> listOfTransaction(int writes) throws IOException {
-    var requests = new ArrayList<SeenRequest>();
-    requests.add(new SeenRequest("app", "db", "COMMIT", Role.COMMIT, true, ofSeconds(1)));
-    var names = IntStream.range(0, writes).mapToObj(i -> "INSERT t" + i).toList();
-    names.forEach(
-        name -> requests.add(new SeenRequest("app", "db", name, Role.WRITE, true, ofSeconds(1))));
+  /** Returns the list of an application with one transaction. */
+  private List<Procedure> listOfTransaction() throws IOException {
+    var requests =
+        List.of(
+            new SeenRequest("app", "db", "COMMIT", Role.COMMIT, true, ofSeconds(1)),
+            new SeenRequest("app", "db", "INSERT t", Role.WRITE, true, ofSeconds(1)));
     var seen =
         new Discoveries(
             requests,
             List.of(),
-            Set.copyOf(names.subList(1, writes)),
             1,
             ofSeconds(1),
             Set.of(),
@@ -105,23 +102,10 @@ class StackPlanTest {
     return list;
   }
 
-  @Test
-  void a_long_transaction_needs_no_more_restarts_than_a_short_one() throws IOException {
-    var restarts = listOfTransaction(20).stream().filter(Procedure::restarts).map(Procedure::name);
-
-    assertThat(restarts)
-        .contains("app: kill before COMMIT to db", "app: stop gracefully during INSERT t0 to db")
-        .isEqualTo(
-            listOfTransaction(2).stream()
-                .filter(Procedure::restarts)
-                .map(Procedure::name)
-                .toList());
-  }
-
   /** The faults that are still active at the end are healed in the order of their injection. */
   @Test
   void no_hold_outlasts_the_restart_of_its_sender() throws IOException {
-    for (Procedure one : listOfTransaction(2).stream().filter(Procedure::restarts).toList()) {
+    for (Procedure one : listOfTransaction().stream().filter(Procedure::restarts).toList()) {
       var active = new ArrayList<Fault>();
       for (Instruction step : one.instructions()) {
         if (step instanceof Instruction.Inject inject) {
@@ -138,7 +122,7 @@ class StackPlanTest {
 
   @Test
   void the_quick_list_kills_each_service_once_and_has_no_long_fault() throws IOException {
-    var quick = listOfTransaction(20).stream().filter(Procedure::isQuick).toList();
+    var quick = listOfTransaction().stream().filter(Procedure::isQuick).toList();
 
     assertThat(quick)
         .filteredOn(Procedure::restarts)

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests that one restart serves several experiments, and that each keeps its own result. */
+/**
+ * Tests that one restart or check serves several experiments, and that each keeps its own result.
+ */
 @ExtendWith(OrdealExtension.class)
 @Execution(CONCURRENT)
 @Tag("ci")
@@ -63,6 +65,21 @@ class SharedFaultsTest {
     var faults = run.verdict().evidence().faults();
     assertThat(faults.get("kill").bit()).isBetween(1, 3);
     assertThat(faults.get("deploy").bit()).isBetween(1, 2);
+  }
+
+  @Test
+  void the_failure_of_a_shared_check_is_traced_to_its_experiment(Trial trial) {
+    Trial quick = Warehouses.trial(trial, Warehouses.BOOKS, Warehouse.Bug.RESHIPS).quick();
+    for (String names : List.of("app: *", "*: lose*", "*: refuse*", "*: silence*")) {
+      quick = quick.exclude(names, "it has another check");
+    }
+
+    Run run = quick.run();
+
+    run.assertAnomaly("repeated-effect");
+    assertThat(names(run, Status.FAILED))
+        .containsExactly("app->books: return 503 after processing POST /shipments/N");
+    assertThat(names(run, Status.PASSED)).filteredOn(name -> name.contains("503")).hasSize(2);
   }
 
   @Test

@@ -27,6 +27,8 @@ public final class Warehouse {
     RETRIES,
     /** Repeats it so only 4 s later. */
     RETRIES_LATE,
+    /** Repeats a shipment without deduplication after the status 503. */
+    RESHIPS,
     /** The worker dies if a shipment gets the status 429. */
     WORKER_DIES,
     /** At SIGTERM, the worker commits the offset of a backlog that it has not shipped. */
@@ -104,6 +106,9 @@ public final class Warehouse {
       LockSupport.parkNanos(Duration.ofMillis(bugs.contains(Bug.SLOW) ? 100 : 0).toNanos());
       int status =
           isStopping && bugs.contains(Bug.COMMITS_UNFINISHED) ? 200 : post("/shipments/" + id);
+      if (status == 503 && bugs.contains(Bug.RESHIPS)) {
+        status = post("/shipments/" + id + "?again");
+      }
       if (status == 429 && bugs.contains(Bug.WORKER_DIES)) {
         throw new IllegalStateException("too many requests");
       } else if (status != 200) {

@@ -134,6 +134,47 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void one_session_separates_the_experiments_of_a_shared_check() {
+    shared(found(11, 15, "repeated-effect"));
+    session(found(21, 25, "repeated-effect"), "b", "a");
+
+    assertThat(names(Status.FAILED)).containsExactly("a");
+    assertThat(names(Status.PASSED)).contains("b");
+    assertThat(judge().unresolved()).isEmpty();
+  }
+
+  @Test
+  void a_stall_in_the_separating_session_still_needs_its_experiment_alone() {
+    shared(found(11, 15, "stalled-effect"));
+    session(found(21, 25, "stalled-effect"), "b", "a");
+    assertThat(judge().unresolved()).containsExactly("a");
+    assertThat(judge().blames()).anyMatch(Blame::awaitsSeparation);
+
+    session(found(11, 15, "stalled-effect"), "a");
+
+    assertThat(names(Status.FAILED)).containsExactly("a");
+  }
+
+  @Test
+  void an_experiment_that_was_not_separated_from_the_failed_one_has_not_passed() {
+    shared(found(11, 15, "repeated-effect"));
+    session(found(11, 15, "repeated-effect"), "b");
+
+    assertThat(names(Status.FAILED)).containsExactly("b");
+    assertThat(names(Status.NOT_RUN)).containsExactly("a");
+    assertThat(judge().unresolved()).containsExactly("a");
+  }
+
+  @Test
+  void a_shared_failure_that_the_separating_session_lacks_still_fails_the_run() {
+    shared(found(11, 15, "repeated-effect"));
+    session(Verdict.valid(), "b", "a");
+
+    assertThat(names(Status.FAILED)).containsExactly(ExperimentLog.SEQUENCE);
+    assertThat(judge().unresolved()).isEmpty();
+  }
+
+  @Test
   void a_shared_fault_that_none_repeats_alone_still_fails_the_run() {
     shared(found(11, 15, "repeated-effect"));
     session(Verdict.valid(), "b");
@@ -141,7 +182,8 @@ class ExperimentJudgeTest {
 
     assertThat(outcome()).isEqualTo(Validity.INVALID);
     assertThat(names(Status.FAILED)).containsExactly(ExperimentLog.SEQUENCE);
-    assertThat(judge().blames().get(0).detail()).contains("shared a fault", "none causes it alone");
+    assertThat(judge().blames().get(0).detail())
+        .contains("ran together", "none causes it separately");
   }
 
   @Test

@@ -14,7 +14,6 @@ import java.util.Set;
  *
  * @param requests those that recur without faults, and the handshakes; lasting changes come first,
  *     in the order in which they first occurred
- * @param innerWrites the names of the writes that never begin a transaction
  * @param connections the most connections that one node had to another
  * @param settling how long the other threads need to make their lasting changes
  * @param idleLinks the names of the links that have never carried traffic
@@ -27,7 +26,6 @@ import java.util.Set;
 public record Discoveries(
     List<SeenRequest> requests,
     List<PointFault> points,
-    Set<String> innerWrites,
     int connections,
     Duration settling,
     Set<String> idleLinks,
@@ -44,7 +42,6 @@ public record Discoveries(
     return new Discoveries(
         List.of(),
         List.of(),
-        Set.of(),
         0,
         Duration.ofSeconds(1),
         Set.of(),

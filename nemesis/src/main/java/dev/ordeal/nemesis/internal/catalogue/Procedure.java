@@ -213,6 +213,12 @@ public record Procedure(
     return admission().map(Admit::fault);
   }
 
+  /** A restart could revive a thread that an earlier fault has ended. */
+  @Override
+  public boolean mayShareCheck() {
+    return group == Group.GENERAL && !pausesLoad && !restarts();
+  }
+
   @Override
   public Duration length() {
     return instructions.stream()

@@ -210,16 +210,11 @@ record ServiceExperiments(
    * The first hold catches a batch of one item, and builds a backlog. The others take the consumer
    * to the beginning of a large batch, even if an item needs several requests. After the signal,
    * the request continues before it times out, and the next one is held for a program that reacts
-   * slowly. A batch within one transaction is already finished at its commit, so its first write is
+   * slowly. A batch within one transaction is already finished at its commit, so its writes are
    * held too.
    */
   Stream<Procedure> stops() {
-    var changes =
-        changes(
-            Fault::deploy,
-            one ->
-                one.isDurable()
-                    || (one.role() == Role.WRITE && !seen.innerWrites().contains(one.name())));
+    var changes = changes(Fault::deploy, one -> one.isDurable() || one.role() == Role.WRITE);
     if (changes.isEmpty() || !keepsWrites()) {
       return eachNode("stop gracefully", isApplication ? Fault::deploy : Fault::stop);
     }

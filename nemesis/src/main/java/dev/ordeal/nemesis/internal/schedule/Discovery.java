@@ -53,6 +53,7 @@ final class Discovery {
   private final Set<String> earlyPoints = new HashSet<>();
   private Map<SeenRequest, Long> atExperiment = Map.of();
   private List<SeenRequest> recurring = List.of();
+  private Transactions transactions = Transactions.NONE;
   private final List<SeenRequest> absent = new ArrayList<>();
   private final Set<List<String>> absentEvents = new HashSet<>();
   private int kinds = -1;
@@ -103,22 +104,30 @@ final class Discovery {
             .isPresent();
   }
 
-  /** Returns the counts for whole services. The keys have no period. */
+  /** Returns the requests that can get experiments, for whole services. The keys have no period. */
+  private Map<SeenRequest, List<LinkRequests.Request>> byService() {
+    return seen().stream()
+        .filter(one -> isTested(one.link()) && ORDER.contains(one.role()))
+        .collect(
+            Collectors.groupingBy(
+                one ->
+                    new SeenRequest(
+                        service(one.link().from()),
+                        service(one.link().to()),
+                        one.name(),
+                        one.role(),
+                        one.hasResponse(),
+                        Duration.ZERO),
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
   private Map<SeenRequest, Long> counts() {
     var counts = new LinkedHashMap<SeenRequest, Long>();
-    for (var one : seen()) {
-      if (isTested(one.link()) && ORDER.contains(one.role())) {
-        var key =
-            new SeenRequest(
-                service(one.link().from()),
-                service(one.link().to()),
-                one.name(),
-                one.role(),
-                one.hasResponse(),
-                Duration.ZERO);
-        counts.merge(key, one.count(), Long::sum);
-      }
-    }
+    byService()
+        .forEach(
+            (key, alike) ->
+                counts.put(key, alike.stream().mapToLong(LinkRequests.Request::count).sum()));
     return counts;
   }
 
@@ -152,6 +161,7 @@ final class Discovery {
    */
   boolean endRound(long now) {
     recurring = requests(2, now);
+    transactions = Transactions.of(byService());
     cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of()).stream()
         .filter(link -> !link.from().equals(link.to()))
         .filter(link -> service(link.from()).equals(service(link.to())))
@@ -195,6 +205,11 @@ final class Discovery {
     recurring = recurring.stream().filter(one -> !absent.contains(one)).toList();
   }
 
+  /** Returns whether another experiment of the same transaction stands for one. */
+  boolean isRedundant(Procedure one) {
+    return transactions.isRedundant(one);
+  }
+
   /** Returns whether an earlier experiment has waited for the same event in vain. */
   boolean lacksEventOf(Procedure next) {
     return absentEvents.contains(List.of(next.target(), next.event()))
@@ -210,13 +225,9 @@ final class Discovery {
                         || (one.isLocal() && plan.testsLatePointsOf(one.point().node())))
             .toList();
     int connections =
-        seen().stream()
-            .map(LinkRequests.Request::link)
-            .distinct()
-            .filter(this::isTested)
-            .mapToInt(
-                link -> cluster.capability(LinkRequests.class).orElseThrow().mostConnections(link))
-            .max()
+        cluster
+            .capability(LinkRequests.class)
+            .map(all -> all.mostConnections(this::isTested))
             .orElse(0);
     var periods =
         requests(1, now).stream().filter(one -> one.role() == Role.COMMIT).map(SeenRequest::period);
@@ -225,7 +236,6 @@ final class Discovery {
     return new Discoveries(
         recurring,
         points,
-        innerWrites(),
         connections,
         Collections.min(List.of(settling, LONGEST_SETTLING)),
         idleLinks(),
@@ -234,16 +244,6 @@ final class Discovery {
         called,
         seed,
         lease);
-  }
-
-  private Set<String> innerWrites() {
-    var all = seen();
-    return all.stream()
-        .map(LinkRequests.Request::name)
-        .filter(
-            name ->
-                all.stream().noneMatch(one -> one.name().equals(name) && !one.alwaysFollowsWrite()))
-        .collect(Collectors.toSet());
   }
 
   /** Returns a cluster whose leader can be queried, unless this method has returned it before. */

@@ -71,6 +71,8 @@ final class ExperimentSchedule {
 
   private final Set<String> tested = new HashSet<>();
   private final Set<SeenRequest> unsuitableGuests = new HashSet<>();
+  private Discoveries discovered = Discoveries.NONE;
+  private List<Procedure> catalogue;
   private boolean mayHide = true;
   private int begun;
   private int searches;
@@ -92,6 +94,7 @@ final class ExperimentSchedule {
     this.mayOverrun = shared.isPresent() || scope.mayOverrun();
     this.start = now;
     this.withoutEvents = plan.experiments(Discoveries.NONE);
+    this.catalogue = withoutEvents;
     this.countedUntil = now;
   }
 
@@ -209,11 +212,16 @@ final class ExperimentSchedule {
     return following(now);
   }
 
-  /** The user may name an experiment that stood in for one whose event did not occur. */
+  /** The user may name a redundant experiment, or one that stood in for an unreached one. */
   private List<Procedure> list(long now) {
+    Discoveries latest = discovery.soFar(now);
+    if (!latest.equals(discovered)) {
+      discovered = latest;
+      catalogue = plan.experiments(latest);
+    }
     return Stream.concat(
             withoutEvents.stream().filter(queue::isNamed),
-            plan.experiments(discovery.soFar(now)).stream())
+            catalogue.stream().filter(one -> !discovery.isRedundant(one) || queue.isNamed(one)))
         .toList();
   }
 
@@ -276,8 +284,8 @@ final class ExperimentSchedule {
           if (procedure.restarts() && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
-          if (run.results().stream().anyMatch(result -> result.probe().isConfirmed())) {
-            return check(at);
+          if (run.hasTakenEffect()) {
+            return followers(at, ATTEMPTS);
           } else if (run.lacksEvent() && procedure.needsLeader()) {
             var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
             return then(mark(missed), later -> check(at));
@@ -290,6 +298,38 @@ final class ExperimentSchedule {
                   && procedure.length().compareTo(LONGEST_REPEATED) < 0
               ? attempt(procedure, at, number + 1, now)
               : unconfirmed(procedure, at, run.results());
+        });
+  }
+
+  /**
+   * Runs the experiments that share the check of the current one, for as long as clients succeed
+   * between them. One that has no effect runs again later, because an earlier one may be the cause.
+   */
+  private Generator followers(Place at, int number) {
+    Procedure next = (Procedure) queue.takeFollower().orElse(null);
+    if (next == null) {
+      return check(at);
+    }
+    Place own = at.at(number);
+    ProcedureRun run = run(own, next.instructions().toArray(Instruction[]::new));
+    LongFunction<Generator> settle =
+        now -> {
+          if (!run.hasTakenEffect()) {
+            queue.missed(next);
+            return check(at);
+          }
+          tested.add(next.target());
+          queue.shared(next);
+          return followers(at, number + 1);
+        };
+    return then(
+        run(own, new Instruction.AwaitClients(Instruction.Goal.SUCCESS, Instruction.BRIEFLY)),
+        now -> {
+          if (clients.hasReached(Instruction.Goal.SUCCESS)) {
+            return then(run, settle);
+          }
+          queue.putBack(next);
+          return check(at);
         });
   }
 

@@ -76,7 +76,7 @@ final class ProcedureRun implements Generator {
    */
   private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
-  private final Map<InjectionId, Fault> injections = new HashMap<>();
+  private final Map<InjectionId, Fault> injectedFaults = new HashMap<>();
   private final Set<Fault> confirmed = new HashSet<>();
   private final Set<InjectionId> repeated = new HashSet<>();
   private final Set<InjectionId> main = new HashSet<>();
@@ -134,6 +134,11 @@ final class ProcedureRun implements Generator {
   /** Returns the results of the injections and heals of the main faults. */
   List<RunEvent.FaultResult> results() {
     return results;
+  }
+
+  /** Returns whether a main fault was confirmed. */
+  boolean hasTakenEffect() {
+    return results.stream().anyMatch(result -> result.probe().isConfirmed());
   }
 
   /** Returns the faults that have taken effect, including the auxiliary ones. */
@@ -280,7 +285,7 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
-    injections.put(id, inject.fault());
+    injectedFaults.put(id, inject.fault());
     followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
@@ -339,7 +344,7 @@ final class ProcedureRun implements Generator {
       injected = event.time();
       clients.begin();
     }
-    Fault fault = injections.get(id);
+    Fault fault = injectedFaults.get(id);
     if (fault != null) {
       var result = EventCodec.result(event.value());
       if (result.probe().isConfirmed()) {

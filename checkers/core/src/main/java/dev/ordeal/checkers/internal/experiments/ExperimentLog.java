@@ -84,7 +84,7 @@ public record ExperimentLog(
       this(number, attempts, error, Optional.empty());
     }
 
-    /** Returns the attempts that had the same fault and check as one, including that. */
+    /** Returns the attempts that had the same check as one, including that. */
     public List<Attempt> sharing(Attempt attempt) {
       return attempts.stream().filter(one -> one.position() == attempt.position()).toList();
     }
@@ -99,7 +99,7 @@ public record ExperimentLog(
    * One execution of an experiment.
    *
    * @param position where it begins in the history of its session; it lasts until a later one.
-   *     Experiments that shared a fault have the same position.
+   *     Experiments that shared a check have the same position.
    * @param start the time of that position
    * @param detail why its fault had no effect; otherwise empty
    */

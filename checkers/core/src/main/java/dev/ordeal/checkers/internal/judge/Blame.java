@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
 /**
  * Decides which experiment caused the anomalies of one symptom in a session. Damage can surface
  * late, as a delayed retry or a leak does. An experiment is therefore blamed only if a witness lies
- * within it, or if it has the same symptom as the only experiment on a fresh stack. Only the latter
- * counts for experiments that shared a fault.
+ * within it, or if it has the same symptom as the only experiment on a fresh stack. Experiments
+ * that shared a fault or a check are judged by the session in which each had its own.
  *
  * @param attempt the attempt that the result shows
  * @param detail why a rerun of only that experiment may not show the anomalies
- * @param suspect the experiment that must run alone before this is final
+ * @param suspect the experiment that must run again before this is final
  */
 public record Blame(
     String experiment,
@@ -100,7 +100,7 @@ public record Blame(
                     && (one.session.attempts().size() > 1 || ended.add(one.symptom())));
   }
 
-  /** Returns whether experiments that shared a fault must still run alone to find the cause. */
+  /** Returns whether experiments that shared a check must still run again to find the cause. */
   public boolean awaitsSeparation() {
     return suspect.isPresent() && isShared(attempt, session);
   }
@@ -142,16 +142,27 @@ public record Blame(
     }
     var untried = new ArrayList<String>();
     for (Attempt suspect : suspects(first, session)) {
-      var alone =
+      var repetitions =
           log.sessions().stream()
-              .filter(one -> experiments(one).equals(List.of(suspect.experiment())))
-              .filter(one -> verdicts.containsKey(one.number()))
+              .filter(one -> verdicts.containsKey(one.number()) && repeats(one, suspect, session))
               .toList();
-      if (alone.stream()
-          .flatMap(one -> anomalies(one, verdicts).stream())
-          .anyMatch(Symptom.of(first)::covers)) {
-        return new Blame(suspect.experiment(), session, suspect, alike, "", Optional.empty());
-      } else if (alone.isEmpty()) {
+      for (Session repetition : repetitions) {
+        var again =
+            anomalies(repetition, verdicts).stream().filter(Symptom.of(first)::covers).toList();
+        if (again.isEmpty()) {
+          continue;
+        } else if (experiments(repetition).size() == 1) {
+          return new Blame(suspect.experiment(), session, suspect, alike, "", Optional.empty());
+        }
+        Blame cause = of(again, repetition, log, verdicts);
+        Attempt own =
+            session.sharing(suspect).stream()
+                .filter(one -> one.experiment().equals(cause.experiment))
+                .findFirst()
+                .orElse(seen);
+        return new Blame(cause.experiment, session, own, alike, cause.detail, cause.suspect);
+      }
+      if (repetitions.isEmpty()) {
         untried.add(suspect.experiment());
       }
     }
@@ -171,15 +182,24 @@ public record Blame(
         untried.stream().findFirst());
   }
 
+  /** Returns whether a session ran a suspect alone, or apart from those that shared its check. */
+  private static boolean repeats(Session other, Attempt suspect, Session session) {
+    var own = experiments(other);
+    var group = session.sharing(suspect).stream().map(Attempt::experiment).toList();
+    return own.contains(suspect.experiment())
+        && group.containsAll(own)
+        && other.attempts().stream().noneMatch(one -> isShared(one, other));
+  }
+
   private static String appearance(Attempt seen, Session session, List<String> untried) {
     int others = session.sharing(seen).size() - 1;
     return others > 0
-        ? "it appeared when \"%s\" and %d more shared a fault in session %d; %s on a fresh stack"
+        ? "it appeared when \"%s\" and %d more ran together in session %d; %s on a fresh stack"
             .formatted(
                 seen.experiment(),
                 others,
                 session.number(),
-                untried.isEmpty() ? "none causes it alone" : "not all were repeated")
+                untried.isEmpty() ? "none causes it separately" : "not all were repeated")
         : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
             .formatted(
                 seen.experiment(),

@@ -111,7 +111,7 @@ public final class ExperimentJudge {
     return List.copyOf(blames);
   }
 
-  /** Returns the experiments whose results need a session in which they run alone. */
+  /** Returns the experiments whose results need another session. */
   public List<String> unresolved() {
     return List.copyOf(unresolved);
   }
@@ -205,11 +205,7 @@ public final class ExperimentJudge {
         results.add(finished(blank, attempt.get(), entry, session));
       } else if (attempt.isPresent()
           && verdict(session).filter(one -> !one.anomalies().isEmpty()).isPresent()) {
-        cutShort =
-            Optional.of(
-                blank.as(
-                    Status.INCONCLUSIVE,
-                    "its stack had an anomaly of unknown origin, and it was not repeated alone"));
+        cutShort = Optional.of(cutShort(blank, attempt.get(), session));
       } else if (attempt.isPresent() && (results.isEmpty() || verdict(session).isPresent())) {
         results.add(unfinished(blank, session));
       }
@@ -232,6 +228,22 @@ public final class ExperimentJudge {
                 entry.command(),
                 0,
                 Optional.empty()));
+  }
+
+  private ExperimentRow cutShort(ExperimentRow row, Attempt attempt, Session session) {
+    var group = session.sharing(attempt).stream().map(Attempt::experiment).toList();
+    return blames.stream()
+        .filter(one -> one.session().number() == session.number())
+        .map(Blame::experiment)
+        .filter(group::contains)
+        .findFirst()
+        .map(
+            other ->
+                row.as(Status.NOT_RUN, "it ran together with a failed one, and was not repeated"))
+        .orElse(
+            row.as(
+                Status.INCONCLUSIVE,
+                "its stack had an anomaly of unknown origin, and it was not repeated alone"));
   }
 
   private ExperimentRow failed(Entry entry, List<Blame> blamed) {

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -109,7 +111,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         row.get("count").getAsLong(),
         texts(row, "tables"),
         row.get("unreadable").getAsString(),
-        row.get("follows_write").getAsBoolean(),
+        LinkRequests.Place.valueOf(constant(row, "place")),
         texts(row, "former_names"));
   }
 
@@ -148,7 +150,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         one.count() + other.count(),
         union(one.tables(), other.tables()),
         one.unreadable().isEmpty() ? other.unreadable() : one.unreadable(),
-        one.alwaysFollowsWrite() && other.alwaysFollowsWrite(),
+        Collections.min(List.of(one.place(), other.place())),
         union(one.formerNames(), other.formerNames()));
   }
 
@@ -157,11 +159,12 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
   }
 
   @Override
-  public int mostConnections(Link link) {
-    return reports().stream()
-        .filter(one -> one.link.equals(link))
-        .mapToInt(one -> one.number("most_connections"))
-        .sum();
+  public int mostConnections(Predicate<Link> links) {
+    var byLink = new HashMap<Link, Integer>();
+    reports().stream()
+        .filter(one -> links.test(one.link))
+        .forEach(one -> byLink.merge(one.link, one.number("most_connections"), Integer::sum));
+    return byLink.values().stream().reduce(0, Math::max);
   }
 
   /** The timeouts of the test's own clients are not under test. */

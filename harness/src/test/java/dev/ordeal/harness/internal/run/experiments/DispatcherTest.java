@@ -92,13 +92,57 @@ class DispatcherTest {
             guest);
     assertThat(dispatcher.take(List.of(), false, false)).contains(host);
 
-    assertThat(dispatcher.takeGuest(host, any -> true)).contains(guest);
+    var offered = new ArrayList<Experiment>();
+    assertThat(dispatcher.takeGuest(host, offered::add)).contains(guest);
+    assertThat(offered).allMatch(one -> one.sharedFault().equals(host.sharedFault()));
     assertThat(dispatcher.takeGuest(host, any -> true)).isEmpty();
 
     dispatcher.putBack(List.of(guest));
     dispatcher.haveNoFreshStack("it is open");
 
     assertThat(dispatcher.takeGuest(host, any -> true)).isEmpty();
+  }
+
+  @Test
+  void only_the_quick_list_shares_a_check_and_only_within_a_form() {
+    var first = Listed.named("lose a", true);
+    var second = Listed.named("lose b", true);
+    Experiment[] list = {first, Listed.named("refuse a", true), second};
+    var whole = of(ExperimentOptions.DEFAULT, list);
+    var quick = of(ExperimentOptions.DEFAULT.quick(true), list);
+    whole.take(List.of(), false, false);
+    quick.take(List.of(), false, false);
+
+    assertThat(whole.takeFollower(first)).isEmpty();
+    assertThat(quick.takeFollower(first)).contains(second);
+
+    quick.miss(second);
+
+    assertThat(quick.takeFollower(first)).isEmpty();
+    assertThat(session(quick, false)).contains("lose b");
+  }
+
+  @Test
+  void a_failed_group_runs_again_on_one_stack_and_its_rest_on_another() {
+    var a = Listed.named("a", true);
+    var b = Listed.named("b", true);
+    var c = Listed.named("c", true);
+    var dispatcher = of(ExperimentOptions.DEFAULT, a, b, c);
+    session(dispatcher, false);
+    dispatcher.share(a, b);
+    dispatcher.share(a, c);
+
+    Assignment apart = dispatcher.assign(List.of("c"), false).orElseThrow();
+    assertThat(apart.experiments()).containsExactly(a, b, c);
+    assertThat(dispatcher.assign(List.of("b"), true)).as("while it runs").isEmpty();
+
+    dispatcher.end(apart, 1);
+    var unresolved = List.of("a", "b", "c");
+
+    assertThat(dispatcher.assign(unresolved, false).orElseThrow().experiments()).containsExactly(a);
+    assertThat(dispatcher.assign(unresolved, false).orElseThrow().experiments())
+        .containsExactly(b, c);
+    assertThat(dispatcher.assign(unresolved, false)).isEmpty();
   }
 
   private static Dispatcher capped(int seconds) {

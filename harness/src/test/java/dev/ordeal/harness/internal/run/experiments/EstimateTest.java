@@ -17,13 +17,21 @@ class EstimateTest {
 
   @Test
   void outages_count_once_and_restarts_give_a_range() {
-    assertThat(new Estimate(ofSeconds(100), ofSeconds(1), ofSeconds(10), 1).text(LIST))
-        .isEqualTo("4 experiments, 1 to 2 restarts, about 3 to 5 min");
+    assertThat(new Estimate(ofSeconds(100), ofSeconds(1), ofSeconds(10), 1, false).text(LIST))
+        .isEqualTo("4 experiments, 1 to 2 restarts, about 3 to 5 min left");
+  }
+
+  @Test
+  void the_quick_list_has_one_check_for_each_form() {
+    var list = List.<Experiment>of(Listed.named("lose a", true), Listed.named("lose b", true));
+
+    assertThat(new Estimate(ofSeconds(1), ofSeconds(28), ofSeconds(0), 1, true).text(list))
+        .endsWith("about 30 s left");
   }
 
   @Test
   void copies_do_not_shorten_the_longest_experiment() {
-    assertThat(new Estimate(ofSeconds(1), ofSeconds(1), ofSeconds(0), 4).text(LIST))
-        .endsWith("about 70 s");
+    assertThat(new Estimate(ofSeconds(1), ofSeconds(1), ofSeconds(0), 4, false).text(LIST))
+        .endsWith("about 70 s left");
   }
 }

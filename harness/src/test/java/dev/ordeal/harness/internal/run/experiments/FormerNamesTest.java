@@ -28,7 +28,7 @@ class FormerNamesTest {
                   2,
                   List.of(),
                   "",
-                  true,
+                  LinkRequests.Place.OUTER,
                   List.of(BEFORE))));
 
   private static List<String> accepted(String pattern) {

@@ -26,9 +26,15 @@ record Listed(
     return name;
   }
 
+  /** Returns the first word of the name. */
   @Override
   public String form() {
-    return name;
+    return name.split(" ", -1)[0];
+  }
+
+  @Override
+  public boolean mayShareCheck() {
+    return repair == Repair.RESET;
   }
 
   @Override

@@ -47,6 +47,16 @@ public interface Experiment {
     return Optional.empty();
   }
 
+  /** Returns whether the quick list may check it together with the others of its form. */
+  default boolean mayShareCheck() {
+    return false;
+  }
+
+  /** Returns whether it restarts an application. */
+  default boolean restartsApplication() {
+    return repair().compareTo(Repair.RESET) < 0;
+  }
+
   /** Returns how long it takes if its events come at once, without restarts and its check. */
   Duration length();
 

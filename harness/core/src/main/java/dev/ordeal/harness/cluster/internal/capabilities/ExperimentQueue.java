@@ -76,6 +76,17 @@ public interface ExperimentQueue {
     return Optional.empty();
   }
 
+  /**
+   * Reserves an experiment that can run before the check of the one just taken. It must then be
+   * {@link #shared}, {@link #missed} or {@link #putBack}.
+   */
+  default Optional<Experiment> takeFollower() {
+    return Optional.empty();
+  }
+
+  /** Makes a reserved experiment due again, whose faults ran, but did not all take effect. */
+  default void missed(Experiment follower) {}
+
   /** Records that a reserved experiment has met its fault, so that the next check covers it too. */
   default void shared(Experiment guest) {}
 

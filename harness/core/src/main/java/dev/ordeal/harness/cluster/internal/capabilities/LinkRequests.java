@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster.internal.capabilities;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The capability to list the kinds of request that nodes have sent through their links. */
 public interface LinkRequests {
@@ -22,6 +23,15 @@ public interface LinkRequests {
     OPAQUE
   }
 
+  /** Where a statement stands in its transaction. Of two with one name, the earlier counts. */
+  enum Place {
+    /** No write precedes it, or it is a commit, or in no transaction. */
+    OUTER,
+    /** It is the last of several writes. */
+    LAST_WRITE,
+    INNER
+  }
+
   /**
    * A kind of request.
    *
@@ -29,7 +39,6 @@ public interface LinkRequests {
    * @param count how many have been sent since the cluster was opened
    * @param tables the SQL tables to which it wrote, in lower case
    * @param unreadable if it is opaque, the protocol with which its connection began; may be empty
-   * @param alwaysFollowsWrite whether each came after a write of its transaction
    * @param formerNames what earlier releases called it, if that differs
    */
   record Request(
@@ -40,11 +49,11 @@ public interface LinkRequests {
       long count,
       List<String> tables,
       String unreadable,
-      boolean alwaysFollowsWrite,
+      Place place,
       List<String> formerNames) {
     /** Creates a readable request that writes to no table. */
     public Request(Link link, String name, Role role, boolean hasResponse, long count) {
-      this(link, name, role, hasResponse, count, List.of(), "", false, List.of());
+      this(link, name, role, hasResponse, count, List.of(), "", Place.OUTER, List.of());
     }
   }
 
@@ -60,6 +69,6 @@ public interface LinkRequests {
   /** Returns what the holds with a name are holding now. */
   List<Held> held();
 
-  /** Returns the greatest number of connections that were open on a link at once. */
-  int mostConnections(Link link);
+  /** Returns the greatest number of connections that were open at once on one of some links. */
+  int mostConnections(Predicate<Link> links);
 }

@@ -46,28 +46,17 @@ final class Dispatcher {
   private volatile Selection selection;
   private final ExperimentBacklog backlog;
   private final Map<String, Omission> omissions = new HashMap<>();
-  private final Set<String> repeated = new HashSet<>();
+  private final Repetitions repetitions = new Repetitions();
+
+  /** The experiments that had no effect as followers. */
+  private final Set<String> missed = new HashSet<>();
+
   private Optional<String> stop = Optional.empty();
   private Optional<String> whyNoFreshStack = Optional.empty();
   private Predicate<Experiment> runsAlone = any -> false;
   private final boolean isCapped;
   private boolean hasList;
   private int longOnes;
-
-  /**
-   * The work of a new session.
-   *
-   * @param first absent if the session chooses it
-   * @param isSolitary whether it runs no further experiment
-   * @param isRepetition whether it looks for the cause of a failure
-   */
-  record Assignment(Optional<Experiment> first, boolean isSolitary, boolean isRepetition) {
-    static final Assignment ANY = new Assignment(Optional.empty(), false, false);
-
-    Optional<FirstStartCrash> crash() {
-      return first.filter(FirstStartCrash.class::isInstance).map(FirstStartCrash.class::cast);
-    }
-  }
 
   Dispatcher(ExperimentOptions options, Selection selection, Optional<Duration> cap) {
     this.givenOptions = options;
@@ -174,7 +163,7 @@ final class Dispatcher {
   /**
    * Returns the work of another session, if there is any.
    *
-   * @param unresolved the experiments that must run alone, the most suspect first
+   * @param unresolved the experiments that must run again, the most suspect first
    * @param prefersLong whether it runs beside another, so that long faults should overlap
    */
   synchronized Optional<Assignment> assign(List<String> unresolved, boolean prefersLong) {
@@ -183,18 +172,31 @@ final class Dispatcher {
     } else if (!hasList) {
       return Optional.of(Assignment.ANY).filter(any -> stop.isEmpty());
     }
-    boolean mayRepeat = repeated.isEmpty() || (stop.isEmpty() && backlog.fits(Duration.ZERO));
+    boolean hasTime = stop.isEmpty() && backlog.fits(Duration.ZERO);
     var suspects =
         unresolved.stream()
             .flatMap(name -> backlog.all().stream().filter(one -> one.name().equals(name)));
     for (Experiment one : suspects.toList()) {
-      if (mayRepeat && repeated.add(one.name())) {
-        return Optional.of(new Assignment(Optional.of(one), true, true));
+      var repetition = repetitions.assign(one, hasTime);
+      if (repetition.isPresent()) {
+        repetition.get().experiments().forEach(backlog::drop);
+        return repetition;
       }
     }
     return first(stop.isPresent() ? List.of() : backlog.due(NEEDS_START), prefersLong)
         .map(backlog::take)
-        .map(one -> new Assignment(Optional.of(one), needsOwnSession(one), false));
+        .map(one -> new Assignment(List.of(one), !needsOwnSession(one), false));
+  }
+
+  /**
+   * Records that the result of a session is known.
+   *
+   * @param reached how many experiments it has begun
+   */
+  synchronized void end(Assignment assignment, int reached) {
+    if (assignment.isRepetition()) {
+      repetitions.end(assignment.experiments(), reached);
+    }
   }
 
   /** Gives each of some experiments a session of its own, if there can be fresh stacks. */
@@ -212,7 +214,7 @@ final class Dispatcher {
   private Optional<Experiment> first(List<Experiment> due, boolean prefersLong) {
     return Stream.of(
             due.stream().filter(one -> prefersLong && backlog.round(one) == Round.LONG),
-            due.stream().filter(one -> prefersLong && one.repair().compareTo(Repair.RESET) < 0),
+            due.stream().filter(one -> prefersLong && one.restartsApplication()),
             due.stream())
         .flatMap(some -> some)
         .findFirst();
@@ -255,17 +257,60 @@ final class Dispatcher {
   }
 
   /**
-   * Returns another experiment for the fault of a running one. There must be fresh stacks to
-   * separate them after a failure. An accepted anomaly would make that necessary in every run.
+   * Returns another experiment for the fault of a running one.
+   *
+   * @param isWanted sees only those that can share it
    */
   synchronized Optional<Experiment> takeGuest(Experiment host, Predicate<Experiment> isWanted) {
-    boolean mayShare = host.sharedFault().isPresent() && stop.isEmpty() && hasFreshStacks();
+    return takeBeside(
+        host,
+        one ->
+            one.sharedFault().isPresent()
+                && one.sharedFault().equals(host.sharedFault())
+                && isWanted.test(one));
+  }
+
+  /** Returns another experiment of the quick list for the check of a running one. */
+  synchronized Optional<Experiment> takeFollower(Experiment host) {
+    return takeBeside(
+        host,
+        one ->
+            selection.isQuick()
+                && one.form().equals(host.form())
+                && Stream.of(host, one)
+                    .allMatch(
+                        any ->
+                            any.mayShareCheck()
+                                && !needsOwnSession(any)
+                                && !missed.contains(any.name())));
+  }
+
+  /**
+   * There must be fresh stacks to separate the two after a failure. An accepted anomaly would make
+   * that necessary in every run.
+   */
+  private Optional<Experiment> takeBeside(Experiment host, Predicate<Experiment> isWanted) {
+    if (stop.isPresent() || !hasFreshStacks() || !acceptances(host).isEmpty()) {
+      return Optional.empty();
+    }
     return backlog.due(any -> false).stream()
-        .filter(one -> mayShare && one.sharedFault().equals(host.sharedFault()))
-        .filter(one -> acceptances(one).isEmpty() && acceptances(host).isEmpty())
         .filter(isWanted)
+        .filter(one -> acceptances(one).isEmpty())
         .findFirst()
         .map(backlog::take);
+  }
+
+  /** Records that two experiments have run together. Each crash of a start needs its own stack. */
+  synchronized void share(Experiment host, Experiment guest) {
+    if (!NEEDS_START.test(guest)) {
+      repetitions.share(host, guest);
+    }
+  }
+
+  /** Makes a follower due again, with a check of its own. */
+  synchronized void miss(Experiment follower) {
+    missed.add(follower.name());
+    backlog.putBack(follower);
   }
 
   /**

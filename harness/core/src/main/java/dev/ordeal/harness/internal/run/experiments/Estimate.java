@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.run.experiments;
 
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
-import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -15,22 +15,24 @@ import java.util.function.Predicate;
  * @param start how long the stack took to start
  * @param check how long the last check of the baseline took
  * @param trailing how long the load continues after the last experiment
+ * @param sharesChecks whether the experiments of one form have one check if they can
  */
-record Estimate(Duration start, Duration check, Duration trailing, int copies) {
+record Estimate(
+    Duration start, Duration check, Duration trailing, int copies, boolean sharesChecks) {
   /** The time for which an experiment waits for its requests and operations, roughly. */
   private static final Duration EVENTS = Duration.ofSeconds(1);
 
-  /** Returns a text such as {@code 31 experiments, 4 to 6 restarts, about 4 to 5 min}. */
+  /** Returns a text such as {@code 31 experiments, 4 to 6 restarts, about 4 to 5 min left}. */
   String text(List<Experiment> due) {
     var fewest = rounds(due, any -> true);
-    var most = rounds(due, one -> !restarts(one));
+    var most = rounds(due, one -> !one.restartsApplication());
     long least = seconds(fewest);
     long longest = seconds(most);
     String time =
         longest < 100
             ? range(roundedUp(least, 10) * 10, roundedUp(longest, 10) * 10) + " s"
             : range(roundedUp(least, 60), roundedUp(longest, 60)) + " min";
-    return "%s, %s, about %s"
+    return "%s, %s, about %s left"
         .formatted(
             counted(due.size(), due.size(), "experiment"),
             counted(restarts(fewest), restarts(most), "restart"),
@@ -51,17 +53,18 @@ record Estimate(Duration start, Duration check, Duration trailing, int copies) {
         .toList();
   }
 
-  private static boolean restarts(Experiment one) {
-    return one.repair().compareTo(Repair.RESET) < 0;
-  }
-
   private static long restarts(List<Experiment> rounds) {
-    return rounds.stream().filter(Estimate::restarts).count();
+    return rounds.stream().filter(Experiment::restartsApplication).count();
   }
 
   /** Copies overlap their waits, but compete for the processors when they start. */
   private long seconds(List<Experiment> rounds) {
-    var lengths = rounds.stream().map(one -> one.length().plus(EVENTS).plus(check)).toList();
+    var forms = new HashSet<String>();
+    var lengths = new ArrayList<Duration>();
+    for (Experiment one : rounds) {
+      boolean follows = sharesChecks && one.mayShareCheck() && !forms.add(one.form());
+      lengths.add(one.length().plus(EVENTS).plus(follows ? Duration.ZERO : check));
+    }
     Duration share = lengths.stream().reduce(Duration.ZERO, Duration::plus).dividedBy(copies);
     return lengths.stream()
         .reduce(share, BinaryOperator.maxBy(Duration::compareTo))

@@ -19,7 +19,6 @@ import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.ProgressLine;
-import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
 import dev.ordeal.harness.internal.run.judge.Reruns;
 import dev.ordeal.harness.internal.run.store.Describe;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
@@ -266,6 +265,7 @@ public final class ExperimentRunner {
     board.awaitHaltIfAbandoned();
     Optional<String> failedControl = oldState.failedControl(session, sessions);
     board.end(session.facts(failedControl), session.result().map(TrialRun.Result::verdict));
+    session.end();
     if (failedControl.isPresent()) {
       String why = "state outlives a stack: reset stubs and running services in Trial.setup";
       problems.add(

@@ -24,7 +24,6 @@ import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.harness.internal.run.experiments.Dispatcher.Assignment;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.history.Op;
@@ -162,7 +161,8 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   private FirstStart openWithCrashes(Supplier<Site> site, FirstStartCrash first) {
     var chosen = new ArrayList<>(List.of(first));
     Predicate<Experiment> isLater = one -> ((FirstStartCrash) one).change() > first.change();
-    for (Optional<Experiment> next; (next = reserve(first, isLater)).isPresent(); ) {
+    for (Optional<Experiment> next;
+        (next = reserve(() -> shared.dispatcher.takeGuest(first, isLater))).isPresent(); ) {
       chosen.add((FirstStartCrash) next.get());
     }
     FirstStart start = shared.stacks.open(site, chosen);
@@ -181,25 +181,43 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     return start;
   }
 
-  private Optional<Experiment> reserve(Experiment host, Predicate<Experiment> isWanted) {
-    var guest =
-        assignment.isRepetition()
-            ? Optional.<Experiment>empty()
-            : shared.dispatcher.takeGuest(host, isWanted);
+  private Optional<Experiment> reserve(Supplier<Optional<Experiment>> choice) {
+    var guest = assignment.isRepetition() ? Optional.<Experiment>empty() : choice.get();
     guest.ifPresent(reserved::add);
     return guest;
   }
 
+  /** Returns the experiment that is running. */
+  private Experiment host() {
+    return taken.isEmpty() ? assignment.experiments().get(0) : taken.get(taken.size() - 1);
+  }
+
   @Override
   public Optional<Experiment> takeGuest(Predicate<Experiment> isWanted) {
-    return reserve(taken.get(taken.size() - 1), isWanted);
+    return reserve(() -> shared.dispatcher.takeGuest(host(), isWanted));
+  }
+
+  @Override
+  public Optional<Experiment> takeFollower() {
+    return reserve(() -> shared.dispatcher.takeFollower(host()));
   }
 
   @Override
   public void shared(Experiment guest) {
+    share(guest, true);
+  }
+
+  @Override
+  public void missed(Experiment follower) {
+    share(follower, false);
+    shared.dispatcher.miss(follower);
+  }
+
+  private void share(Experiment guest, boolean hasTakenEffect) {
     reserved.remove(guest);
     guests.add(guest);
-    attempts.share(guest.name());
+    attempts.share(guest.name(), hasTakenEffect);
+    shared.dispatcher.share(host(), guest);
   }
 
   @Override
@@ -258,7 +276,8 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
             startTime,
             Duration.ofNanos(checkTime),
             trailingLoad(due),
-            shared.dispatcher.options().copies());
+            shared.dispatcher.options().copies(),
+            shared.dispatcher.selection().isQuick());
     shared.board.announce(shared.settings.name() + ": " + estimate.text(due));
   }
 
@@ -267,15 +286,16 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
     shared.dispatcher.spend(spent);
     reportedTime = reportedTime.plus(spent);
     var next =
-        assignment
-            .first()
-            .filter(any -> taken.isEmpty() && assignment.crash().isEmpty())
+        assignment.experiments().stream()
+            .skip(taken.size())
+            .filter(any -> assignment.crash().isEmpty())
+            .findFirst()
             .or(
                 () ->
-                    assignment.isSolitary()
-                        ? Optional.empty()
-                        : shared.dispatcher.take(
-                            taken, mayHide && !isClusterWithCompleteChecks(), isCopy));
+                    assignment.takesOthers()
+                        ? shared.dispatcher.take(
+                            taken, mayHide && !isClusterWithCompleteChecks(), isCopy)
+                        : Optional.empty());
     next.ifPresent(taken::add);
     isTrailing = next.isEmpty();
     shared.onList.run();
@@ -388,10 +408,15 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   /** Returns the experiments that it was given. */
   List<Experiment> experiments() {
-    return Stream.of(assignment.first().stream(), taken.stream(), guests.stream())
+    return Stream.of(assignment.experiments().stream(), taken.stream(), guests.stream())
         .flatMap(some -> some)
         .distinct()
         .toList();
+  }
+
+  /** Tells the dispatcher that the result of this session is known. */
+  void end() {
+    shared.dispatcher.end(assignment, taken.size());
   }
 
   /** Makes its experiments due again, with the trial time that they have used. */
