@@ -113,14 +113,19 @@ public sealed interface Instruction {
   record Admit(String fault, SeenRequest request, boolean isResponse) implements Sharing {
     /** Returns the hold that catches one such request. */
     public Fault hold() {
-      return request.hold(isResponse).atMost(1);
+      return holdOfAll().atMost(1);
+    }
+
+    /** Returns the hold that is active when a kill or a stop begins. */
+    public Fault holdOfAll() {
+      return request.hold(isResponse);
     }
   }
 
   /**
    * Precedes the fault.
    *
-   * @param settling how long the other threads need if a request is found to have been let go
+   * @param settling how long the other threads need if a request must be caught again
    */
   record Strike(Duration settling) implements Sharing {}
 

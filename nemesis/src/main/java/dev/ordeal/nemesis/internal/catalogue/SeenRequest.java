@@ -24,7 +24,7 @@ public record SeenRequest(
   }
 
   /** Returns how long an experiment waits for it. */
-  Duration timeout() {
+  public Duration timeout() {
     return Collections.max(List.of(LEAST_TIMEOUT, period.multipliedBy(PERIODS)));
   }
 

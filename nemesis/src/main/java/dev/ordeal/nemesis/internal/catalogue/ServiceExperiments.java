@@ -176,7 +176,7 @@ record ServiceExperiments(
     Admit admit = admission("kill", request, isResponse);
     return holding(form, request, admit.hold())
         .then(admit)
-        .support(request.hold(isResponse))
+        .support(admit.holdOfAll())
         .lasting(seen.settling())
         .then(new Strike(seen.settling()))
         .inject(Fault.kill(all()), Mode.AT_EVENT);
@@ -224,7 +224,7 @@ record ServiceExperiments(
   /** The last hold ends before the restart, which may send the same request. */
   private Procedure stopAt(SeenRequest request) {
     Admit admit = admission("stop", request, false);
-    Fault hold = request.hold();
+    Fault hold = admit.holdOfAll();
     return of("stop gracefully during", request.withReceiver())
         .holdingOne(admit.hold())
         .until(admit.hold(), request)

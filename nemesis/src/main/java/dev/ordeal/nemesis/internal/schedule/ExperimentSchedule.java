@@ -25,7 +25,6 @@ import dev.ordeal.nemesis.internal.catalogue.DependencyStages;
 import dev.ordeal.nemesis.internal.catalogue.Discoveries;
 import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
-import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
@@ -70,7 +69,7 @@ final class ExperimentSchedule {
   private final List<Procedure> withoutEvents;
 
   private final Set<String> tested = new HashSet<>();
-  private final Set<SeenRequest> unsuitableGuests = new HashSet<>();
+  private final ClientRequests clientRequests = new ClientRequests();
   private Discoveries discovered = Discoveries.NONE;
   private List<Procedure> catalogue;
   private boolean mayHide = true;
@@ -339,7 +338,7 @@ final class ExperimentSchedule {
       return Guests.NONE;
     }
     return host.restarts()
-        ? new RestartGuests(host, queue, requests.get(), unsuitableGuests)
+        ? new RestartGuests(host, queue, requests.get(), clientRequests)
         : new OutageGuests(host, queue, requests.get(), ClusterNames.asStack(plan.cluster()));
   }
 

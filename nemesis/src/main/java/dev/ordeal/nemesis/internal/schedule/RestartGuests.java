@@ -14,21 +14,24 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Sharing;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
-import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Holds one action at the request of each guest, so that one kill or stop meets them all.
  *
  * <p>Only a request for which a client waits qualifies, and only while other actions succeed. To
  * hold background work could hide the host's bug, because it may be the early acknowledgement of
- * the host's work. It would also lack the backlog that its own stop needs. An operation may also
- * wait for a lock or for a busy machine, so the first request is released to show the cause, and
- * the second is kept. This class is mutable.
+ * the host's work. It would also lack the backlog that its own stop needs.
+ *
+ * <p>An operation may also wait for a lock or for a busy machine, so each request is first held and
+ * released, to show the cause. Only then are the guests' requests kept, so that none times out
+ * meanwhile. The last one of an action is kept first, because an earlier one may hold a lock. This
+ * class is mutable.
  */
 final class RestartGuests implements Guests {
   private enum Stage {
@@ -47,9 +50,14 @@ final class RestartGuests implements Guests {
   private final Procedure host;
   private final ExperimentQueue queue;
   private final LinkRequests requests;
-  private final Set<SeenRequest> unsuitable;
+  private final ClientRequests known;
   private final WaitingOperations operations = new WaitingOperations();
+
+  /** The guests whose requests are known to keep a client waiting, and are not held yet. */
+  private final Deque<Guest> qualified = new ArrayDeque<>();
+
   private final List<Guest> admitted = new ArrayList<>();
+  private final List<Procedure> dismissed = new ArrayList<>();
   private Optional<Guest> candidate = Optional.empty();
   private Optional<Procedure> next = Optional.empty();
   private Stage stage = Stage.BEGINNING;
@@ -59,20 +67,14 @@ final class RestartGuests implements Guests {
   /** The operations that waited while the candidate's first request was held. */
   private List<Long> released = List.of();
 
-  private boolean hasAwaitedHost;
   private boolean hasStruck;
 
-  /**
-   * Prepares one execution of the host.
-   *
-   * @param unsuitable the requests that could not be held for a guest on this stack; it grows
-   */
   RestartGuests(
-      Procedure host, ExperimentQueue queue, LinkRequests requests, Set<SeenRequest> unsuitable) {
+      Procedure host, ExperimentQueue queue, LinkRequests requests, ClientRequests known) {
     this.host = host;
     this.queue = queue;
     this.requests = requests;
-    this.unsuitable = unsuitable;
+    this.known = known;
   }
 
   @Override
@@ -104,7 +106,7 @@ final class RestartGuests implements Guests {
         }
         var waiting = operations.claim();
         if (candidate.isPresent() && !waiting.isEmpty()) {
-          if (released.isEmpty()) {
+          if (!known.isAwaited(candidate.get().own.request())) {
             released = waiting;
             stage = Stage.RELEASING;
             deadline = context.time() + Instruction.BRIEFLY.toNanos();
@@ -118,7 +120,9 @@ final class RestartGuests implements Guests {
       }
       case RELEASING -> {
         if (operations.hasAnyResult(released)) {
-          yield catching(candidate.orElseThrow(), point, context);
+          known.confirm(candidate.orElseThrow().own.request());
+          qualified.add(candidate.get());
+          candidate = Optional.empty();
         } else if (operations.isAnyInFlight(released) && context.time() < deadline) {
           yield List.of(POLL, point);
         }
@@ -129,8 +133,7 @@ final class RestartGuests implements Guests {
 
   private Optional<Procedure> reserve() {
     return queue
-        .takeGuest(
-            one -> !unsuitable.contains(((Procedure) one).admission().orElseThrow().request()))
+        .takeGuest(one -> known.isSuitable(((Procedure) one).admission().orElseThrow().request()))
         .map(Procedure.class::cast);
   }
 
@@ -154,14 +157,21 @@ final class RestartGuests implements Guests {
         steps.add(release);
       }
     }
-    released = List.of();
-    candidate = Optional.empty();
-    if (areActionsPassing) {
-      candidate = next.or(this::reserve).map(this::atNode);
-      next = Optional.empty();
-      candidate.ifPresent(one -> steps.addAll(catching(one, point, context)));
-    }
+    candidate = areActionsPassing ? nextCandidate() : Optional.empty();
+    candidate.ifPresent(one -> steps.addAll(catching(one, point, context)));
     return steps;
+  }
+
+  private Optional<Guest> nextCandidate() {
+    for (Optional<Procedure> one; (one = next.or(this::reserve)).isPresent(); ) {
+      next = Optional.empty();
+      Guest guest = atNode(one.get());
+      if (!known.isAwaited(guest.own.request())) {
+        return Optional.of(guest);
+      }
+      qualified.add(guest);
+    }
+    return Optional.ofNullable(qualified.pollLast());
   }
 
   private List<Instruction> catching(Guest guest, Sharing point, Context context) {
@@ -178,8 +188,8 @@ final class RestartGuests implements Guests {
   }
 
   private Instruction dismiss(Guest guest) {
-    unsuitable.add(guest.own.request());
-    queue.putBack(guest.procedure);
+    known.miss(guest.own.request());
+    dismissed.add(guest.procedure);
     return release(guest);
   }
 
@@ -196,25 +206,34 @@ final class RestartGuests implements Guests {
                     && one.isResponse() == own.isResponse());
   }
 
-  /** A sender may have given up its request by now, or an operation may only have been slow. */
+  /**
+   * A sender may have given up its request by now. If the host's has, it catches another without
+   * the guests, whose locks may be in its way.
+   */
   private List<Instruction> strike(Strike point) {
     if (stage == Stage.BEGINNING) {
       return List.of();
     }
     var held = requests.held();
+    Admit own = host.admission().orElseThrow();
+    boolean isHostHeld = isHeld(own, held);
     var lost =
         admitted.stream()
-            .filter(one -> !isHeld(one.own, held) || !operations.isAnyWaiting(one.operations))
+            .filter(
+                one ->
+                    !isHostHeld
+                        || !isHeld(one.own, held)
+                        || !operations.isAnyWaiting(one.operations))
             .toList();
-    boolean awaitsHost = !hasAwaitedHost && !isHeld(host.admission().orElseThrow(), held);
-    hasAwaitedHost |= awaitsHost;
-    hasStruck = lost.isEmpty() && !awaitsHost;
     admitted.removeAll(lost);
-    return hasStruck
-        ? List.of()
-        : Stream.concat(
-                lost.stream().map(this::dismiss), Stream.of(new Wait(point.settling(), 0), point))
-            .toList();
+    var steps = new ArrayList<>(lost.stream().map(this::dismiss).toList());
+    if (!isHostHeld) {
+      steps.add(new Instruction.Count(own.holdOfAll(), 1, false));
+      steps.add(new Instruction.Await(own.request().timeout(), 0, true));
+      steps.add(new Wait(point.settling(), 0));
+    }
+    hasStruck = true;
+    return steps;
   }
 
   @Override
@@ -230,6 +249,8 @@ final class RestartGuests implements Guests {
   @Override
   public void settle(Set<Fault> confirmed) {
     next.ifPresent(queue::putBack);
+    qualified.forEach(guest -> queue.putBack(guest.procedure));
+    dismissed.forEach(queue::putBack);
     boolean hasMetFault = hasStruck && confirmed.containsAll(host.mainFaults());
     admitted.stream().map(Guest::procedure).forEach(hasMetFault ? queue::shared : queue::putBack);
   }
