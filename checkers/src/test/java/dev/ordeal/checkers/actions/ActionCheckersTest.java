@@ -137,6 +137,21 @@ class ActionCheckersTest {
   }
 
   @Test
+  void the_witness_names_the_fault_that_a_hold_has_prepared() {
+    Verdict verdict =
+        order(OK)
+            .order(200, 6, INFO)
+            .hold(150, 310)
+            .kill(300, 900, "broker")
+            .effect("charges", EXACTLY_ONCE, round -> List.of(6, 7))
+            .effect("shipments", EXACTLY_ONCE, round -> List.of(7))
+            .verdict();
+
+    assertThat(verdict.anomalies().get(0).because())
+        .contains("during hold app->db, just before kill broker");
+  }
+
+  @Test
   void an_action_that_completes_late_is_never_a_violation() {
     for (int charged = 6; charged <= Script.LAST_ROUND; charged++) {
       for (int shipped = 0; shipped <= Script.LAST_ROUND + 1; shipped++) {

@@ -115,6 +115,14 @@ final class Script {
     return this;
   }
 
+  /** Adds the hold with which an experiment catches a request. */
+  Script hold(int from, int to) {
+    var id = Map.<String, Object>of("id", "hold #experiment.1.1.1");
+    nemesis(from, "hold", id, Map.of("grudge", Map.of("db", List.of("app")), "id", id.get("id")));
+    nemesis(to, "heal-hold", id, id);
+    return this;
+  }
+
   Script silence(int millis, String from, String to) {
     nemesis(millis, "silence", null, Map.of("grudge", Map.of(to, List.of(from))));
     return this;

@@ -92,8 +92,13 @@ final class FaultContext {
     // The latest fault is the most likely one to have ended an operation.
     Collections.reverse(active);
     if (!active.isEmpty()) {
+      var prepared =
+          faults.stream()
+              .filter(later -> active.stream().allMatch(one -> one.prepares(later)))
+              .findFirst();
       return "during "
-          + listed(active.stream().map(FaultContext::name).distinct().toList(), " and ");
+          + listed(active.stream().map(FaultContext::name).distinct().toList(), " and ")
+          + prepared.map(later -> ", just before " + name(later)).orElse("");
     }
     return faults.stream()
         .min(Comparator.comparingLong(fault -> distance(fault, from, to)))

@@ -109,6 +109,17 @@ public record AppliedFault(
     return began.time() <= to && healed.time() >= from;
   }
 
+  /**
+   * Returns whether this is the hold with which an experiment has caught work for a later fault.
+   */
+  public boolean prepares(AppliedFault later) {
+    long time = later.began.time();
+    return id().isOfExperiment()
+        && kind().equals("hold")
+        && !later.kind().equals(kind())
+        && overlaps(time, time);
+  }
+
   /** Returns how late its injection or its heal began, whichever was later. */
   public Duration lateness() {
     var injected = Duration.ofNanos(began.time() - planned);

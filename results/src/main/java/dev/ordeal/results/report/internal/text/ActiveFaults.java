@@ -96,7 +96,9 @@ public final class ActiveFaults {
       if (!fault.overlaps(first.time(), last.time())) {
         continue;
       }
-      boolean isDuring = inFlight.stream().anyMatch(span -> fault.overlaps(span[0], span[1]));
+      boolean isDuring =
+          inFlight.stream().anyMatch(span -> fault.overlaps(span[0], span[1]))
+              || found.during.stream().anyMatch(earlier -> earlier.prepares(fault));
       (fault.isIneffective() ? found.unseen : isDuring ? found.during : found.between).add(fault);
     }
     found.addOthers(first, last);
