@@ -142,6 +142,18 @@ class ExperimentFolderTest {
   }
 
   @Test
+  void an_interrupted_run_shows_its_violation_but_no_statistics_that_it_lacks() {
+    var invalid = sample().failed(FAILS).session(PASSES, Samples.CORRECT, Ending.CHECKED, false);
+    var open = sample().session(PASSES, Samples.CORRECT, Ending.CHECKED, false);
+
+    assertThat(StoredRun.open(invalid.directory()).text())
+        .startsWith("shop is UNFINISHED, but already INVALID");
+    assertThat(StoredRun.open(open.directory()).text())
+        .startsWith("shop is UNFINISHED: ")
+        .doesNotContain("never confirmed");
+  }
+
+  @Test
   void a_failure_of_the_whole_keeps_the_results_and_has_the_last_logs() {
     var run = sample().failed(FAILS).passed(PASSES);
     run.folder().fail(Conclusion.harnessFailure("it broke", Samples.END));

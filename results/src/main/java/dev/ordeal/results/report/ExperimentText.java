@@ -139,14 +139,18 @@ public final class ExperimentText {
         ValueText.escape(run.info().trial(), VerdictText.TRIAL_WIDTH)
             + (hasFailed ? " " : " is ")
             + run.outcome().toUpperCase(Locale.ROOT).replace('-', ' ')
+            + (run.conclusion().isEmpty() && !run.verdict().anomalies().isEmpty()
+                ? ", but already INVALID"
+                : "")
             + ": "
             + coverage;
     String tail =
         run.conclusion()
             .map(
                 end ->
-                    FailureText.reportedCount(run.verdict())
-                        + " operations, "
+                    (run.isMeasured()
+                            ? FailureText.reportedCount(run.verdict()) + " operations, "
+                            : "")
                         + Duration.between(run.info().started(), end.ended()).toSeconds()
                         + " s")
             .orElse("killed or still running");

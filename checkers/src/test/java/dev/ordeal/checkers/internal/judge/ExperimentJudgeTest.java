@@ -187,6 +187,16 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void lost_data_precedes_a_hang_of_an_earlier_session() {
+    session(found(11, 15, "hung-call"), "a");
+    session(found(11, 15, "partial-effect"), "b");
+
+    assertThat(judge().verdict().anomalies())
+        .map(Anomaly::name)
+        .containsExactly("partial-effect", "hung-call");
+  }
+
+  @Test
   void a_witness_within_one_experiment_blames_it_at_once() {
     session(found(21, 25, "lost-effect"), "a", "b");
 

@@ -30,10 +30,16 @@ public record ExperimentRun(
     IntFunction<SessionRun> sessions,
     Supplier<List<RecordedFacts>> facts) {
 
-  /** Returns what the list has not tested. */
+  /** Returns what the list has not tested, or nothing if that is unknown. */
   public List<Untested.Entry> untested() {
-    return Untested.in(
-        List.of(new Untested.Share(judge.log(), judge.rows(), verdict().evidence(), facts.get())));
+    var share = new Untested.Share(judge.log(), judge.rows(), verdict().evidence(), facts.get());
+    return isMeasured() ? Untested.in(List.of(share)) : List.of();
+  }
+
+  /** Returns false if a session has run experiments, but has not recorded its statistics. */
+  public boolean isMeasured() {
+    return judge.log().sessions().stream()
+        .noneMatch(one -> one.hasSteps() && judge.verdict(one).isEmpty());
   }
 
   /** Returns the stored verdict, or else that of the sessions that have ended. */

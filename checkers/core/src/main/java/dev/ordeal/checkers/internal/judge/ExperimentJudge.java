@@ -161,7 +161,8 @@ public final class ExperimentJudge {
     return row.status() != Status.NOT_RUN && row.status() != Status.INCONCLUSIVE;
   }
 
-  private Optional<Verdict> verdict(Session session) {
+  /** Returns the verdict of a session, unless it has none. */
+  public Optional<Verdict> verdict(Session session) {
     return Optional.ofNullable(verdicts.get(session.number()));
   }
 

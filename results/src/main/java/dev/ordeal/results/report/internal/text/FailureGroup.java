@@ -95,8 +95,12 @@ public record FailureGroup(Anomaly anomaly, Blame blame, List<ExperimentRow> row
 
   /**
    * Returns the calls that accept this group. More than {@code most} become one for each target.
+   * There are none before the failure of a shared check has been traced to its experiment.
    */
   public List<String> acceptances(int most) {
+    if (blame.awaitsSeparation()) {
+      return List.of();
+    }
     var alike = new LinkedHashMap<String, String>();
     for (ExperimentRow row : rows) {
       alike.merge(
