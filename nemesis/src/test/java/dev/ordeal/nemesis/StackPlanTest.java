@@ -136,6 +136,14 @@ class StackPlanTest {
   }
 
   @Test
+  void a_fault_that_lasts_for_a_time_shares_neither_a_check_nor_its_injection() throws IOException {
+    assertThat(listOfTransaction())
+        .filteredOn(one -> !one.isDiscovered())
+        .isNotEmpty()
+        .noneMatch(one -> one.mayShareCheck() || one.sharedFault().isPresent());
+  }
+
+  @Test
   void every_link_and_service_meets_each_of_its_faults_once() throws IOException {
     Run run = run("everything", 2000);
 

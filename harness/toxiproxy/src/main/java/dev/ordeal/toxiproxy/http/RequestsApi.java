@@ -52,7 +52,7 @@ record RequestsApi(Calls calls, Proxies proxies) {
     object.addProperty("count", row.count());
     object.add("tables", encode(row.tables()));
     object.addProperty("unreadable", row.unreadable());
-    object.addProperty("place", row.place().name().toLowerCase(Locale.ROOT));
+    object.addProperty("follows_write", row.alwaysFollowsWrite());
     object.add("former_names", encode(row.formerNames()));
     object.addProperty("first", row.first());
     return object;

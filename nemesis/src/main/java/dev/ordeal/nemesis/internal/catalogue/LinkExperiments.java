@@ -8,9 +8,6 @@ import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
-import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
-import dev.ordeal.nemesis.internal.catalogue.Instruction.Release;
-import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.time.Duration;
@@ -219,32 +216,28 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   }
 
   /**
-   * Refused connections use up retries, whereas dropped data lets timeouts and sessions expire.
-   * Only the latter overlap: a worker that gives up must be able to record that on its other links.
-   * An outage begins with a request in progress, because a proxy cannot see attempts to connect.
+   * Refused connections use up retries, whereas dropped data lets timeouts and sessions expire. An
+   * outage begins with a request in progress, because a proxy cannot see attempts to connect. It
+   * shares nothing: a worker that waits on another link would not meet it.
    */
   Procedure outage(Cut cut, Duration length) {
-    String form = outageName(cut, length);
     Procedure begun =
-        of(form).underLoad(Duration.ZERO, Procedure.FEW).quickIf(length.equals(SHORT));
+        of(outageName(cut, length))
+            .underLoad(Duration.ZERO, Procedure.FEW)
+            .quickIf(length.equals(SHORT));
     Fault outage = Fault.partition(link(), cut);
     return work()
         .findFirst()
         .map(
             one -> {
-              var admit = new Admit(form, one, false);
-              Procedure held =
-                  begun
-                      .support(admit.hold())
-                      .then(
-                          new Instruction.Count(admit.hold(), 1),
-                          new Instruction.Await(one.timeout(), Procedure.FEW, false));
-              return (cut == Cut.BLACKHOLE
-                      ? held.then(admit, new Strike(Duration.ZERO))
-                          .inject(outage)
-                          .then(new Release())
-                      : held.inject(outage))
-                  .heal(admit.hold());
+              Fault hold = one.hold().atMost(1);
+              return begun
+                  .support(hold)
+                  .then(
+                      new Instruction.Count(hold, 1),
+                      new Instruction.Await(one.timeout(), Procedure.FEW, false))
+                  .inject(outage)
+                  .heal(hold);
             })
         .orElse(begun.inject(outage))
         .lasting(length);

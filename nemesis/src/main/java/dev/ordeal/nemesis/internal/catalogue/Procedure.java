@@ -213,10 +213,13 @@ public record Procedure(
     return admission().map(Admit::fault);
   }
 
-  /** A restart could revive a thread that an earlier fault has ended. */
+  /**
+   * Only a fault that waits for its own request may follow another. One that lasts for a time could
+   * miss a worker that is still backing off, and a restart could revive a dead one.
+   */
   @Override
   public boolean mayShareCheck() {
-    return group == Group.GENERAL && !pausesLoad && !restarts();
+    return isDiscovered() && !restarts();
   }
 
   @Override

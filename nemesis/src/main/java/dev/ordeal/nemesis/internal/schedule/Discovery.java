@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.internal.catalogue.Discoveries;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
@@ -53,7 +54,10 @@ final class Discovery {
   private final Set<String> earlyPoints = new HashSet<>();
   private Map<SeenRequest, Long> atExperiment = Map.of();
   private List<SeenRequest> recurring = List.of();
-  private Transactions transactions = Transactions.NONE;
+
+  /** The writes that never begin a transaction. */
+  private List<SeenRequest> innerWrites = List.of();
+
   private final List<SeenRequest> absent = new ArrayList<>();
   private final Set<List<String>> absentEvents = new HashSet<>();
   private int kinds = -1;
@@ -161,7 +165,13 @@ final class Discovery {
    */
   boolean endRound(long now) {
     recurring = requests(2, now);
-    transactions = Transactions.of(byService());
+    innerWrites =
+        byService().entrySet().stream()
+            .filter(one -> one.getKey().role() == Role.WRITE)
+            .filter(
+                one -> one.getValue().stream().allMatch(LinkRequests.Request::alwaysFollowsWrite))
+            .map(Map.Entry::getKey)
+            .toList();
     cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of()).stream()
         .filter(link -> !link.from().equals(link.to()))
         .filter(link -> service(link.from()).equals(service(link.to())))
@@ -205,9 +215,14 @@ final class Discovery {
     recurring = recurring.stream().filter(one -> !absent.contains(one)).toList();
   }
 
-  /** Returns whether another experiment of the same transaction stands for one. */
+  /**
+   * Returns whether the experiments at the first write and at the commit of a transaction stand for
+   * one. That is true of a stop or a delay, but a client may handle the error of each statement in
+   * another way.
+   */
   boolean isRedundant(Procedure one) {
-    return transactions.isRedundant(one);
+    return innerWrites.stream().anyMatch(write -> write.isEventOf(one))
+        && (one.restarts() || one.kind().equals(ConnectionFaults.HOLD.name()));
   }
 
   /** Returns whether an earlier experiment has waited for the same event in vain. */

@@ -26,7 +26,6 @@ import dev.ordeal.nemesis.internal.catalogue.Discoveries;
 import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
-import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -279,7 +278,7 @@ final class ExperimentSchedule {
     return then(
         run,
         now -> {
-          guests.settle(run.confirmed());
+          guests.settle(run.hasTakenEffect());
           if (procedure.restarts() && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
@@ -337,9 +336,7 @@ final class ExperimentSchedule {
     if (host.sharedFault().isEmpty() || requests.isEmpty()) {
       return Guests.NONE;
     }
-    return host.restarts()
-        ? new RestartGuests(host, queue, requests.get(), clientRequests)
-        : new OutageGuests(host, queue, requests.get(), ClusterNames.asStack(plan.cluster()));
+    return new RestartGuests(host, queue, requests.get(), clientRequests);
   }
 
   /** The list gets the same kind of fault without an event, so that the target still meets it. */

@@ -2,17 +2,15 @@ package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Sharing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The experiments that share the fault of a running one, their host. Each has its request held
- * while the host's is, so that one restart or one long outage serves them all.
+ * while the host's is, so that one restart serves them all.
  */
 interface Guests {
   /** The guests of an experiment that runs alone. */
@@ -39,7 +37,7 @@ interface Guests {
   /**
    * Reports which guests have met the fault, and puts the others back.
    *
-   * @param confirmed the faults that have taken effect
+   * @param hasTakenEffect whether the fault was confirmed
    */
-  default void settle(Set<Fault> confirmed) {}
+  default void settle(boolean hasTakenEffect) {}
 }

@@ -76,8 +76,6 @@ final class ProcedureRun implements Generator {
    */
   private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
-  private final Map<InjectionId, Fault> injectedFaults = new HashMap<>();
-  private final Set<Fault> confirmed = new HashSet<>();
   private final Set<InjectionId> repeated = new HashSet<>();
   private final Set<InjectionId> main = new HashSet<>();
   private final Map<InjectionId, String> inFlight = new HashMap<>();
@@ -139,11 +137,6 @@ final class ProcedureRun implements Generator {
   /** Returns whether a main fault was confirmed. */
   boolean hasTakenEffect() {
     return results.stream().anyMatch(result -> result.probe().isConfirmed());
-  }
-
-  /** Returns the faults that have taken effect, including the auxiliary ones. */
-  Set<Fault> confirmed() {
-    return confirmed;
   }
 
   @Override
@@ -285,7 +278,6 @@ final class ProcedureRun implements Generator {
     var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
     InjectionId id = place.id(fault.words(), ops);
     active.put(id, inject.fault());
-    injectedFaults.put(id, inject.fault());
     followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
       main.add(id);
@@ -344,15 +336,8 @@ final class ProcedureRun implements Generator {
       injected = event.time();
       clients.begin();
     }
-    Fault fault = injectedFaults.get(id);
-    if (fault != null) {
-      var result = EventCodec.result(event.value());
-      if (result.probe().isConfirmed()) {
-        confirmed.add(fault);
-      }
-      if (main.contains(id)) {
-        results.add(result);
-      }
+    if (main.contains(id)) {
+      results.add(EventCodec.result(event.value()));
     }
     // The timeout of an event begins when the restart that leads to it has ended.
     since = id != null && todo.peek() instanceof Await ? -1 : since;

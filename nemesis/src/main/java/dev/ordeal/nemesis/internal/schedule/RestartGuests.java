@@ -247,11 +247,11 @@ final class RestartGuests implements Guests {
   }
 
   @Override
-  public void settle(Set<Fault> confirmed) {
+  public void settle(boolean hasTakenEffect) {
     next.ifPresent(queue::putBack);
     qualified.forEach(guest -> queue.putBack(guest.procedure));
     dismissed.forEach(queue::putBack);
-    boolean hasMetFault = hasStruck && confirmed.containsAll(host.mainFaults());
+    boolean hasMetFault = hasStruck && hasTakenEffect;
     admitted.stream().map(Guest::procedure).forEach(hasMetFault ? queue::shared : queue::putBack);
   }
 }

@@ -5,7 +5,6 @@ import dev.ordeal.checkers.internal.facts.Inventory.Kind;
 import dev.ordeal.checkers.internal.facts.Inventory.Sent;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
-import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Request;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
@@ -90,12 +89,9 @@ final class Survey {
             Duration.ZERO);
     String link = request.from() + "->" + request.to();
     var experiments = listed.values().stream().filter(request::isEventOf).map(Procedure::name);
-    var items = new ArrayList<Item>();
-    // The experiments of its transaction stand for an inner statement.
-    if (sent != Sent.REGULARLY
-        || alike.stream().anyMatch(one -> one.place() != LinkRequests.Place.INNER)) {
-      items.add(new Item(Kind.REQUEST, link, first.name(), sent, experiments.toList()));
-    }
+    var items =
+        new ArrayList<>(
+            List.of(new Item(Kind.REQUEST, link, first.name(), sent, experiments.toList())));
     alike.stream()
         .filter(one -> one.role() == Role.OPAQUE && sent != Sent.ELSEWHERE)
         .map(Request::unreadable)

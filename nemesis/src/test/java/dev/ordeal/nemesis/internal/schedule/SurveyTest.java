@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
-import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Place;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Request;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
@@ -26,7 +25,7 @@ class SurveyTest {
             count,
             List.of(tables),
             role == Role.OPAQUE ? "mysql" : "",
-            name.endsWith("items") ? Place.INNER : Place.OUTER,
+            false,
             List.of()));
   }
 
@@ -40,7 +39,6 @@ class SurveyTest {
             link -> link.from().startsWith("app"));
     send("app-1", "INSERT orders", Role.WRITE, 1, "orders");
     send("app-2", "INSERT orders", Role.WRITE, 1, "orders");
-    send("app-1", "INSERT items", Role.WRITE, 2);
     send("app-1", "SELECT orders", Role.READ, 9);
     send("app-1", "any request", Role.OPAQUE, 1);
     send("exempt", "DELETE mails", Role.COMMIT, 9, "mails");

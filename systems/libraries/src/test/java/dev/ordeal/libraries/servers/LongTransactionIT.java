@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests that the list grows with the commits of an application, and not with its statements. */
+/** Tests that the restarts grow with the commits of an application, and not with its statements. */
 @Tag("ci")
 @Tag("servers")
 @ExtendWith(OrdealExtension.class)
@@ -67,7 +67,7 @@ class LongTransactionIT {
   }
 
   @Test
-  void only_the_first_write_the_last_write_and_the_commit_get_experiments(Trial trial) {
+  void inner_writes_only_lose_their_responses(Trial trial) {
     Clusters.assumePostgresql();
     var app =
         Service.java("app", App.class).dependsOn(Service.postgres("db")).arguments("${port}", URL);
@@ -87,13 +87,15 @@ class LongTransactionIT {
 
     run.assertNoViolation();
     String commit = "COMMIT after INSERT a and INSERT b and INSERT c and 17 more";
-    assertThat(run.experiments())
-        .map(ExperimentResult::name)
-        .filteredOn(name -> name.matches(".*: (lose the response|kill|stop).*INSERT.*"))
+    var names = run.experiments().stream().map(ExperimentResult::name).toList();
+    assertThat(names)
+        .filteredOn(name -> name.contains("lose the response to INSERT"))
+        .hasSize(TABLES);
+    assertThat(names)
+        .filteredOn(name -> name.matches(".*: (delay|kill|stop).*INSERT.*"))
         .containsExactlyInAnyOrder(
-            "app->db: lose the response to INSERT a",
-            "app->db: lose the response to INSERT t",
-            "app->db: lose the response to " + commit,
+            "app->db: delay and then burst INSERT a",
+            "app->db: delay and then burst " + commit,
             "app: kill before " + commit + " to db",
             "app: kill after " + commit + " to db",
             "app: stop gracefully during INSERT a to db",

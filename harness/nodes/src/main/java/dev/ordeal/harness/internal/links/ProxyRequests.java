@@ -111,7 +111,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         row.get("count").getAsLong(),
         texts(row, "tables"),
         row.get("unreadable").getAsString(),
-        LinkRequests.Place.valueOf(constant(row, "place")),
+        row.get("follows_write").getAsBoolean(),
         texts(row, "former_names"));
   }
 
@@ -150,7 +150,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         one.count() + other.count(),
         union(one.tables(), other.tables()),
         one.unreadable().isEmpty() ? other.unreadable() : one.unreadable(),
-        Collections.min(List.of(one.place(), other.place())),
+        one.alwaysFollowsWrite() && other.alwaysFollowsWrite(),
         union(one.formerNames(), other.formerNames()));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EstimateTest {
@@ -12,13 +13,12 @@ class EstimateTest {
       List.of(
           Listed.sharing("kill a", "kill", 0, Experiment.Repair.RESTART),
           Listed.sharing("kill b", "kill", 0, Experiment.Repair.RESTART),
-          Listed.sharing("drop a", "drop", 60, Experiment.Repair.RESET),
-          Listed.sharing("drop b", "drop", 60, Experiment.Repair.RESET));
+          new Listed("drop", Optional.empty(), ofSeconds(60), Experiment.Repair.RESET, false));
 
   @Test
-  void outages_count_once_and_restarts_give_a_range() {
+  void restarts_that_may_be_shared_give_a_range() {
     assertThat(new Estimate(ofSeconds(100), ofSeconds(1), ofSeconds(10), 1, false).text(LIST))
-        .isEqualTo("4 experiments, 1 to 2 restarts, about 3 to 5 min left");
+        .isEqualTo("3 experiments, 1 to 2 restarts, about 3 to 5 min left");
   }
 
   @Test

@@ -28,7 +28,7 @@ class FormerNamesTest {
                   2,
                   List.of(),
                   "",
-                  LinkRequests.Place.OUTER,
+                  true,
                   List.of(BEFORE))));
 
   private static List<String> accepted(String pattern) {

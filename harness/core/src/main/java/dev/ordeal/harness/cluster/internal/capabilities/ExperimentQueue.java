@@ -84,7 +84,10 @@ public interface ExperimentQueue {
     return Optional.empty();
   }
 
-  /** Makes a reserved experiment due again, whose faults ran, but did not all take effect. */
+  /**
+   * Makes a reserved experiment due again with a check of its own, because its request did not
+   * occur.
+   */
   default void missed(Experiment follower) {}
 
   /** Records that a reserved experiment has met its fault, so that the next check covers it too. */

@@ -23,15 +23,6 @@ public interface LinkRequests {
     OPAQUE
   }
 
-  /** Where a statement stands in its transaction. Of two with one name, the earlier counts. */
-  enum Place {
-    /** No write precedes it, or it is a commit, or in no transaction. */
-    OUTER,
-    /** It is the last of several writes. */
-    LAST_WRITE,
-    INNER
-  }
-
   /**
    * A kind of request.
    *
@@ -39,6 +30,7 @@ public interface LinkRequests {
    * @param count how many have been sent since the cluster was opened
    * @param tables the SQL tables to which it wrote, in lower case
    * @param unreadable if it is opaque, the protocol with which its connection began; may be empty
+   * @param alwaysFollowsWrite whether each came after a write of its transaction
    * @param formerNames what earlier releases called it, if that differs
    */
   record Request(
@@ -49,11 +41,11 @@ public interface LinkRequests {
       long count,
       List<String> tables,
       String unreadable,
-      Place place,
+      boolean alwaysFollowsWrite,
       List<String> formerNames) {
     /** Creates a readable request that writes to no table. */
     public Request(Link link, String name, Role role, boolean hasResponse, long count) {
-      this(link, name, role, hasResponse, count, List.of(), "", Place.OUTER, List.of());
+      this(link, name, role, hasResponse, count, List.of(), "", false, List.of());
     }
   }
 

@@ -22,27 +22,11 @@ final class Attempts {
   private final List<Attempt> all = new ArrayList<>();
 
   /** The other experiments that have shared the check of each attempt, by its position. */
-  private final Map<Integer, List<Guest>> guests = new HashMap<>();
+  private final Map<Integer, List<String>> guests = new HashMap<>();
 
   private Ending ending = Ending.CHECKED;
   private String detail = "";
   private Duration now = Duration.ZERO;
-
-  private record Guest(String name, boolean hasTakenEffect) {
-    Attempt beside(Attempt host) {
-      boolean isSkipped = !hasTakenEffect && host.ending() != Ending.UNFINISHED;
-      return new Attempt(
-          name,
-          host.position(),
-          host.start(),
-          host.duration(),
-          isSkipped ? Ending.SKIPPED : host.ending(),
-          isSkipped
-              ? "its fault did not take effect after another, so it runs again"
-              : host.detail(),
-          List.of());
-    }
-  }
 
   /**
    * Begins with the load before the first step.
@@ -55,16 +39,25 @@ final class Attempts {
     begin(first, 0);
   }
 
-  /** Returns the attempts. That of a guest precedes that of its host. */
+  /** Returns the attempts. That of a guest precedes that of its host, and differs only in name. */
   List<Attempt> all() {
     var expanded = new ArrayList<Attempt>();
     for (Attempt host : all) {
-      guests
-          .getOrDefault(host.position(), List.of())
-          .forEach(one -> expanded.add(one.beside(host)));
+      guests.getOrDefault(host.position(), List.of()).forEach(name -> expanded.add(as(name, host)));
       expanded.add(host);
     }
     return expanded;
+  }
+
+  private static Attempt as(String name, Attempt other) {
+    return new Attempt(
+        name,
+        other.position(),
+        other.start(),
+        other.duration(),
+        other.ending(),
+        other.detail(),
+        List.of());
   }
 
   boolean hasSteps() {
@@ -72,10 +65,8 @@ final class Attempts {
   }
 
   /** Records that another experiment shares the check of the current one. */
-  void share(String guest, boolean hasTakenEffect) {
-    guests
-        .computeIfAbsent(last().position(), any -> new ArrayList<>())
-        .add(new Guest(guest, hasTakenEffect));
+  void share(String guest) {
+    guests.computeIfAbsent(last().position(), any -> new ArrayList<>()).add(guest);
   }
 
   Attempt last() {

@@ -179,7 +179,6 @@ final class Dispatcher {
     for (Experiment one : suspects.toList()) {
       var repetition = repetitions.assign(one, hasTime);
       if (repetition.isPresent()) {
-        repetition.get().experiments().forEach(backlog::drop);
         return repetition;
       }
     }

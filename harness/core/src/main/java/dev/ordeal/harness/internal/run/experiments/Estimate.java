@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 
 /**
  * Predicts the cost of a list from its baseline, if no experiment fails. The result is a range,
@@ -24,10 +23,9 @@ record Estimate(
 
   /** Returns a text such as {@code 31 experiments, 4 to 6 restarts, about 4 to 5 min left}. */
   String text(List<Experiment> due) {
-    var fewest = rounds(due, any -> true);
-    var most = rounds(due, one -> !one.restartsApplication());
+    var fewest = withSharedFaults(due);
     long least = seconds(fewest);
-    long longest = seconds(most);
+    long longest = seconds(due);
     String time =
         longest < 100
             ? range(roundedUp(least, 10) * 10, roundedUp(longest, 10) * 10) + " s"
@@ -35,21 +33,17 @@ record Estimate(
     return "%s, %s, about %s left"
         .formatted(
             counted(due.size(), due.size(), "experiment"),
-            counted(restarts(fewest), restarts(most), "restart"),
+            counted(restarts(fewest), restarts(due), "restart"),
             time);
   }
 
-  /** Returns one experiment for each injection. */
-  private static List<Experiment> rounds(List<Experiment> due, Predicate<Experiment> shares) {
+  /** Returns one experiment for each injection, if all share their faults that can. */
+  private static List<Experiment> withSharedFaults(List<Experiment> due) {
     var faults = new HashSet<String>();
     return due.stream()
         .filter(
             one ->
-                one instanceof FirstStartCrash
-                    || one.sharedFault()
-                        .filter(any -> shares.test(one))
-                        .map(faults::add)
-                        .orElse(true))
+                one instanceof FirstStartCrash || one.sharedFault().map(faults::add).orElse(true))
         .toList();
   }
 

@@ -199,25 +199,23 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   @Override
   public Optional<Experiment> takeFollower() {
-    return reserve(() -> shared.dispatcher.takeFollower(host()));
+    var next = reserve(() -> shared.dispatcher.takeFollower(host()));
+    next.ifPresent(one -> shared.board.show(number, one.name()));
+    return next;
   }
 
   @Override
   public void shared(Experiment guest) {
-    share(guest, true);
+    reserved.remove(guest);
+    guests.add(guest);
+    attempts.share(guest.name());
+    shared.dispatcher.share(host(), guest);
   }
 
   @Override
   public void missed(Experiment follower) {
-    share(follower, false);
+    reserved.remove(follower);
     shared.dispatcher.miss(follower);
-  }
-
-  private void share(Experiment guest, boolean hasTakenEffect) {
-    reserved.remove(guest);
-    guests.add(guest);
-    attempts.share(guest.name(), hasTakenEffect);
-    shared.dispatcher.share(host(), guest);
   }
 
   @Override

@@ -30,20 +30,12 @@ public final class CallTable {
   private static final int MOST_DETAILS = 64;
   private static final int MOST_START_NAMES = 4096;
 
-  /** Where a statement stands in its transaction. Of two with one name, the earlier counts. */
-  public enum Place {
-    /** No write precedes it, or it is a commit, or in no transaction. */
-    OUTER,
-    /** It is the last of several writes. */
-    LAST_WRITE,
-    INNER
-  }
-
   /**
    * The requests of one name.
    *
    * @param tables the SQL tables to which they wrote
    * @param unreadable for opaque requests, the protocol with which their connection began, if any
+   * @param alwaysFollowsWrite whether each came after a write of its transaction
    * @param formerNames what earlier releases called them, if that differs
    * @param first the {@link System#nanoTime} of the first one
    */
@@ -53,7 +45,7 @@ public final class CallTable {
       long count,
       List<String> tables,
       String unreadable,
-      Place place,
+      boolean alwaysFollowsWrite,
       List<String> formerNames,
       long first) {
     Row plus(Row other) {
@@ -63,7 +55,7 @@ public final class CallTable {
           count + other.count,
           union(tables, other.tables),
           unreadable.isEmpty() ? other.unreadable : unreadable,
-          place.compareTo(other.place) < 0 ? place : other.place,
+          alwaysFollowsWrite && other.alwaysFollowsWrite,
           union(formerNames, other.formerNames),
           first);
     }
@@ -75,14 +67,7 @@ public final class CallTable {
     }
 
     private Row withResponse() {
-      return new Row(role, true, count, tables, unreadable, place, formerNames, first);
-    }
-
-    private Row beforeCommit() {
-      return place == Place.INNER
-          ? new Row(
-              role, hasResponse, count, tables, unreadable, Place.LAST_WRITE, formerNames, first)
-          : this;
+      return new Row(role, true, count, tables, unreadable, alwaysFollowsWrite, formerNames, first);
     }
   }
 
@@ -117,14 +102,9 @@ public final class CallTable {
             1,
             call.tables(),
             call.role() == Role.OPAQUE ? protocol : "",
-            call.previousWrite().isEmpty() || call.role() == Role.COMMIT
-                ? Place.OUTER
-                : Place.INNER,
+            !call.previousWrite().isEmpty(),
             call.formerName().map(List::of).orElse(List.of()),
             System.nanoTime());
-    if (call.role() == Role.COMMIT) {
-      rows.computeIfPresent(call.previousWrite(), (any, write) -> write.beforeCommit());
-    }
     if (!hasLoad && ofStart.size() < MOST_START_NAMES && namesTable(call)) {
       ofStart.add(call.name());
     }

@@ -2,8 +2,7 @@ package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable.Place;
-import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -63,16 +62,14 @@ class CallTableTest {
   }
 
   @Test
-  void a_statement_is_inner_unless_it_ever_begins_or_ends_the_writes_of_a_transaction() {
-    send("begin", "update a", "update b", "select * from c", "update a", "update d", "commit");
+  void only_the_first_write_begins_a_transaction() {
+    send("begin", "insert into b", "insert into a", "insert into b", "commit");
 
-    assertThat(List.of("UPDATE a", "UPDATE b", "SELECT c", "UPDATE d"))
-        .map(name -> table.rows().get(name).place())
-        .containsExactly(Place.OUTER, Place.INNER, Place.INNER, Place.LAST_WRITE);
-
-    send("begin", "update a", "update b", "commit");
-
-    assertThat(table.rows().get("UPDATE b").place()).isEqualTo(Place.LAST_WRITE);
+    assertThat(table.rows().entrySet())
+        .filteredOn(
+            one -> one.getValue().role() == Call.Role.WRITE && !one.getValue().alwaysFollowsWrite())
+        .extracting(Map.Entry::getKey)
+        .containsExactly("INSERT b");
   }
 
   @Test
