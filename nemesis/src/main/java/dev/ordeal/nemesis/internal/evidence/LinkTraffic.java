@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Collections;
@@ -87,9 +88,14 @@ public final class LinkTraffic {
     }
   }
 
-  /** Adds the traffic that came while the fault was being injected, which may take a while. */
+  /**
+   * Adds the traffic that came while the fault was being injected, which may take a while. Only
+   * Ordeal's proxies can tell it from the probes of that time.
+   */
   public void afterInjection(Set<Link> disturbed) {
-    if (!isInUse(disturbed)) {
+    if (!isInUse(disturbed)
+        && traffic.orElseThrow().isAvoidable()
+        && cluster.capability(LinkRequests.class).isPresent()) {
       used = recent.map(Traffic.Ear::heard).orElse(Set.of());
     }
   }
