@@ -329,6 +329,15 @@ class ExperimentJudgeTest {
     assertThat(names(Status.INCONCLUSIVE)).containsExactly("b");
   }
 
+  @Test
+  void connections_that_hang_after_a_failure_leave_earlier_experiments_passed() {
+    var hung = Evidence.missing(Cause.CONNECTIONS_HUNG, "link a", "It still waits.");
+    session(found(21, 25, "lost-effect").withEvidence(hung), "a", "b");
+
+    assertThat(names(Status.PASSED)).contains("a");
+    assertThat(names(Status.FAILED)).containsExactly("b");
+  }
+
   private static Verdict lostAtFinalRead(int write, int read) {
     return Verdict.of(
         List.of(

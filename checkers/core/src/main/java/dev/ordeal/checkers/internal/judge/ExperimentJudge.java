@@ -284,7 +284,10 @@ public final class ExperimentJudge {
         .orElse(row.as(Status.ACCEPTED, reasons));
   }
 
-  /** A check shows nothing if the faults missed the traffic, or the observers the actions. */
+  /**
+   * A check shows nothing if the faults missed the traffic, or the observers the actions. The
+   * connections that hang at the end of a session belong to the check that has failed.
+   */
   private ExperimentRow finished(
       ExperimentRow passed, Attempt attempt, Entry entry, Session session) {
     if (attempt.ending() != Ending.CHECKED) {
@@ -292,7 +295,10 @@ public final class ExperimentJudge {
           attempt.ending() == Ending.SKIPPED ? Status.NOT_RUN : Status.INCONCLUSIVE,
           attempt.detail());
     }
+    boolean hasFailedLater =
+        session.attempts().stream().anyMatch(one -> one.ending() == Ending.UNFINISHED);
     return findings(session).stream()
+        .filter(gap -> !(hasFailedLater && gap.cause() == Cause.CONNECTIONS_HUNG))
         .filter(
             gap ->
                 gap.cause().obligation() == Obligation.Kind.LINK
@@ -303,8 +309,7 @@ public final class ExperimentJudge {
                             && gap.category().compareTo(Gap.Category.UNDECIDED) <= 0
                             && gap.cause() != Cause.NOTHING_TO_CHECK
                             && !(gap.cause() == Cause.FOREIGN_ROWS && entry.name().equals(BASELINE))
-                            && session.attempts().stream()
-                                .noneMatch(one -> one.ending() == Ending.UNFINISHED)))
+                            && !hasFailedLater))
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
