@@ -75,8 +75,21 @@ class DispatcherTest {
             Listed.named("b", true));
 
     assertThat(session(dispatcher, false)).containsExactly("b");
-    assertThat(dispatcher.entries(name -> name).get(1).omission())
+    assertThat(dispatcher.entries(name -> name).get(2).omission())
         .contains(new ExperimentLog.Omission(ExperimentLog.Reason.NOT_QUICK, "a"));
+  }
+
+  @Test
+  void the_quick_list_has_each_kind_once_before_any_repeats() {
+    var dispatcher =
+        of(
+            ExperimentOptions.DEFAULT.quick(true),
+            Listed.named("kill before", false),
+            Listed.named("lose a", true),
+            Listed.named("lose b", true),
+            Listed.named("kill all", true));
+
+    assertThat(session(dispatcher, false)).containsExactly("lose a", "kill all", "lose b");
   }
 
   @Test

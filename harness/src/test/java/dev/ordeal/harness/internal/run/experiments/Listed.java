@@ -23,7 +23,7 @@ record Listed(
 
   @Override
   public String kind() {
-    return name;
+    return form();
   }
 
   /** Returns the first word of the name. */

@@ -111,9 +111,14 @@ final class Dispatcher {
     return one.target().contains("->") || one.repair() == Repair.RESTART;
   }
 
-  /** Shards agree on a hash even if their lists differ. The few long faults are dealt in turn. */
+  /**
+   * Shards agree on a hash even if their lists differ. The few long faults are dealt in turn. The
+   * quick list is added first, so that no other experiment takes the early place of its kind.
+   */
   synchronized void offer(List<? extends Experiment> experiments) {
-    for (Experiment one : experiments) {
+    Comparator<Experiment> quickFirst =
+        Comparator.comparing(one -> selection.isQuick() && !one.isQuick());
+    for (Experiment one : experiments.stream().sorted(quickFirst).toList()) {
       if (backlog.add(one)) {
         int key = backlog.round(one) == Round.LONG ? longOnes++ : one.name().hashCode();
         selection
