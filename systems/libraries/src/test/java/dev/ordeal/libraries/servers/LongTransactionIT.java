@@ -9,7 +9,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.results.run.Outcome;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.jdbc.Sql;
@@ -22,12 +22,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that the restarts grow with the commits of an application, and not with its statements. */
 @Tag("ci")
 @Tag("servers")
-@ExtendWith(OrdealExtension.class)
 class LongTransactionIT {
   private static final String URL = "jdbc:postgresql://${db.address}/postgres?user=postgres";
   private static final int TABLES = 20;
@@ -67,7 +65,7 @@ class LongTransactionIT {
   }
 
   @Test
-  void inner_writes_only_lose_their_responses(Trial trial) {
+  void inner_writes_only_lose_their_responses() {
     Clusters.assumePostgresql();
     var app =
         Service.java("app", App.class).dependsOn(Service.postgres("db")).arguments("${port}", URL);
@@ -78,14 +76,14 @@ class LongTransactionIT {
             .quietPeriod(Duration.ofMillis(100));
 
     Run run =
-        trial
+        Trial.named("long-transaction")
             .on(Stack.of(app))
             .workload(actions)
             .allExperiments()
             .exclude("*", "only the names count")
             .run();
 
-    run.assertNoViolation();
+    assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     String commit = "COMMIT after INSERT a and INSERT b and INSERT c and 17 more";
     var names = run.experiments().stream().map(ExperimentResult::name).toList();
     assertThat(names)
