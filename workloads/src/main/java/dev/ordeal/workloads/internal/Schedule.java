@@ -32,7 +32,16 @@ public record Schedule(FinalWindow window, int clients) {
 
   /** Returns when to poll next: less often as time passes, and once just before the deadline. */
   public long nextPoll(long now) {
-    long pause = Math.min(LONGEST_PAUSE, (now - window.start()) / PAUSE_SHARE);
+    return after(now, (now - window.start()) / PAUSE_SHARE);
+  }
+
+  /** Returns when to poll next while actions are in flight, so that no result can end the phase. */
+  public long nextInterimPoll(long now) {
+    return Math.max(nextPoll(now), after(now, window.stability() / PAUSE_SHARE));
+  }
+
+  private long after(long now, long wanted) {
+    long pause = Math.min(LONGEST_PAUSE, wanted);
     long left =
         now < window.deadline()
             ? window.deadline() - SHORTEST_PAUSE - now

@@ -51,6 +51,26 @@ class ShortStepsTest extends ShortSteps {
         .allMatch(one -> history.time(one.ended()) - history.time(one.began()) < 2 * 60e6);
   }
 
+  @Test
+  void a_check_polls_only_after_the_actions_of_each_round() {
+    AsyncClient slow =
+        op -> {
+          var completion = new CompletableFuture<Op>();
+          rows.add((Long) op.value());
+          testbed.after(ofMillis(150).toNanos(), () -> completion.complete(op.ok()));
+          return completion;
+        };
+    var orders =
+        Actions.of("order", node -> slow).eventually(Effect.exactlyOnce("rows", () -> rows));
+    History history = trial(orders, 5, 0).run().assertValid().history();
+    var checks = PassedCheck.in(history);
+    var polls = history.oks("observe:rows").map(Op::index).toList();
+    assertThat(polls)
+        .as("two rounds of five checks, each with a result and its confirmation")
+        .filteredOn(at -> at > checks.get(0).ended() && at < checks.get(5).ended())
+        .hasSize(2 * 5 * 2);
+  }
+
   static Stream<Arguments> deaths() {
     return Stream.of(
             "at once", "after a probe", "at the last action", "on a node", "on a partition")

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -68,7 +69,9 @@ record Load(Set<String> roots, Generator schedule, IdSequence ids) implements Ge
 
   @Override
   public Generator update(Context context, Op event) {
-    if (context.finalPhase().isEmpty()) {
+    // The last poll of a check is also the first sample of the load that follows it.
+    if (context.finalPhase().isEmpty()
+        || (event.type() == Op.Type.OK && Observers.isObservation(event.f()))) {
       return new Load(roots, schedule.update(context, event), ids);
     }
     // A check between two faults performs actions of its own, with the ids that are next.
@@ -112,7 +115,7 @@ record Load(Set<String> roots, Generator schedule, IdSequence ids) implements Ge
       if (start < 0 && event.type() == Op.Type.OK && isCause) {
         return new Timing(effect, cadence, now, now);
       }
-      if (!event.type().completes() || !event.f().equals(effect.f())) {
+      if (start < 0 || !event.type().completes() || !event.f().equals(effect.f())) {
         return this;
       }
       Cadence next = cadence.after(effect, event);

@@ -66,6 +66,10 @@ record ObserverPoll(
     return new ObserverPoll(source, time, confirmed, ended, work, job);
   }
 
+  ObserverPoll notBefore(long time) {
+    return dueAt(Math.max(due, time));
+  }
+
   /**
    * Returns a copy that is due at once, unless it is running, has failed, or has begun since a
    * time.

@@ -72,9 +72,8 @@ public record Settling(
         var source =
             new ObserverPoll.Source(one, one.invocation(quietPeriod.orElse(Duration.ZERO)), pause);
         // A check polls as soon as its actions have ended. An earlier result cannot end it.
-        polls.add(
-            ObserverPoll.first(
-                source, window.start(), isTentative ? schedule.nextPoll(window.start()) : 0));
+        long due = isTentative ? duringActions(one, window.start(), schedule) : 0;
+        polls.add(ObserverPoll.first(source, window.start(), due));
       }
       var actions = FinalActions.of(kinds, history, schedule, isTentative);
       return new Settling(
@@ -94,6 +93,16 @@ public record Settling(
       return FaultTimeline.inferred(history).faults().stream()
           .anyMatch(fault -> fault.began().position() > checked);
     }
+  }
+
+  /** Returns when a check polls, unless its actions end earlier. */
+  private static long duringActions(Declaration observer, long now, Schedule schedule) {
+    return isTransient(observer) ? schedule.nextPoll(now) : schedule.nextInterimPoll(now);
+  }
+
+  /** Returns whether a rule can be violated between two polls without leaving a trace. */
+  private static boolean isTransient(Declaration observer) {
+    return observer.rule() == Rule.ALWAYS || observer.rule() == Rule.RECURRENCE;
   }
 
   @Override
@@ -127,10 +136,20 @@ public record Settling(
       return this;
     }
     FinalActions round = idle.owed().get().following(actions, now - window.start());
-    return round.isDone()
-        ? new Settling(mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince)
-        : new Settling(
-            mode, quietPeriod, ledger.inNextRound(), polls, round, IdleRound.begunAt(now), NEVER);
+    if (round.isDone()) {
+      return new Settling(
+          mode, quietPeriod, ledger, polls, actions, IdleRound.NONE, consistentSince);
+    }
+    var postponed =
+        polls.stream()
+            .map(
+                poll ->
+                    mode == Mode.CHECK
+                        ? poll.notBefore(duringActions(poll.observer(), now, schedule))
+                        : poll)
+            .toList();
+    return new Settling(
+        mode, quietPeriod, ledger.inNextRound(), postponed, round, IdleRound.begunAt(now), NEVER);
   }
 
   /**
@@ -323,15 +342,13 @@ public record Settling(
             : poll.work();
     boolean isKept = consistentSince != NEVER && (!isChanged || mode == Mode.CHECK);
     long since = !isConsistent(seen) ? NEVER : isKept ? consistentSince : now;
-    // Only these two rules can be violated between polls without leaving a trace.
-    boolean isIdle =
-        !isChanged
-            && since == NEVER
-            && observer.rule() != Rule.ALWAYS
-            && observer.rule() != Rule.RECURRENCE;
+    boolean isIdle = !isChanged && since == NEVER && !isTransient(observer);
     long next = isIdle ? schedule.nextIdlePoll(now) : schedule.nextPoll(now);
-    next =
-        mode == Mode.CHECK && since == NEVER ? Math.min(next, schedule.nextEagerPoll(now)) : next;
+    if (mode == Mode.CHECK && !actions.isDone() && !isTransient(observer)) {
+      next = Math.max(next, schedule.nextInterimPoll(now));
+    } else if (mode == Mode.CHECK && since == NEVER) {
+      next = Math.min(next, schedule.nextEagerPoll(now));
+    }
     return new Settling(
         mode,
         quietPeriod,
