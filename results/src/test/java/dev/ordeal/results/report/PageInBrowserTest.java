@@ -103,7 +103,9 @@ class PageInBrowserTest {
     run.conclude();
     browser.get(run.directory().resolve("report.html").toUri().toString());
     var rows = browser.findElements(By.cssSelector("#experiments details"));
-    assertThat(rows.get(0).getRect().getY()).isLessThan(200);
+    assertThat(rows.get(0).getRect().getY())
+        .isLessThan(200)
+        .isLessThan(browser.findElement(By.id("remarks")).getRect().getY());
     assertThat(rows.get(0).getText())
         .contains(
             "failed",

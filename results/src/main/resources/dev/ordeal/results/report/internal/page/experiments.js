@@ -13,6 +13,7 @@ function listExperiments(all) {
   byId('summary').replaceChildren(all.isWhole ? all.summary : html('a', {href: '../../report.html'}, all.summary));
   describe('remarks', all.remarks);
   byId('experiments').replaceChildren(...rows.map((row) => experimentOf(row, all.session, row === opened)));
+  if (rows.some((row) => row.status === 'failed')) byId('experiments').after(byId('remarks'));
   byId('session').textContent = 'Session ' + all.session + (run.anomalies.length ? ': ' + run.anomalies[0].name : '');
   byId('session').after(byId('reason'));
   byId('list').removeAttribute('hidden');
