@@ -32,8 +32,11 @@ public record ExperimentRun(
 
   /** Returns what the list has not tested, or nothing if that is unknown. */
   public List<Untested.Entry> untested() {
+    if (!isMeasured()) {
+      return List.of();
+    }
     var share = new Untested.Share(judge.log(), judge.rows(), verdict().evidence(), facts.get());
-    return isMeasured() ? Untested.in(List.of(share)) : List.of();
+    return Untested.in(List.of(share));
   }
 
   /** Returns false if a session has run experiments, but has not recorded its statistics. */

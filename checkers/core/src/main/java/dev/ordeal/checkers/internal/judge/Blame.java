@@ -140,6 +140,17 @@ public record Blame(
           isLate ? lateness(first, seen) : "",
           Optional.empty());
     }
+    return byRepetition(first, alike, session, log, verdicts);
+  }
+
+  /** Blames the first suspect that has caused the symptom again on a fresh stack. */
+  private static Blame byRepetition(
+      Anomaly first,
+      List<Anomaly> alike,
+      Session session,
+      ExperimentLog log,
+      Map<Integer, Verdict> verdicts) {
+    Attempt seen = at(first.breaks(), session);
     var untried = new ArrayList<String>();
     for (Attempt suspect : suspects(first, session)) {
       var repetitions =

@@ -233,18 +233,16 @@ public final class ExperimentJudge {
 
   private ExperimentRow cutShort(ExperimentRow row, Attempt attempt, Session session) {
     var group = session.sharing(attempt).stream().map(Attempt::experiment).toList();
-    return blames.stream()
-        .filter(one -> one.session().number() == session.number())
-        .map(Blame::experiment)
-        .filter(group::contains)
-        .findFirst()
-        .map(
-            other ->
-                row.as(Status.NOT_RUN, "it ran together with a failed one, and was not repeated"))
-        .orElse(
-            row.as(
-                Status.INCONCLUSIVE,
-                "its stack had an anomaly of unknown origin, and it was not repeated alone"));
+    boolean hasFailedMember =
+        blames.stream()
+            .anyMatch(
+                one ->
+                    one.session().number() == session.number() && group.contains(one.experiment()));
+    return hasFailedMember
+        ? row.as(Status.NOT_RUN, "it ran together with a failed one, and was not repeated")
+        : row.as(
+            Status.INCONCLUSIVE,
+            "its stack had an anomaly of unknown origin, and it was not repeated alone");
   }
 
   private ExperimentRow failed(Entry entry, List<Blame> blamed) {
