@@ -20,17 +20,19 @@ public record DumpedThread(String name, String state, List<String> frames) {
           "(?:org\\.(?:apache|springframework|eclipse|hibernate|postgresql|mariadb|h2|jboss|jooq)"
               + "|io\\.(?:netty|lettuce|grpc|vertx|undertow|micrometer|quarkus|micronaut)"
               + "|com\\.(?:zaxxer|mysql|rabbitmq|mongodb|google)|ch\\.qos|redis\\.clients"
-              + "|reactor|okhttp3|okio|jakarta|kotlinx?|scala|kafka|dev\\.ordeal\\.agent)\\.");
+              + "|reactor|okhttp3|okio|jakarta|kotlinx?|scala|kafka)\\.");
 
   /** A proxy may be in the application's package, but has no line to look at. */
   private static final Pattern GENERATED = Pattern.compile("\\$Proxy\\d+\\.|\\$\\$SpringCGLIB");
 
   private static final String AGENT_THREADS = "ordeal-agent";
+  private static final Pattern AGENT_FRAME =
+      Pattern.compile(FRAME + "(?:dev\\.ordeal\\.agent|java\\.lang\\.OrdealHooks)\\.");
 
   private static final Pattern IDLE =
       Pattern.compile("ThreadPoolExecutor\\.getTask\\(|ReferenceQueue\\.remove\\(|Net\\.accept\\(");
 
-  /** Parses a dump. Lines that the node logged in between are skipped. */
+  /** Parses a dump. The agent's frames, and lines that the node logged in between, are skipped. */
   public static List<DumpedThread> in(String dump) {
     var threads = new ArrayList<DumpedThread>();
     String name = "";
@@ -44,7 +46,7 @@ public record DumpedThread(String name, String state, List<String> frames) {
         if (!name.startsWith(AGENT_THREADS)) {
           threads.add(new DumpedThread(name, state, frames));
         }
-      } else if (line.startsWith(FRAME)) {
+      } else if (line.startsWith(FRAME) && !AGENT_FRAME.matcher(line).lookingAt()) {
         frames.add(line.substring(FRAME.length()));
       } else if (line.isEmpty()) {
         frames = new ArrayList<>();

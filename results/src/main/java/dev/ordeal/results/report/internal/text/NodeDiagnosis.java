@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.internal.text;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
@@ -97,7 +98,8 @@ public final class NodeDiagnosis {
           && jvms.get(node) instanceof Map<?, ?> jvm
           && jvm.get(DiagnosisFiles.ENDED) instanceof List<?> names) {
         diagnosis.addEnded(node, names, logged);
-        diagnosis.addWaiting(node, DumpedThread.in(read(dir.resolve(node + DiagnosisFiles.DUMP))));
+        var threads = DumpedThread.in(read(dir.resolve(node + DiagnosisFiles.DUMP)));
+        diagnosis.addWaiting(node, threads, anomaly.map(Anomaly::because).orElse(""));
       }
     }
     return diagnosis;
@@ -145,7 +147,8 @@ public final class NodeDiagnosis {
     }
   }
 
-  private void addWaiting(String node, List<DumpedThread> threads) {
+  /** A thread that the explanation of the anomaly names comes first. */
+  private void addWaiting(String node, List<DumpedThread> threads, String explanation) {
     var byPlace = new LinkedHashMap<String, List<DumpedThread>>();
     threads.stream()
         .filter(DumpedThread::isAtWork)
@@ -155,10 +158,12 @@ public final class NodeDiagnosis {
       waiting.add(new Clue(Long.MAX_VALUE, node + idle, List.of()));
     }
     for (List<DumpedThread> alike : byPlace.values()) {
-      DumpedThread first = alike.get(0);
+      var named =
+          alike.stream().filter(one -> explanation.contains("\"" + one.name() + "\"")).findFirst();
+      DumpedThread first = named.orElse(alike.get(0));
       String more = alike.size() == 1 ? "" : " and " + (alike.size() - 1) + " more";
       String text = node + " \"" + first.name() + "\"" + more + " " + first.place();
-      waiting.add(new Clue(first.rank(), text, first.frames()));
+      waiting.add(new Clue(named.isPresent() ? -1 : first.rank(), text, first.frames()));
     }
   }
 

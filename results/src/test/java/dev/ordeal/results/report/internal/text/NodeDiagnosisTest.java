@@ -37,6 +37,8 @@ public class NodeDiagnosisTest {
       \tat sun.nio.ch.Net.poll(java.base@17.0.15/Native Method)
       a line of the application
       \tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:9)
+      \tat dev.ordeal.agent.JdbcCall.run(JdbcCall.java:45)
+      \tat java.lang.OrdealHooks.call(java.base@17.0.15/Hook.java:41)
       \tat shop.Poller.run(Poller.java:42)
       """;
 
@@ -112,6 +114,25 @@ public class NodeDiagnosisTest {
 
     assertThat(FailureText.render(INFO, orders(), Conclusion.of(verdict, Samples.END), run))
         .contains("threads:     n1 still waited for db.");
+  }
+
+  @Test
+  void the_thread_that_an_anomaly_names_comes_first() throws IOException {
+    Files.writeString(run.resolve("threads.json"), "{\"n1\": {\"ended\": []}}");
+    String worker =
+        """
+
+        "worker-%d" #13 prio=5 runnable
+           java.lang.Thread.State: RUNNABLE
+        \tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:9)
+        """;
+    Files.writeString(
+        run.resolve("n1.threads.txt"), DUMP + worker.formatted(1) + worker.formatted(2));
+    var hang = Anomaly.of("hung-call", "a call blocked the thread \"worker-2\"", orders().get(4));
+    var conclusion = Conclusion.of(Verdict.of(List.of(hang)), Samples.END);
+
+    assertThat(FailureText.render(INFO, orders(), conclusion, run))
+        .contains("threads:     n1 \"worker-2\" and 1 more RUNNABLE");
   }
 
   @Test
