@@ -31,7 +31,7 @@ class DetectionTable {
       Map.of(
           Bug.DUAL_WRITE, "missing from shipments",
           Bug.NO_IDEMPOTENCY_KEY, "is in charges",
-          Bug.RETRIED_COMMIT, "is in sales",
+          Bug.RETRIED_COMMIT, "is in sales more than once|failed, but is in sales",
           Bug.EARLY_ACK, "missing from shipments|cachedAsUnshipped",
           Bug.LOST_INVALIDATION, "cachedAsUnshipped",
           Bug.CHECK_THEN_ACT, "^invariant-violation",
