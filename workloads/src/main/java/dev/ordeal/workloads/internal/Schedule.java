@@ -35,7 +35,7 @@ public record Schedule(FinalWindow window, int clients) {
     return after(now, (now - window.start()) / PAUSE_SHARE);
   }
 
-  /** Returns when to poll next while actions are in flight, so that no result can end the phase. */
+  /** Returns when to poll next while actions are in flight, when no poll can end the phase. */
   public long nextInterimPoll(long now) {
     return Math.max(nextPoll(now), after(now, window.stability() / PAUSE_SHARE));
   }

@@ -211,7 +211,7 @@ record ServiceExperiments(
    * to the beginning of a large batch, even if an item needs several requests. After the signal,
    * the request continues before it times out, and the next one is held for a program that reacts
    * slowly. A batch within one transaction is already finished at its commit, so its writes are
-   * held too. The baseline later shows which of them never begin one, and those are left out.
+   * held too. After the baseline, only the first write of each transaction remains in the list.
    */
   Stream<Procedure> stops() {
     var changes = changes(Fault::deploy, one -> one.isDurable() || one.role() == Role.WRITE);
