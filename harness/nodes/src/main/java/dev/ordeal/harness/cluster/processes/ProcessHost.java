@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.Steps;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
@@ -57,6 +58,7 @@ final class ProcessHost extends StartingHost {
         .with(Pressure.class, () -> new ProcessPressure(this::process))
         .withAny(Clocks.class, () -> clocks)
         .with(Jvms.class, () -> new LocalJvms(node -> process(node).pids()))
+        .with(DataFiles.class, () -> parts.data().files(this::alive))
         .with(Storage.class, () -> parts.data().storage(this::alive));
   }
 

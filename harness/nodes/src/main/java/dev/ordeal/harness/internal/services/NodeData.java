@@ -5,10 +5,12 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.Steps;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.disks.FuseDisks;
 import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.KeptData;
+import dev.ordeal.harness.internal.nodes.LocalDataFiles;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.results.internal.secrets.Secrets;
@@ -36,6 +38,7 @@ public final class NodeData {
   private final Set<Path> scratch = ConcurrentHashMap.newKeySet();
   private final Map<String, Path> folders = new ConcurrentSkipListMap<>();
   private final Map<String, GivenFiles> given = new ConcurrentHashMap<>();
+  private final Set<List<String>> givenPaths = ConcurrentHashMap.newKeySet();
   private final KeptData kept;
   private volatile @Nullable FuseDisks disks;
 
@@ -82,6 +85,7 @@ public final class NodeData {
         (name, text) -> {
           Secrets.rememberFile(name, text);
           String inside = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+          givenPaths.add(List.of(place.name(), inside.replaceFirst("^(\\./|/)+", "")));
           kept.exclude(
               Optional.ofNullable(folders.get(place.name()))
                   .map(folder -> Path.of(folder.toString(), inside)),
@@ -97,6 +101,21 @@ public final class NodeData {
   /** Returns the capability that inspects and erases the data folders. */
   public Storage storage(Predicate<Node> alive) {
     return new DataFolders(node -> folder(node.name()), alive, node -> given(node.name()).reset());
+  }
+
+  /** Returns whether a path in a node's data folder is that of a file that was withheld. */
+  public boolean isGiven(Node node, String file) {
+    return givenPaths.contains(List.of(node.name(), file));
+  }
+
+  /** Returns the capability that reads and changes the files in the data folders. */
+  public DataFiles files(Predicate<Node> alive) {
+    return new LocalDataFiles(node -> folder(node.name()), this::copies, alive, this::isGiven);
+  }
+
+  /** Returns the folder for the saved copies of a node's files. */
+  public Path copies(Node node) {
+    return scratch("saved-files").resolve(node.name());
   }
 
   KeptData kept() {

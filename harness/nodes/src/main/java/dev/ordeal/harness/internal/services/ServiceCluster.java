@@ -20,6 +20,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.Steps;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
@@ -62,7 +63,7 @@ public final class ServiceCluster implements Cluster {
   public static final String STACK = "services";
 
   private static final Set<Class<?>> PER_SERVICE =
-      Set.of(Disks.class, Clocks.class, Jvms.class, Pressure.class, Storage.class);
+      Set.of(Disks.class, Clocks.class, Jvms.class, Pressure.class, Storage.class, DataFiles.class);
 
   private final Topology topology;
   private final ClusterParts parts;
