@@ -7,10 +7,12 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +35,18 @@ public final class NodeLines {
           "(?:--- )?(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?Z)\\s+(.*)");
   private static final Pattern INDEXED = Pattern.compile("(\\d{1,18}) (\\d{1,15})");
 
+  private static final Pattern CLOCK_OFFSET =
+      Pattern.compile("--- \\S+ clock offset ([+-]\\d{1,12}) ms");
+
   private NodeLines() {}
+
+  /**
+   * Returns the text of the marker which says how far the node's clock is ahead of the test's. The
+   * node's own timestamps after it are corrected by that much.
+   */
+  public static String clockOffsetMark(long millis) {
+    return String.format(Locale.ROOT, "clock offset %+d ms", millis);
+  }
 
   /**
    * A log line with its time.
@@ -57,6 +70,7 @@ public final class NodeLines {
       Path run, List<String> nodes, Optional<Instant> began, BiConsumer<String, Line> lines) {
     for (String node : nodes) {
       var last = new long[] {Long.MIN_VALUE, 0};
+      var clockOffset = new AtomicReference<>(Duration.ZERO);
       var index = new TreeMap<Long, Long>();
       began.ifPresent(zero -> readIndex(run, node, zero, index));
       LogLines.readWithOffsets(
@@ -68,11 +82,17 @@ public final class NodeLines {
             String text = utf8(raw);
             Matcher seconds = SECONDS.matcher(text);
             Matcher instant = INSTANT.matcher(text);
+            Matcher mark = CLOCK_OFFSET.matcher(text);
+            if (mark.matches()) {
+              clockOffset.set(Duration.ofMillis(Long.parseLong(mark.group(1))));
+            }
             if (seconds.matches()) {
               last[0] = Math.round(Double.parseDouble(seconds.group(1)) * 1e9);
               text = seconds.group(2);
             } else if (began.isPresent() && instant.matches()) {
-              last[0] = since(began.get(), instant.group(1), last[0]);
+              Instant zero =
+                  began.get().plus(text.startsWith("-") ? Duration.ZERO : clockOffset.get());
+              last[0] = since(zero, instant.group(1), last[0]);
               text = instant.group(2);
             } else if (indexed != null) {
               last[0] = Math.max(last[0], indexed.getValue());

@@ -24,7 +24,7 @@ class KeptDataTest {
     var kept = new KeptData(run);
     for (String state : List.of("torn", "overwritten")) {
       Files.writeString(data.resolve("log"), state);
-      kept.startFailed("n1", data);
+      kept.startFailed("n1", () -> data);
     }
     kept.keep(DataArchives.END, problems::add);
     kept.close(Map.of("n1", data));
@@ -39,7 +39,7 @@ class KeptDataTest {
   void a_run_that_is_not_invalid_keeps_nothing() throws IOException {
     var kept = new KeptData(run);
     Files.writeString(data.resolve("log"), "torn");
-    kept.startFailed("n1", data);
+    kept.startFailed("n1", () -> data);
     kept.close(Map.of("n1", data));
 
     assertThat(run).isEmptyDirectory();

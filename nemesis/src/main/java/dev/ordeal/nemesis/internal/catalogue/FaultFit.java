@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.Fault;
@@ -96,6 +97,15 @@ public final class FaultFit {
                     Stream.ofNullable(one.aim().get(Parameters.TARGETS))))
         .flatMap(names -> Stream.of(names.split("[,+]")))
         .anyMatch(nodes::contains);
+  }
+
+  /** Returns whether one of the nodes shares its machine, and cannot be cut off from the others. */
+  boolean hasInseparable(List<String> nodes) {
+    return cluster.capability(Machines.class).stream()
+        .flatMap(machines -> machines.nodes().values().stream())
+        .filter(together -> together.size() > 1)
+        .flatMap(Set::stream)
+        .anyMatch(node -> nodes.contains(node) && !supports(Fault.partition(Shape.apart(node))));
   }
 
   boolean allows(Fault fault) {

@@ -67,7 +67,7 @@ record ServiceExperiments(
 
   /** Any node may get a role, so none may be spared a fault that the others meet. */
   boolean treatsNodesAlike() {
-    return nodes.equals(service.nodes()) && !fit.distinguishes(nodes);
+    return nodes.equals(service.nodes()) && !fit.distinguishes(nodes) && !fit.hasInseparable(nodes);
   }
 
   /** Returns the nodes that get experiments under their own names. */

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.internal.events.Impact;
 import dev.ordeal.checkers.internal.events.Impact.Caveat;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Network.Disturbance;
@@ -118,7 +119,12 @@ public final class LinkFaults {
       var network = Capabilities.require(cluster, Network.class, what);
       var wanted = disturbance.apply(parameters);
       var links = parameters.links(cluster).get().links();
-      Capabilities.requireNo(cluster, what, network.objection(links, wanted));
+      // Nodes that share a machine may be inseparable, which only some draws of a shape show.
+      var choices =
+          cluster.capability(Machines.class).isPresent()
+              ? parameters.someChoices(cluster)
+              : List.of(links);
+      choices.forEach(one -> Capabilities.requireNo(cluster, what, network.objection(one, wanted)));
       var probes = cluster.capability(Probes.class);
       Capabilities.requireNo(
           cluster,

@@ -116,10 +116,12 @@ public record Parameters(
 
   /** Returns the links of several random choices, of which an injection takes one in use. */
   public Set<Link> someLinks(Cluster cluster) {
-    return Stream.generate(links(cluster))
-        .limit(DRAWS)
-        .flatMap(grudge -> grudge.links().stream())
-        .collect(Collectors.toSet());
+    return someChoices(cluster).stream().flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  /** Returns some of the sets of links that the shape can select. */
+  public List<Set<Link>> someChoices(Cluster cluster) {
+    return Stream.generate(links(cluster)).limit(DRAWS).map(Grudge::links).distinct().toList();
   }
 
   /** Returns whether the shape refers to the node that currently leads. */

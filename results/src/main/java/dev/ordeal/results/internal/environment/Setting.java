@@ -76,6 +76,17 @@ public enum Setting {
    */
   DEBUG,
 
+  /**
+   * Comma-separated SSH hosts on which every {@code ProcessBackend} and every stack of processes
+   * runs. They replace the hosts that a trial names. Default: each trial's own, or this machine.
+   */
+  HOSTS,
+  /**
+   * The OpenSSH configuration file for all hosts, as for {@code ssh -F}. Default: each trial's own,
+   * or {@code ~/.ssh/config}.
+   */
+  HOSTS_CONFIG,
+
   /** The directory in which runs are stored. Default: {@code results/runs}. */
   RESULTS,
   /**

@@ -12,11 +12,15 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds the {@code java} arguments for a class path of any length. */
 public final class ClassPathWords {
   /** Windows limits a whole command line to 32,767 characters. Half is left for other arguments. */
   private static final int WORD_MAX = 16_000;
+
+  private static final Pattern OWN_FILE = Pattern.compile("@.*classpath-[\\w-]{36}.words");
 
   private ClassPathWords() {}
 
@@ -33,6 +37,28 @@ public final class ClassPathWords {
         : List.of("@" + file(quoted(classPath), cache));
   }
 
+  /** Returns a command in which an argument file of this class is replaced by its words. */
+  public static List<String> expanded(List<String> command) {
+    return command.stream()
+        .flatMap(word -> OWN_FILE.matcher(word).matches() ? read(word) : Stream.of(word))
+        .toList();
+  }
+
+  private static Stream<String> read(String word) {
+    try {
+      String text = Files.readString(Path.of(word.substring(1)), nativeCharset());
+      String quoted = text.substring(text.indexOf('"') + 1, text.lastIndexOf('"'));
+      return Stream.of("-cp", quoted.replaceAll("\\\\(.)", "$1"));
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot read the argument file " + word, failure);
+    }
+  }
+
+  /** The launcher reads an argument file in the platform's native encoding. */
+  private static Charset nativeCharset() {
+    return Charset.forName(System.getProperty("sun.jnu.encoding"));
+  }
+
   private static String quoted(String classPath) {
     return "-cp \"" + classPath.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n";
   }
@@ -47,8 +73,7 @@ public final class ClassPathWords {
       // The name identifies the text. Windows cannot replace the file while a JVM reads it.
       if (!Files.exists(file)) {
         var draft = Files.createTempFile(folder, "words", ".tmp");
-        // The launcher reads the file in the platform's native encoding.
-        Files.writeString(draft, text, Charset.forName(System.getProperty("sun.jnu.encoding")));
+        Files.writeString(draft, text, nativeCharset());
         Files.move(
             draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.nodes.TempFolder;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ record DataInitializer(
         command,
         place.name(),
         List.copyOf(place.all().keySet()),
-        TempFolders.removedFrom(environment));
+        TempFolder.removedFrom(environment));
   }
 
   private void run(List<String> command) {

@@ -9,6 +9,8 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.nodes.NodeLog;
+import dev.ordeal.harness.internal.nodes.TempFolder;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
@@ -32,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeProcess {
   private static final long END_SECONDS = 10;
-  private static final int TAIL_LINES = 12;
-  private static final Pattern PORT_TAKEN =
-      Pattern.compile(
-          "address already in use|EADDRINUSE|BindException|only one usage of each socket",
-          Pattern.CASE_INSENSITIVE);
 
   private static final ReaperHandle REAPER = ReaperHandle.shared();
 
@@ -112,7 +108,7 @@ final class NodeProcess {
               + " cannot be started: "
               + failure.getMessage()
               + "; check the command "
-              + commandText(),
+              + NodeLog.commandText(command),
           failure);
     }
   }
@@ -124,7 +120,7 @@ final class NodeProcess {
       Map<String, String> environment,
       HostPort address,
       boolean isFirst) {
-    if (!TempFolders.isJava(command)) {
+    if (!TempFolder.isJava(command)) {
       throw new SetupFailure(
           "-Dordeal.debug needs a command that begins with java, but "
               + place.name()
@@ -377,29 +373,16 @@ final class NodeProcess {
 
   /** Returns the last lines that the current incarnation printed. */
   synchronized List<String> lastLines() {
-    return LastWords.last(TAIL_LINES, log.tail(startedAt, Integer.MAX_VALUE));
+    return log.lastLines(startedAt);
   }
 
   /** Returns whether the output of the current incarnation reports a port that is in use. */
   synchronized boolean portTaken() {
-    return log.tail(startedAt, 200).stream().anyMatch(line -> PORT_TAKEN.matcher(line).find());
+    return log.reportsTakenPort(startedAt);
   }
 
   /** Returns the command and the last log lines of this incarnation, for an error message. */
   synchronized String explanation() {
-    var lines = log.tail(startedAt, TAIL_LINES);
-    var text = new StringBuilder();
-    text.append(lines.isEmpty() ? "it printed nothing" : "the last lines of its log");
-    text.append(" (").append(log.file()).append(")");
-    lines.forEach(line -> text.append("\n  | ").append(brief(Secrets.redact(line), 2_000)));
-    return text.append("\ncommand: ").append(commandText()).toString();
-  }
-
-  private String commandText() {
-    return brief(Secrets.command(command), 2_000);
-  }
-
-  private static String brief(String text, int length) {
-    return text.length() <= length ? text : text.substring(0, length) + " ...";
+    return log.explanation(startedAt, command);
   }
 }

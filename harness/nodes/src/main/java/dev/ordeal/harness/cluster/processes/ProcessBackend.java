@@ -48,9 +48,11 @@ import java.util.stream.Stream;
  */
 public final class ProcessBackend implements Backend {
   private final ServiceSpec settings;
+  private final Optional<SshHosts> hosts;
 
-  private ProcessBackend(ServiceSpec settings) {
+  private ProcessBackend(ServiceSpec settings, Optional<SshHosts> hosts) {
     this.settings = settings;
+    this.hosts = hosts;
   }
 
   /**
@@ -65,7 +67,7 @@ public final class ProcessBackend implements Backend {
     if (nodes < 1) {
       throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
-    return new ProcessBackend(ProcessRunner.service(nodes, command));
+    return new ProcessBackend(ProcessRunner.service(nodes, command), Optional.empty());
   }
 
   /**
@@ -89,7 +91,7 @@ public final class ProcessBackend implements Backend {
   public ProcessBackend program(
       Function<? super NodePlace, ? extends List<String>> command, String... nodes) {
     var there = Set.of(nodes);
-    return new ProcessBackend(
+    return with(
         settings.withCommand(
             place ->
                 there.contains(place.name())
@@ -102,7 +104,7 @@ public final class ProcessBackend implements Backend {
    */
   public ProcessBackend environment(
       Function<? super NodePlace, ? extends Map<String, String>> environment) {
-    return new ProcessBackend(settings.withEnvironment(environment));
+    return with(settings.withEnvironment(environment));
   }
 
   /**
@@ -112,7 +114,7 @@ public final class ProcessBackend implements Backend {
    * the node's changes, so use {@link #file} for data.
    */
   public ProcessBackend files(Function<? super NodePlace, ? extends Map<String, String>> files) {
-    return new ProcessBackend(settings.withOnlyFiles(files));
+    return with(settings.withOnlyFiles(files));
   }
 
   /**
@@ -124,7 +126,7 @@ public final class ProcessBackend implements Backend {
    * that each start must reset.
    */
   public ProcessBackend file(String name, String text) {
-    return new ProcessBackend(settings.withInitialFile(name, text));
+    return with(settings.withInitialFile(name, text));
   }
 
   /**
@@ -176,7 +178,7 @@ public final class ProcessBackend implements Backend {
    *     contains characters other than letters, digits, {@code _} and {@code -}
    */
   public ProcessBackend ports(String... names) {
-    return new ProcessBackend(settings.withPorts(PortNames.of(names)));
+    return with(settings.withPorts(PortNames.of(names)));
   }
 
   /**
@@ -258,13 +260,29 @@ public final class ProcessBackend implements Backend {
     return with(settings.nodes().with(Option.CLOCKS));
   }
 
+  /**
+   * Returns a copy whose nodes run on other machines. They connect to each other directly, so their
+   * links can only be cut. The setting {@code ordeal.hosts} has the same effect.
+   */
+  public ProcessBackend on(SshHosts hosts) {
+    return new ProcessBackend(settings, Optional.of(hosts));
+  }
+
+  private ServiceSpec placed() {
+    return ProcessRunner.hosts(hosts).map(all -> ProcessRunner.on(all, settings)).orElse(settings);
+  }
+
   @Override
   public String name() {
-    return settings.kind().word();
+    return placed().kind().word();
   }
 
   @Override
   public String describe() {
+    var remote = ProcessRunner.hosts(hosts);
+    if (remote.isPresent()) {
+      return settings.nodes().count() + " processes " + remote.get().describe();
+    }
     return settings.nodes().count()
         + (settings.nodes().has(Option.PACKETS)
             ? " child processes with their own IP addresses, links cut by dropping packets"
@@ -275,10 +293,14 @@ public final class ProcessBackend implements Backend {
 
   @Override
   public Cluster open(Site site) {
-    return ServiceCluster.open(List.of(settings), site);
+    return ServiceCluster.open(List.of(placed()), site);
   }
 
   private ProcessBackend with(NodeSettings nodes) {
-    return new ProcessBackend(settings.with(nodes));
+    return with(settings.with(nodes));
+  }
+
+  private ProcessBackend with(ServiceSpec changed) {
+    return new ProcessBackend(changed, hosts);
   }
 }

@@ -17,7 +17,8 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
+import dev.ordeal.harness.internal.nodes.TempFolder;
+import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
@@ -89,7 +90,7 @@ final class ProcessHost extends StartingHost {
   }
 
   @Override
-  protected NetworkNamespace namespace(String node) {
+  protected PacketFilter filter(String node) {
     return Objects.requireNonNull(homes.network().orElseThrow().namespaces().get(node), node);
   }
 
@@ -139,14 +140,14 @@ final class ProcessHost extends StartingHost {
     var name = node.name();
     var place = place(name, data(name).toString());
     var version = program(name);
-    writeFiles(place, version);
+    writeFiles(place, parts().data().given(name));
     clocks.ifPresent(clock -> clock.starting(name));
     List<String> program =
         version.command() instanceof JavaCommand java
             ? java.apply(place, version.environment())
             : withAbsoluteProgram(version.command().apply(place));
     var environment = new HashMap<>(environment(place));
-    temporary.addTo(environment, name, program);
+    temporary.of(name).addTo(environment, program);
     // A copy would differ in what has been synced, or in the time of a skewed clock.
     boolean mayCopy = !has(Option.DISKS) && clocks.isEmpty();
     var initializer =
@@ -155,7 +156,7 @@ final class ProcessHost extends StartingHost {
     cleanups.put(name, () -> version.launchSteps().ended(data));
     program = version.launchSteps().prepare(data, program, environment, initializer);
     var agent = parts().agents().folder(name).map(Path::toString);
-    if (agent.isPresent() && TempFolders.isJava(program)) {
+    if (agent.isPresent() && TempFolder.isJava(program)) {
       program = new ArrayList<>(program);
       program.add(1, Agents.option(agent.get()));
     } else if (agent.isPresent()) {
@@ -169,7 +170,7 @@ final class ProcessHost extends StartingHost {
     }
     var command = new ArrayList<String>();
     homes.network().ifPresent(own -> command.addAll(own.enter(name)));
-    command.addAll(temporary.command(name, program));
+    command.addAll(temporary.of(name).command(program));
     return Debugging.selects(spec().name(), name)
         ? () ->
             process(node)
@@ -197,27 +198,6 @@ final class ProcessHost extends StartingHost {
   @Override
   protected boolean readsHostsFile() {
     return versions().allMatch(version -> version.command() instanceof JavaCommand);
-  }
-
-  private Stream<ServiceSpec> versions() {
-    return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion));
-  }
-
-  /** Only {@link ProcessBackend#files} guarantees to write its files before each start. */
-  private void writeFiles(NodePlace place, ServiceSpec version) {
-    var given = parts().data().given(place.name());
-    var files = new LinkedHashMap<String, String>(version.files().apply(place));
-    var initial = spec().initialFiles(place);
-    parts().data().withhold(place, files);
-    parts().data().withhold(place, initial);
-    if (spec().isNamed()) {
-      files.forEach(given::update);
-      initial.forEach(given::writeOnce);
-    } else {
-      files.keySet().removeAll(initial.keySet());
-      files.forEach(given::overwrite);
-      initial.forEach(given::update);
-    }
   }
 
   private Map<String, String> environment(NodePlace place) {

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.internal.hosts.HostRunner;
+import dev.ordeal.harness.internal.hosts.HostSettings;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.Runner;
@@ -8,6 +10,7 @@ import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
@@ -30,6 +33,19 @@ public final class ProcessRunner implements Runner {
   /** Returns a copy of a service whose Java program starts faster once it has been ready before. */
   public static ServiceSpec sharingClasses(ServiceSpec spec, JavaCommand program) {
     return spec.withLaunchSteps(new RecordedArchive(program, spec.launchSteps()));
+  }
+
+  /** Returns the hosts on which processes run: those of the settings, or else the trial's own. */
+  public static Optional<HostSettings> hosts(Optional<SshHosts> own) {
+    return HostSettings.configured(own.map(SshHosts::settings));
+  }
+
+  /** Returns a copy of a service of processes that runs on hosts. */
+  public static ServiceSpec on(HostSettings hosts, ServiceSpec spec) {
+    // The archive would be trained on this machine, and could not be used there.
+    var portable =
+        spec.command() instanceof JavaCommand java ? spec.withCommand(java.archived(false)) : spec;
+    return HostRunner.moved(portable, hosts);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public final class KeptData implements DataArchiving {
   /** The limits for one node, in bytes. Compression makes preallocated files small. */
   static final long MOST_COMPRESSED = 32L << 20;
 
-  private static final long MOST_READ = 512L << 20;
+  public static final long MOST_READ = 512L << 20;
 
   private final Path run;
 
@@ -45,6 +46,14 @@ public final class KeptData implements DataArchiving {
 
   private Optional<DataArchives> wanted = Optional.empty();
   private Consumer<String> problems = any -> {};
+
+  /** The nodes whose data has been archived ahead of the others. */
+  private final Set<String> keptEarly = new HashSet<>();
+
+  /** Provides a node's data in a folder of this machine, when it is needed. */
+  public interface Source {
+    Path folder() throws IOException;
+  }
 
   /** Creates the archiver for a run folder. */
   public KeptData(Path run) {
@@ -76,7 +85,7 @@ public final class KeptData implements DataArchiving {
   }
 
   /** Archives a node's data, unless an earlier attempt of the same start has failed too. */
-  public synchronized void startFailed(String node, Path data) {
+  public synchronized void startFailed(String node, Source data) {
     failed.computeIfAbsent(node, any -> write(data, DataArchives.FAILED_START.of(run, node)));
   }
 
@@ -93,17 +102,27 @@ public final class KeptData implements DataArchiving {
     problems = omissions;
   }
 
+  /** Archives the data of a node that has ended, if that is wanted, before its source goes away. */
+  public synchronized void keepEarly(String node, Source data) {
+    wanted.ifPresent(kind -> keep(kind, node, data));
+    keptEarly.add(node);
+  }
+
   /** Keeps or deletes the archives. The nodes must have ended, and their folders must exist. */
   public synchronized void close(Map<String, Path> folders) {
     if (wanted.isEmpty()) {
       List.copyOf(failed.keySet()).forEach(this::started);
     }
-    wanted.ifPresent(kind -> folders.forEach((node, data) -> keep(kind, node, data)));
+    folders.forEach(
+        (node, data) ->
+            wanted
+                .filter(any -> !keptEarly.contains(node))
+                .ifPresent(kind -> keep(kind, node, () -> data)));
     wanted = Optional.empty();
     failed.clear();
   }
 
-  private void keep(DataArchives kind, String node, Path data) {
+  private void keep(DataArchives kind, String node, Source data) {
     Path early = DataArchives.FAILED_START.of(run, node);
     var omission = failed.containsKey(node) ? failed.get(node) : write(data, kind.of(run, node));
     if (kind == DataArchives.FIRST_START && Files.exists(early)) {
@@ -118,11 +137,14 @@ public final class KeptData implements DataArchiving {
   }
 
   /** Archives a folder that has files, and returns why that failed, if it did. */
-  private Optional<String> write(Path data, Path archive) {
-    try (var all = Files.walk(data)) {
-      List<Path> entries = all.skip(1).filter(one -> !isGiven(one)).sorted().toList();
-      if (entries.stream().anyMatch(KeptData::isFile)) {
-        write(data, entries, archive);
+  private Optional<String> write(Source source, Path archive) {
+    try {
+      Path data = source.folder();
+      try (var all = Files.walk(data)) {
+        List<Path> entries = all.skip(1).filter(one -> !isGiven(one)).sorted().toList();
+        if (entries.stream().anyMatch(KeptData::isFile)) {
+          write(data, entries, archive);
+        }
       }
       return Optional.empty();
     } catch (NoSuchFileException neverStarted) {
@@ -134,7 +156,8 @@ public final class KeptData implements DataArchiving {
     }
   }
 
-  private static final class TooLarge extends IOException {
+  /** Thrown if the data of a node exceeds the limits. */
+  public static final class TooLarge extends IOException {
     private static final long serialVersionUID = 1;
     static final String TEXT =
         "it is larger than %d MiB, or than %d MiB when compressed"

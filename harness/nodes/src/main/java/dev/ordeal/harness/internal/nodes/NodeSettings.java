@@ -144,6 +144,14 @@ public record NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, more);
   }
 
+  /** Returns a copy with these options disabled. */
+  public NodeSettings without(Set<Option> disabled) {
+    var rest = new HashSet<>(options);
+    rest.removeAll(disabled);
+    return new NodeSettings(
+        count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, rest);
+  }
+
   /** Returns whether the option is enabled. */
   public boolean has(Option option) {
     return options.contains(option);

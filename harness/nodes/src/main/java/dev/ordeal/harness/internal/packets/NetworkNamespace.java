@@ -1,7 +1,10 @@
 package dev.ordeal.harness.internal.packets;
 
+import dev.ordeal.harness.cluster.Network.Cut;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +14,7 @@ import java.util.stream.Collectors;
  * independently of the node. The node's address, filter rules and counters therefore survive a
  * restart, and a restarted node is partitioned before it can send or receive its first packet.
  */
-public final class NetworkNamespace {
+public final class NetworkNamespace implements PacketFilter {
   /** A kernel may support only one of the two interfaces that iptables can use. */
   private static final List<String> VARIANTS =
       List.of("iptables", "iptables-nft", "iptables-legacy");
@@ -34,10 +37,14 @@ public final class NetworkNamespace {
   private static final Pattern COUNTED =
       Pattern.compile("(?m)^\\[(\\d+):\\d+] -A ORDEAL-COUNT -s ([\\d.]+)");
 
+  private static final List<String> TRAFFIC_MATCHES =
+      List.of(" -p tcp --tcp-flags SYN,ACK SYN", " -p tcp --tcp-flags PSH PSH", " -p udp");
+
   private final String node;
   private final String address;
   private final Shell shell;
   private final String iptables;
+  private volatile List<PacketFilter> watched = List.of();
 
   private NetworkNamespace(String node, String address, Shell shell, String iptables) {
     this.node = node;
@@ -58,10 +65,9 @@ public final class NetworkNamespace {
     var errors = new ArrayList<String>();
     for (String variant : VARIANTS) {
       var namespace = new NetworkNamespace(node, address, shell, variant);
-      var result =
-          namespace.restore(CHAINS + rules("ORDEAL", PacketNetwork.refusing(UNUSED_ADDRESS)));
+      var result = namespace.restore(CHAINS + rules("ORDEAL", refusing(UNUSED_ADDRESS)));
       if (result.code() == 0) {
-        namespace.filter(List.of());
+        namespace.drop(Map.of());
         return namespace;
       }
       errors.add(result.output());
@@ -69,37 +75,62 @@ public final class NetworkNamespace {
     throw new IllegalStateException("iptables failed: " + errors.get(0));
   }
 
-  /** Returns the node's IP address. */
+  @Override
   public String address() {
     return address;
   }
 
-  /** Returns the shell that runs in this namespace. */
+  @Override
   public Shell shell() {
     return shell;
   }
 
-  /** Atomically replaces the rules that drop incoming packets. */
-  void filter(List<String> rules) {
+  /** Replaces the rules atomically. */
+  @Override
+  public void drop(Map<PacketFilter, Cut> senders) {
+    var rules = new ArrayList<String>();
+    senders.forEach(
+        (sender, style) ->
+            rules.addAll(
+                style == Cut.REFUSE
+                    ? refusing(sender.address())
+                    : List.of("-s " + sender.address() + " -j DROP")));
     replace("ORDEAL", rules);
   }
 
   /**
-   * Starts counting matching incoming packets from zero, before any packet is dropped.
-   *
-   * @param matches iptables(8) match expressions, without a target
+   * Resets and ICMP errors are let through, so that each end learns of the refusal if both refuse.
    */
-  void count(List<String> matches) {
-    replace("ORDEAL-COUNT", matches);
+  private static List<String> refusing(String sender) {
+    var from = "-s " + sender;
+    return List.of(
+        from + " -p tcp --tcp-flags RST RST -j ACCEPT",
+        from + " -p tcp -j REJECT --reject-with tcp-reset",
+        from + " -p icmp --icmp-type destination-unreachable -j ACCEPT",
+        from + " -j REJECT");
   }
 
-  /** Returns the source addresses of the packets counted so far. */
-  Set<String> counted() {
-    return COUNTED
-        .matcher(require(shell.run(LOCK + iptables + "-save -c -t filter")))
-        .results()
-        .filter(rule -> !rule.group(1).equals("0"))
-        .map(rule -> rule.group(2))
+  @Override
+  public void count(Collection<PacketFilter> senders) {
+    watched = List.copyOf(senders);
+    replace(
+        "ORDEAL-COUNT",
+        senders.stream()
+            .flatMap(from -> TRAFFIC_MATCHES.stream().map(kind -> "-s " + from.address() + kind))
+            .toList());
+  }
+
+  @Override
+  public Set<PacketFilter> counted() {
+    var sources =
+        COUNTED
+            .matcher(require(shell.run(LOCK + iptables + "-save -c -t filter")))
+            .results()
+            .filter(rule -> !rule.group(1).equals("0"))
+            .map(rule -> rule.group(2))
+            .collect(Collectors.toSet());
+    return watched.stream()
+        .filter(sender -> sources.contains(sender.address()))
         .collect(Collectors.toSet());
   }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The links of a cluster in which each node has its own network namespace. Links between nodes are
- * cut by dropping packets, while clients still connect through proxies.
+ * The links of a cluster whose nodes connect to each other directly. Links between nodes are cut by
+ * dropping packets, while clients still connect through proxies.
  */
 public final class PacketLinks {
   private final Map<String, End> ends;
@@ -23,7 +23,7 @@ public final class PacketLinks {
    * @param port its main port, if it has one
    * @param probe the request that probes send to that port
    */
-  public record End(NetworkNamespace namespace, Optional<Integer> port, Question probe) {}
+  public record End(PacketFilter filter, Optional<Integer> port, Question probe) {}
 
   /**
    * Creates the links.
@@ -34,10 +34,10 @@ public final class PacketLinks {
    */
   public PacketLinks(Map<String, End> ends, Network clients, Optional<Traffic> clientTraffic) {
     this.ends = Map.copyOf(ends);
-    var namespaces = new HashMap<String, NetworkNamespace>();
-    ends.forEach((node, end) -> namespaces.put(node, end.namespace()));
-    this.network = new PacketNetwork(clients, namespaces);
-    this.traffic = new PacketTraffic(clientTraffic, namespaces);
+    var filters = new HashMap<String, PacketFilter>();
+    ends.forEach((node, end) -> filters.put(node, end.filter()));
+    this.network = new PacketNetwork(clients, filters);
+    this.traffic = new PacketTraffic(clientTraffic, filters);
   }
 
   /** Returns the capability to cut links. */
@@ -62,7 +62,7 @@ public final class PacketLinks {
   /** Returns why the links can no longer be controlled, or empty if they can. */
   public Optional<String> broken() {
     return ends.values().stream()
-        .flatMap(end -> end.namespace().shell().ending().stream())
+        .flatMap(end -> end.filter().shell().ending().stream())
         .findFirst()
         .map(how -> how + ", although Ordeal did not stop it. Run the trial again");
   }

@@ -5,25 +5,27 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import dev.ordeal.harness.internal.InParallel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Cuts links between nodes with the kernel's packet filter in the receiver's network namespace.
- * This is for systems whose peer connections cannot be routed through a proxy. Packets in the
- * opposite direction still arrive, but their TCP acknowledgements are dropped.
+ * Cuts links between nodes with the kernel's packet filter at the receiver. This is for systems
+ * whose peer connections cannot be routed through a proxy. Packets in the opposite direction still
+ * arrive, but their TCP acknowledgements are dropped.
  *
  * <p>Clients still reach nodes through proxies, which handle the faults on client links.
  */
 public final class PacketNetwork implements Network {
   private final Network clients;
-  private final Map<String, NetworkNamespace> namespaces;
+  private final Map<String, PacketFilter> filters;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> filtered = new LinkedHashSet<>();
 
@@ -31,11 +33,11 @@ public final class PacketNetwork implements Network {
    * Creates the network.
    *
    * @param clients injects the faults on client links
-   * @param namespaces the namespace of each node, by name
+   * @param filters the filter of each node, by name
    */
-  public PacketNetwork(Network clients, Map<String, NetworkNamespace> namespaces) {
+  public PacketNetwork(Network clients, Map<String, ? extends PacketFilter> filters) {
     this.clients = clients;
-    this.namespaces = Map.copyOf(namespaces);
+    this.filters = Map.copyOf(filters);
   }
 
   /** The links that one injection cuts. Compared by identity. */
@@ -54,13 +56,61 @@ public final class PacketNetwork implements Network {
     return disturbance instanceof Severed
         ? Optional.empty()
         : Optional.of(
-            "with packets(), the packet filter between nodes supports only partitions; use a"
-                + " partition, target only the clients' links, or remove packets()");
+            "the packet filter between nodes supports only partitions; target only the clients'"
+                + " links, or run the nodes on this machine and remove packets()");
   }
 
   @Override
   public Optional<String> objection(Set<Link> links, Disturbance disturbance) {
-    return areOfClients(links) ? clients.objection(links, disturbance) : objection(disturbance);
+    return areOfClients(links)
+        ? clients.objection(links, disturbance)
+        : objection(disturbance).or(() -> obstacle(betweenNodes(links)));
+  }
+
+  private Set<Link> betweenNodes(Set<Link> links) {
+    return links.stream()
+        .filter(link -> !isOfClients(link))
+        .filter(link -> !of(link.from()).isIdle() && !of(link.to()).isIdle())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private Optional<String> obstacle(Set<Link> links) {
+    return ends(links).stream()
+        .flatMap(node -> of(node).obstacle().stream())
+        .findFirst()
+        .or(() -> links.stream().flatMap(link -> sideEffect(link, links).stream()).findFirst());
+  }
+
+  private static Set<String> ends(Set<Link> links) {
+    return links.stream()
+        .flatMap(link -> Stream.of(link.from(), link.to()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns why cutting a link would cut more than the given ones, if it would. */
+  private Optional<String> sideEffect(Link link, Set<Link> all) {
+    var senders = sharing(link.from());
+    var receivers = sharing(link.to());
+    boolean isExact =
+        senders.stream()
+            .allMatch(
+                from ->
+                    receivers.stream()
+                        .allMatch(to -> !from.equals(to) && all.contains(new Link(from, to))));
+    return isExact
+        ? Optional.empty()
+        : Optional.of(
+            String.join(" and ", senders.size() > 1 ? senders : receivers)
+                + " share a host, so no partition can separate them; name one host for each"
+                + " node, or partition whole hosts, as Shape.ISOLATE_MACHINE does");
+  }
+
+  /** Returns the nodes that have the address of a node. */
+  private List<String> sharing(String node) {
+    return filters.keySet().stream()
+        .filter(other -> !of(other).isIdle() && of(other).address().equals(of(node).address()))
+        .sorted()
+        .toList();
   }
 
   private static boolean areOfClients(Set<Link> links) {
@@ -72,12 +122,13 @@ public final class PacketNetwork implements Network {
     if (areOfClients(links)) {
       return clients.impose(links, disturbance);
     }
-    if (!(disturbance instanceof Severed severed)) {
-      throw new IllegalStateException(objection(disturbance).orElseThrow());
+    var objection = objection(links, disturbance);
+    if (!(disturbance instanceof Severed severed) || objection.isPresent()) {
+      throw new IllegalStateException(objection.orElseThrow());
     }
     var byProxy = links.stream().filter(PacketNetwork::isOfClients).collect(Collectors.toSet());
-    var byPacket = new LinkedHashSet<>(links);
-    byPacket.removeAll(byProxy);
+    var byPacket = betweenNodes(links);
+    InParallel.run("surveying", ends(byPacket), node -> of(node).survey());
     var imposition = new Imposition(byPacket, severed.style());
     impositions.add(imposition);
     filter(byPacket.stream().map(Link::to).collect(Collectors.toSet()));
@@ -109,38 +160,24 @@ public final class PacketNetwork implements Network {
 
   private void filter(Set<String> receivers) {
     filtered.addAll(receivers);
-    InParallel.run("filtering", receivers, node -> namespace(node).filter(rules(node)));
+    InParallel.run("filtering", receivers, node -> of(node).drop(senders(node)));
   }
 
-  private NetworkNamespace namespace(String node) {
-    return Objects.requireNonNull(namespaces.get(node), node);
+  private PacketFilter of(String node) {
+    return Objects.requireNonNull(filters.get(node), node);
   }
 
-  /** Reject rules come first, so a link that is both refused and blackholed reports the refusal. */
-  private List<String> rules(String receiver) {
-    var rules = new ArrayList<String>();
-    senders(receiver, Cut.REFUSE).forEach(sender -> rules.addAll(refusing(sender)));
-    senders(receiver, Cut.BLACKHOLE).forEach(sender -> rules.add("-s " + sender + " -j DROP"));
-    return rules;
-  }
-
-  private Stream<String> senders(String receiver, Cut style) {
-    return impositions.stream()
-        .filter(one -> one.style == style)
-        .flatMap(one -> one.links.stream())
-        .filter(link -> link.to().equals(receiver))
-        .map(link -> namespace(link.from()).address());
-  }
-
-  /**
-   * Resets and ICMP errors are let through, so that each end learns of the refusal if both refuse.
-   */
-  static List<String> refusing(String sender) {
-    var from = "-s " + sender;
-    return List.of(
-        from + " -p tcp --tcp-flags RST RST -j ACCEPT",
-        from + " -p tcp -j REJECT --reject-with tcp-reset",
-        from + " -p icmp --icmp-type destination-unreachable -j ACCEPT",
-        from + " -j REJECT");
+  /** A link that is both refused and blackholed reports the refusal. */
+  private Map<PacketFilter, Cut> senders(String receiver) {
+    var senders = new LinkedHashMap<PacketFilter, Cut>();
+    for (Imposition one : impositions) {
+      one.links.stream()
+          .filter(link -> link.to().equals(receiver))
+          .forEach(
+              link ->
+                  senders.merge(
+                      of(link.from()), one.style, (old, added) -> old == Cut.REFUSE ? old : added));
+    }
+    return senders;
   }
 }

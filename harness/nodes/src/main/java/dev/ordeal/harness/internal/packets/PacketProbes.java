@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Probes each link from within the network namespace of its source node. */
+/** Probes each link from the address of its source node. */
 final class PacketProbes implements Probes {
   private final Probes direct;
   private final Map<String, PacketLinks.End> ends;
@@ -73,8 +73,8 @@ final class PacketProbes implements Probes {
     return from == null || to == null || to.port().isEmpty()
         ? Optional.empty()
         : ShellProbe.send(
-            from.namespace().shell(),
-            new HostPort(to.namespace().address(), to.port().get()),
+            from.filter().shell(),
+            new HostPort(to.filter().address(), to.port().get()),
             to.probe(),
             timeout);
   }

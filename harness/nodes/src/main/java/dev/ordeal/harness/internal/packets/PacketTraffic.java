@@ -21,11 +21,8 @@ import java.util.stream.Stream;
  * observation began is unknown. Traffic from clients is observed at the proxies instead.
  */
 final class PacketTraffic implements Traffic {
-  private static final List<String> TRAFFIC_MATCHES =
-      List.of(" -p tcp --tcp-flags SYN,ACK SYN", " -p tcp --tcp-flags PSH PSH", " -p udp");
-
   private final Optional<Traffic> clients;
-  private final Map<String, NetworkNamespace> namespaces;
+  private final Map<String, PacketFilter> filters;
   private final List<Listening> listening = new ArrayList<>();
   private final Set<Link> ever = new LinkedHashSet<>();
 
@@ -33,11 +30,11 @@ final class PacketTraffic implements Traffic {
    * Creates the observer.
    *
    * @param clients observes client traffic, if that is possible
-   * @param namespaces the namespace of each node, by name
+   * @param filters the filter of each node, by name
    */
-  PacketTraffic(Optional<Traffic> clients, Map<String, NetworkNamespace> namespaces) {
+  PacketTraffic(Optional<Traffic> clients, Map<String, PacketFilter> filters) {
     this.clients = clients;
-    this.namespaces = Map.copyOf(namespaces);
+    this.filters = Map.copyOf(filters);
   }
 
   /** One observation: the links counted since it began, plus the client traffic. */
@@ -64,18 +61,13 @@ final class PacketTraffic implements Traffic {
   @Override
   public synchronized Ear since(Duration ago) {
     collect();
-    InParallel.run("counting", namespaces.values(), to -> to.count(trafficRules(to)));
+    InParallel.run(
+        "counting",
+        filters.values(),
+        to -> to.count(filters.values().stream().filter(from -> !from.equals(to)).toList()));
     var monitor = new Listening(clients.map(clientTraffic -> clientTraffic.since(ago)));
     listening.add(monitor);
     return monitor;
-  }
-
-  private List<String> trafficRules(NetworkNamespace to) {
-    return namespaces.values().stream()
-        .map(NetworkNamespace::address)
-        .filter(address -> !address.equals(to.address()))
-        .flatMap(address -> TRAFFIC_MATCHES.stream().map(kind -> "-s " + address + kind))
-        .toList();
   }
 
   /** Adds the links counted since the last counter reset to every observation. */
@@ -87,11 +79,11 @@ final class PacketTraffic implements Traffic {
         new ConcurrentSkipListSet<>(Comparator.comparing(Link::from).thenComparing(Link::to));
     InParallel.run(
         "counting",
-        namespaces.entrySet(),
+        filters.entrySet(),
         to -> {
           var counted = to.getValue().counted();
-          namespaces.entrySet().stream()
-              .filter(from -> counted.contains(from.getValue().address()))
+          filters.entrySet().stream()
+              .filter(from -> counted.contains(from.getValue()))
               .forEach(from -> used.add(new Link(from.getKey(), to.getKey())));
         });
     listening.forEach(monitor -> monitor.counted.addAll(used));

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scripts concurrently in a long-lived bash, which may be a child process or a container. A
- * script costs a few forks, which is much less than {@code docker exec}. The shell exits when its
- * standard input closes, so it does not outlive this JVM.
+ * Runs scripts concurrently in a long-lived bash, which may be a child process, a container or on a
+ * host. A script costs a few forks, which is much less than {@code docker exec}. The shell exits
+ * when its standard input closes, so it does not outlive this JVM.
  */
 public final class Shell {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -70,12 +70,25 @@ public final class Shell {
         .collect(Collectors.joining("", "$'", "'"));
   }
 
+  /** Quotes any text as one word of bash, in UTF-8. */
+  public static String quoteText(String text) {
+    if (text.indexOf('\0') >= 0) {
+      throw new IllegalArgumentException("a text for a shell must not contain the character NUL");
+    }
+    return quote(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+  }
+
+  /** Runs a script with a timeout of 30 s; see {@link #run(String, Duration)}. */
+  public Result run(String script) {
+    return run(script, TIMEOUT);
+  }
+
   /**
    * Runs a script and waits for its result.
    *
    * @throws IllegalStateException if the shell has exited or does not respond
    */
-  public Result run(String script) {
+  public Result run(String script, Duration timeout) {
     long number = ids.incrementAndGet();
     var id = "#" + number;
     var call = new Call(new StringBuilder(), new CompletableFuture<>());
@@ -85,18 +98,19 @@ public final class Shell {
         throw new IllegalStateException(ending);
       }
       send(RUN + "run '" + id + "' " + quote(script) + " & disown\n");
-      return Waiting.get(call.result(), TIMEOUT.toNanos());
+      return Waiting.get(call.result(), timeout.toNanos());
     } catch (ExecutionException exited) {
       throw new IllegalStateException(ending, exited);
     } catch (TimeoutException hung) {
       throw new IllegalStateException(
-          name + " did not respond within " + TIMEOUT.toSeconds() + " s", hung);
+          name + " did not respond within " + timeout.toSeconds() + " s", hung);
     } finally {
       calls.remove(id);
     }
   }
 
-  private void send(String command) {
+  /** Runs commands in the shell itself, before any later script, and does not wait for them. */
+  public void send(String command) {
     try {
       synchronized (input) {
         input.write(command.getBytes(StandardCharsets.US_ASCII));
@@ -137,9 +151,14 @@ public final class Shell {
 
   /** Records that the shell has exited, and fails the scripts that are in flight. */
   public synchronized void ended() {
-    var words = (ownOutput + line.toString(StandardCharsets.UTF_8)).strip();
+    var words = ownOutput();
     ending = name + " has exited" + (words.isEmpty() ? "" : ": " + words);
     calls.values().forEach(call -> call.result().completeExceptionally(new IOException(ending)));
+  }
+
+  /** Returns what the shell has printed outside of scripts. */
+  public synchronized String ownOutput() {
+    return (ownOutput + line.toString(StandardCharsets.UTF_8)).strip();
   }
 
   /** Describes how the shell exited, or returns empty if it is running. */

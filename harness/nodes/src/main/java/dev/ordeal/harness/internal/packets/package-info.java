@@ -1,4 +1,4 @@
-/** Network partitions by packet filtering, for nodes that have their own network namespaces. */
+/** Network partitions by packet filtering, for nodes that connect to each other directly. */
 @NullMarked
 package dev.ordeal.harness.internal.packets;
 

@@ -118,7 +118,7 @@ public final class NodeData {
     return scratch("saved-files").resolve(node.name());
   }
 
-  KeptData kept() {
+  public KeptData kept() {
     return kept;
   }
 

@@ -9,6 +9,8 @@ public interface Runner {
   enum Kind {
     PROCESSES,
     CONTAINERS,
+    /** Processes on other machines, which are reached over SSH. */
+    HOSTS,
     /** Nodes that Ordeal does not start. */
     RUNNING;
 

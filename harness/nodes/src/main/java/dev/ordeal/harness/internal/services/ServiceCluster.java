@@ -104,6 +104,7 @@ public final class ServiceCluster implements Cluster {
       capabilities.with(JvmThreads.Finder.class, () -> jvms);
     }
     if (startsNodes()
+        && !isOnHosts()
         && (parts.wants(JvmPoints.class)
             || topology.services().stream().anyMatch(parts::hasPoints))) {
       capabilities.with(JvmPoints.class, parts.agents()::points);
@@ -272,6 +273,10 @@ public final class ServiceCluster implements Cluster {
     return topology.services().stream().anyMatch(ServiceSpec::isStarted);
   }
 
+  private boolean isOnHosts() {
+    return !topology.nodes(Runner.Kind.HOSTS).isEmpty();
+  }
+
   private <T> Optional<T> first(Function<ServiceHost, Optional<T>> offer) {
     return parts.hosts().stream().flatMap(host -> offer.apply(host).stream()).findFirst();
   }
@@ -335,6 +340,8 @@ public final class ServiceCluster implements Cluster {
       return Optional.of(
           "its nodes are in the test's JVM, so clients call them directly and there are no network"
               + " links");
+    } else if (isOnHosts() && (PER_SERVICE.contains(kind) || kind == JvmPoints.class)) {
+      return Optional.of("Ordeal does not do that on hosts; run the trial on local nodes too");
     }
     return PER_SERVICE.contains(kind) && !startsNodes()
         ? Optional.of(

@@ -90,6 +90,11 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     return address(node.name(), LinkLayout.FIRST);
   }
 
+  /** Returns whether a relay may accept connections to a node's address while the node is down. */
+  protected boolean mayBeRelayed(String node) {
+    return !spec.isStarted();
+  }
+
   /** Returns how to probe nodes that have no port, if that is possible. */
   protected abstract Optional<Function<Node, Probes.Answer>> portlessProbe();
 

@@ -21,7 +21,7 @@ final class ServiceProbes implements Probes {
     this.tcp =
         TcpProbes.byNode(
             node -> topology.of(node).nodes().probe(),
-            node -> !topology.of(node).isStarted(),
+            node -> parts.host(node).mayBeRelayed(node),
             parts.wiring()::probeEntrance,
             node -> parts.visit(node.name()).probedAddress(node),
             parts.wiring()::probesComeFrom);

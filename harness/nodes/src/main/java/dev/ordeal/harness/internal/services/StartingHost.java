@@ -13,10 +13,12 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.PrintedLine;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
+import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.packets.PacketLinks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A host that starts its nodes itself, and so sees their exits and their logs. */
 public abstract class StartingHost extends ServiceHost {
@@ -69,8 +72,8 @@ public abstract class StartingHost extends ServiceHost {
   /** Returns the address of a node's port for peers that use no proxies. */
   protected abstract HostPort ownAddress(String node, String port);
 
-  /** Returns the network namespace of a node that has its own. */
-  protected abstract NetworkNamespace namespace(String node);
+  /** Returns the packet filter of a node whose peers connect to it directly. */
+  protected abstract PacketFilter filter(String node);
 
   @Override
   protected final Map<String, PacketLinks.End> packetEnds() {
@@ -81,7 +84,7 @@ public abstract class StartingHost extends ServiceHost {
 
   private PacketLinks.End packetEnd(String node) {
     var port = spec().ports().stream().findFirst().map(main -> ownAddress(node, main).port());
-    return new PacketLinks.End(namespace(node), port, spec().nodes().probe());
+    return new PacketLinks.End(filter(node), port, spec().nodes().probe());
   }
 
   /** Returns the version that a node runs, or will run at its next start. */
@@ -92,6 +95,27 @@ public abstract class StartingHost extends ServiceHost {
   /** Returns the service with the command, environment and files of a node's version. */
   protected final ServiceSpec program(String node) {
     return spec().inVersion(version(node));
+  }
+
+  /** Returns the service in each of its versions. */
+  protected final Stream<ServiceSpec> versions() {
+    return Stream.concat(Stream.of(spec()), spec().versions().stream().map(spec()::inVersion));
+  }
+
+  /** Only {@code ProcessBackend.files} guarantees to write its files before each start. */
+  protected final void writeFiles(NodePlace place, GivenFiles given) {
+    var files = new LinkedHashMap<String, String>(program(place.name()).files().apply(place));
+    var initial = spec().initialFiles(place);
+    parts().data().withhold(place, files);
+    parts().data().withhold(place, initial);
+    if (spec().isNamed()) {
+      files.forEach(given::update);
+      initial.forEach(given::writeOnce);
+    } else {
+      files.keySet().removeAll(initial.keySet());
+      files.forEach(given::overwrite);
+      initial.forEach(given::update);
+    }
   }
 
   final void use(Node node, String version) {
@@ -155,8 +179,8 @@ public abstract class StartingHost extends ServiceHost {
 
   /** A process with its own IP address cannot reach this machine's loopback addresses. */
   private HostPort advertised(String node, String port) {
-    return has(NodeSettings.Option.PACKETS) && spec().kind() == Runner.Kind.PROCESSES
-        ? parts().host(node).address(node, port)
+    return has(NodeSettings.Option.PACKETS) && spec().kind() != Runner.Kind.CONTAINERS
+        ? ((StartingHost) parts().host(node)).ownAddress(node, port)
         : parts().advertised().of(node, port);
   }
 
@@ -227,8 +251,13 @@ public abstract class StartingHost extends ServiceHost {
     if (isReady) {
       parts().data().kept().started(node.name());
     } else {
-      parts().data().kept().startFailed(node.name(), parts().data().folder(node.name()));
+      parts().data().kept().startFailed(node.name(), () -> localData(node.name()));
     }
+  }
+
+  /** Returns a folder of this machine that has the data of a node that is down. */
+  protected Path localData(String node) throws IOException {
+    return parts().data().folder(node);
   }
 
   @Override

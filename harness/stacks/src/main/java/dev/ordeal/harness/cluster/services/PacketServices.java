@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides whether services can run in a stack with {@link Stack#packets}. */
+/** Decides whether services can connect to each other without proxies. */
 final class PacketServices {
   /** The local servers whose default accounts accept only connections from loopback. */
   private static final Set<KnownServer> LOOPBACK_ONLY =
@@ -16,7 +16,27 @@ final class PacketServices {
 
   private PacketServices() {}
 
-  /** Throws an {@link IllegalArgumentException} for the first service that cannot. */
+  /** Throws an {@link IllegalArgumentException} for the first service that cannot run on hosts. */
+  static void requireForHosts(List<ServiceSpec> services) {
+    for (ServiceSpec service : services) {
+      var obstacle = obstacleOnHosts(service).or(() -> obstacle(service, service));
+      if (obstacle.isPresent()) {
+        throw new IllegalArgumentException(
+            service.name() + " cannot run on hosts: " + obstacle.get());
+      }
+    }
+  }
+
+  private static Optional<String> obstacleOnHosts(ServiceSpec service) {
+    if (service.kind() != Runner.Kind.PROCESSES) {
+      return Optional.of("it is no process. Start it with Service.process or Service.java");
+    }
+    return service
+        .server()
+        .map(any -> "it uses this machine's installation. Start it with Service.process");
+  }
+
+  /** Throws an {@link IllegalArgumentException} for the first that cannot have packets(). */
   static void require(List<ServiceSpec> services) {
     var started = services.stream().filter(ServiceSpec::isStarted).findFirst();
     for (ServiceSpec service : services) {

@@ -2,16 +2,22 @@ package dev.ordeal.harness.cluster.services;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.cluster.processes.SshHosts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
+import dev.ordeal.harness.internal.hosts.HostSettings;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceCluster;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.Topology;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -36,11 +42,14 @@ public final class Stack implements Backend {
 
   private final boolean hasPackets;
 
+  private final Optional<SshHosts> hosts;
+
   Stack(List<Service> listed) {
-    this(listed, false);
+    this(listed, false, Optional.empty());
   }
 
-  private Stack(List<Service> listed, boolean hasPackets) {
+  private Stack(List<Service> listed, boolean hasPackets, Optional<SshHosts> hosts) {
+    this.hosts = hosts;
     this.hasPackets = hasPackets;
     listed.forEach(this::add);
     var names = Set.copyOf(services.keySet());
@@ -61,6 +70,7 @@ public final class Stack implements Backend {
     if (hasPackets) {
       PacketServices.require(specs());
     }
+    hosts.ifPresent(any -> PacketServices.requireForHosts(specs()));
   }
 
   /**
@@ -120,7 +130,7 @@ public final class Stack implements Backend {
   public Stack with(Service service) {
     var all = new LinkedHashMap<>(services);
     all.merge(service.name(), service, Stack::replacing);
-    return new Stack(List.copyOf(all.values()), hasPackets);
+    return new Stack(List.copyOf(all.values()), hasPackets, hosts);
   }
 
   /**
@@ -136,7 +146,24 @@ public final class Stack implements Backend {
    * @throws IllegalArgumentException if a service cannot run this way; the message has the fix
    */
   public Stack packets() {
-    return new Stack(List.copyOf(services.values()), true);
+    return new Stack(List.copyOf(services.values()), true, hosts);
+  }
+
+  /**
+   * Returns a copy whose nodes run on other machines. They connect to each other directly, so their
+   * links can only be cut, as with {@link #packets}. The setting {@code ordeal.hosts} has the same
+   * effect on a stack that has processes.
+   *
+   * @throws IllegalArgumentException unless all services are from {@link Service#process} or {@link
+   *     Service#java}
+   */
+  public Stack on(SshHosts hosts) {
+    return new Stack(List.copyOf(services.values()), hasPackets, Optional.of(hosts));
+  }
+
+  private Optional<HostSettings> remote() {
+    return ProcessRunner.hosts(hosts)
+        .filter(any -> !topology.nodes(Runner.Kind.PROCESSES).isEmpty());
   }
 
   private static Service replacing(Service old, Service replacement) {
@@ -163,6 +190,7 @@ public final class Stack implements Backend {
   @Override
   public String describe() {
     return topology.services().stream().map(Stack::describe).collect(Collectors.joining(", "))
+        + remote().map(all -> " " + all.describe()).orElse("")
         + (hasPackets ? "; links between nodes cut by dropping packets" : "");
   }
 
@@ -170,7 +198,7 @@ public final class Stack implements Backend {
     int count = spec.nodes().count();
     var what =
         switch (spec.kind()) {
-          case PROCESSES -> count == 1 ? "a process" : count + " processes";
+          case PROCESSES, HOSTS -> count == 1 ? "a process" : count + " processes";
           case CONTAINERS ->
               (count == 1 ? "" : count + " of ") + ((ContainerRunner) spec.runner()).what();
           case RUNNING -> "running";
@@ -180,6 +208,16 @@ public final class Stack implements Backend {
 
   @Override
   public Cluster open(Site site) {
-    return ServiceCluster.open(specs(), site);
+    var remote = remote();
+    if (remote.isEmpty()) {
+      return ServiceCluster.open(specs(), site);
+    }
+    try {
+      PacketServices.requireForHosts(specs());
+    } catch (IllegalArgumentException unfit) {
+      throw new SetupFailure(unfit.getMessage() + ", or unset ordeal.hosts", unfit);
+    }
+    return ServiceCluster.open(
+        specs().stream().map(spec -> ProcessRunner.on(remote.get(), spec)).toList(), site);
   }
 }

@@ -21,7 +21,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
+import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.KnownServer;
@@ -203,7 +203,7 @@ final class ContainerHost extends StartingHost {
   }
 
   @Override
-  protected NetworkNamespace namespace(String node) {
+  protected PacketFilter filter(String node) {
     return sidecars.namespace(node);
   }
 

@@ -1,0 +1,136 @@
+package dev.ordeal.harness.cluster.processes;
+
+import dev.ordeal.harness.internal.hosts.HostSettings;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Linux machines on which nodes run as processes, and which Ordeal reaches with the {@code ssh}
+ * command. Each method returns a changed copy.
+ *
+ * <pre>{@code
+ * Stack.of(etcd).on(SshHosts.of("db1", "db2", "db3"))
+ * }</pre>
+ *
+ * <p>A host needs {@code sshd}, bash 4.2 and the usual GNU tools. Partitions also need root, or
+ * {@code sudo} without a password for {@code nft} or {@code iptables}. The user's OpenSSH
+ * configuration, agent and {@code known_hosts} apply. Nothing prompts: an unknown or changed host
+ * key is a setup failure.
+ *
+ * <p>The nodes are dealt out to the hosts in turn, and listen on the hosts' own addresses. Each run
+ * has a folder, processes and firewall chains of its own. A host removes them when the run ends,
+ * when the test's JVM dies, or when it has not heard from that JVM for 30 s.
+ *
+ * <p>A program with a relative path, and the classes of a {@link JavaCommand}, are uploaded. Any
+ * other program is the host's; see {@link #upload} and {@link #install}. If a host has no {@code
+ * java}, it gets a copy of the test's runtime, which must then be for its platform.
+ */
+public final class SshHosts {
+  private final HostSettings settings;
+
+  private SshHosts(HostSettings settings) {
+    this.settings = settings;
+  }
+
+  /**
+   * Returns the hosts with these names. The setting {@code ordeal.hosts} replaces the names.
+   *
+   * @param host a destination of {@code ssh}, such as {@code db1} or {@code ssh://me@db1:2222}
+   * @throws IllegalArgumentException if a name is malformed or repeated
+   */
+  public static SshHosts of(String host, String... others) {
+    return new SshHosts(
+        HostSettings.of(Stream.concat(Stream.of(host), Stream.of(others)).toList()));
+  }
+
+  /**
+   * Returns a copy that uses this file in place of {@code ~/.ssh/config}, as {@code ssh -F} does.
+   */
+  public SshHosts config(Path file) {
+    var old = settings;
+    return new SshHosts(
+        new HostSettings(
+            old.names(),
+            Optional.of(file),
+            old.addresses(),
+            old.folder(),
+            old.uploads(),
+            old.install()));
+  }
+
+  /**
+   * Returns a copy in which the nodes of a host listen on this IPv4 address. The default is the
+   * address on which the host has accepted the SSH connection.
+   *
+   * @throws IllegalArgumentException if the host is not one of these
+   */
+  public SshHosts address(String host, String address) {
+    var old = settings;
+    if (!old.names().contains(host)) {
+      throw new IllegalArgumentException(
+          "host must be one of " + old.names() + ", but was " + host);
+    }
+    var all = new HashMap<>(old.addresses());
+    all.put(host, address);
+    return new SshHosts(
+        new HostSettings(
+            old.names(), old.config(), all, old.folder(), old.uploads(), old.install()));
+  }
+
+  /**
+   * Returns a copy whose runs keep their programs and data below this folder of each host. It must
+   * exist, and allow programs to run. The default is {@code /var/tmp}.
+   */
+  public SshHosts folder(String folder) {
+    var old = settings;
+    return new SshHosts(
+        new HostSettings(
+            old.names(), old.config(), old.addresses(), folder, old.uploads(), old.install()));
+  }
+
+  /**
+   * Returns a copy that uploads a file or folder to each host, under its last name. The folder of
+   * the uploads comes first on the nodes' {@code PATH}. Wherever a command, an environment variable
+   * or a file of a node has the absolute local path, the node gets the path of the copy.
+   *
+   * @throws IllegalArgumentException if another upload has the same last name
+   */
+  public SshHosts upload(Path local) {
+    var old = settings;
+    Path path = local.toAbsolutePath().normalize();
+    if (path.getFileName() == null
+        || old.uploads().stream().anyMatch(one -> one.endsWith(path.getFileName()))) {
+      throw new IllegalArgumentException(
+          "each upload needs a last name of its own, but " + path + " has none");
+    }
+    var all = Stream.concat(old.uploads().stream(), Stream.of(path)).toList();
+    return new SshHosts(
+        new HostSettings(
+            old.names(), old.config(), old.addresses(), old.folder(), all, old.install()));
+  }
+
+  /**
+   * Returns a copy that runs a script with {@code bash -e} on each host, after the uploads and
+   * before the nodes of each cluster start. It runs in the folder of the uploads, for at most 15
+   * minutes. Ordeal does not undo what it changes elsewhere. A failure is a setup failure.
+   */
+  public SshHosts install(String script) {
+    var old = settings;
+    var all = Stream.concat(old.install().stream(), Stream.of(script)).toList();
+    return new SshHosts(
+        new HostSettings(
+            old.names(), old.config(), old.addresses(), old.folder(), old.uploads(), all));
+  }
+
+  HostSettings settings() {
+    return settings;
+  }
+
+  /** Returns the names of the hosts, separated by commas. */
+  @Override
+  public String toString() {
+    return String.join(",", settings.names());
+  }
+}

@@ -1,0 +1,21 @@
+package dev.ordeal.harness.internal.hosts;
+
+/**
+ * A host that is ready for nodes.
+ *
+ * @param address the IP address at which the other hosts reach it
+ * @param firstPort the first of the ports that the run has reserved on it
+ * @param isDirect whether this JVM reaches those ports without a tunnel
+ */
+record Host(
+    HostConnection connection,
+    String address,
+    int firstPort,
+    boolean isDirect,
+    Programs programs,
+    Firewall firewall) {
+
+  String name() {
+    return connection.name();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.ordeal.harness.internal.hosts;
+
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.hosts.Firewall.Action;
+import dev.ordeal.harness.internal.hosts.Firewall.Rule;
+import dev.ordeal.harness.internal.packets.PacketFilter;
+import dev.ordeal.harness.internal.packets.Shell;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The packet filter of a node on a host. A packet is from another node if it comes from that node's
+ * host, and either goes to a port of this node or comes from a port of that one. A node's ports are
+ * the declared ones, and any others on which its processes listen.
+ */
+final class HostFilter implements PacketFilter {
+  private static final List<String> PROTOCOLS = List.of("tcp", "udp");
+
+  private final String node;
+  private final Host host;
+  private final String cutChain;
+  private final String countChain;
+  private final Set<Port> declared;
+  private final boolean isJob;
+  private final List<HostFilter> all;
+  private final Object surveying = new Object();
+  private volatile Set<Port> ports;
+  private volatile boolean hasHiddenPorts;
+
+  private Map<PacketFilter, Cut> cuts = Map.of();
+  private List<Rule> cutRules = List.of();
+  private Collection<PacketFilter> watched = List.of();
+  private List<Rule> countRules = List.of();
+
+  /** The source addresses that were counted before the rules last changed. */
+  private final Set<String> seen = new HashSet<>();
+
+  private record Port(String protocol, int number) {}
+
+  /**
+   * Creates a filter without rules.
+   *
+   * @param index the position of the node among those of its host
+   * @param all the filters of the cluster
+   */
+  HostFilter(
+      String node, Host host, int index, List<Integer> ports, boolean isJob, List<HostFilter> all) {
+    this.node = node;
+    this.host = host;
+    this.cutChain = "cut" + index;
+    this.countChain = "sum" + index;
+    this.declared =
+        PROTOCOLS.stream()
+            .flatMap(protocol -> ports.stream().map(number -> new Port(protocol, number)))
+            .collect(Collectors.toSet());
+    this.ports = declared;
+    this.isJob = isJob;
+    this.all = all;
+  }
+
+  @Override
+  public String address() {
+    return host.address();
+  }
+
+  @Override
+  public Shell shell() {
+    return host.connection().shell();
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    String hidden =
+        "the ports of %s cannot be listed, because one of its processes has other privileges than"
+            + " the user of ssh; connect as root";
+    return host.firewall()
+        .obstacle()
+        .or(() -> Optional.of(hidden.formatted(node)).filter(any -> hasHiddenPorts));
+  }
+
+  @Override
+  public boolean isIdle() {
+    return isJob;
+  }
+
+  /** A node that is down or starting keeps the ports that it had. */
+  @Override
+  public void survey() {
+    survey(/* forgets= */ false);
+  }
+
+  /** Replaces the ports of the node's last incarnation with those that it has now. */
+  void nodeIsReady() {
+    survey(/* forgets= */ true);
+  }
+
+  private void survey(boolean forgets) {
+    boolean hasChanged;
+    synchronized (surveying) {
+      var lines =
+          host.connection()
+              .require("list ports", "ports " + Shell.quoteText(node))
+              .lines()
+              .toList();
+      var found = new HashSet<>(forgets ? declared : ports);
+      lines.stream()
+          .filter(line -> line.matches("(tcp|udp) \\d+"))
+          .forEach(
+              line ->
+                  found.add(new Port(line.substring(0, 3), Integer.parseInt(line.substring(4)))));
+      hasHiddenPorts = lines.contains("hidden");
+      hasChanged = !found.equals(ports);
+      ports = found;
+    }
+    if (hasChanged) {
+      InParallel.run("filtering", all, HostFilter::update);
+    }
+  }
+
+  private synchronized void update() {
+    drop(cuts);
+    if (!countingRules().equals(countRules)) {
+      collect();
+      replaceCounters();
+    }
+  }
+
+  @Override
+  public synchronized void drop(Map<PacketFilter, Cut> senders) {
+    cuts = senders;
+    var rules =
+        senders.entrySet().stream()
+            .flatMap(
+                cut ->
+                    rules(cut.getKey(), cut.getValue() == Cut.REFUSE ? Action.REFUSE : Action.DROP))
+            .distinct()
+            .toList();
+    if (!rules.equals(cutRules)) {
+      host.firewall().replace(cutChain, cutRules, rules);
+      cutRules = rules;
+    }
+  }
+
+  private Stream<Rule> rules(PacketFilter sender, Action action) {
+    return Stream.concat(
+        rules(sender.address(), "dport", ports, action),
+        rules(sender.address(), "sport", ((HostFilter) sender).ports, action));
+  }
+
+  private static Stream<Rule> rules(String source, String side, Set<Port> ports, Action action) {
+    var rules = new ArrayList<Rule>();
+    for (String protocol : PROTOCOLS) {
+      var numbers =
+          ports.stream()
+              .filter(port -> port.protocol.equals(protocol))
+              .map(Port::number)
+              .sorted()
+              .toList();
+      for (int from = 0; from < numbers.size(); from += Rule.MOST_PORTS) {
+        var some = numbers.subList(from, Math.min(numbers.size(), from + Rule.MOST_PORTS));
+        rules.add(new Rule(source, protocol, side, some, action));
+      }
+    }
+    return rules.stream();
+  }
+
+  @Override
+  public synchronized void count(Collection<PacketFilter> senders) {
+    watched = senders.stream().filter(sender -> !isJob && !sender.isIdle()).toList();
+    seen.clear();
+    replaceCounters();
+  }
+
+  private List<Rule> countingRules() {
+    return watched.stream()
+        .flatMap(
+            sender ->
+                Stream.concat(
+                    rules(sender, Action.COUNT_DATA),
+                    rules(sender.address(), "dport", ports, Action.COUNT_CONNECTIONS)
+                        .filter(Rule::isTcp)))
+        .distinct()
+        .toList();
+  }
+
+  private void replaceCounters() {
+    var rules = countingRules();
+    host.firewall().replace(countChain, countRules, rules);
+    countRules = rules;
+  }
+
+  private void collect() {
+    host.firewall().matched(countChain, countRules).forEach(rule -> seen.add(rule.source()));
+  }
+
+  @Override
+  public synchronized Set<PacketFilter> counted() {
+    collect();
+    return watched.stream().filter(one -> seen.contains(one.address())).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,56 @@
+package dev.ordeal.harness.internal.hosts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Changes the chains of a run rule by rule, because sudo may allow {@code iptables} but not {@code
+ * iptables-restore}.
+ */
+record Iptables(HostConnection host) implements Firewall {
+  private static final Pattern COUNTER = Pattern.compile("(?m)^ *(\\d+) +\\d+ ");
+
+  private String name(String chain) {
+    return "ORDEAL-" + host.token() + "-" + chain;
+  }
+
+  /** New rules are appended before the old ones are deleted, which keeps the order of the list. */
+  @Override
+  public void replace(String chain, List<Rule> old, List<Rule> rules) {
+    var commands = new ArrayList<String>();
+    if (rules.equals(old)) {
+      commands.add("-Z " + name(chain));
+    } else if (rules.isEmpty()) {
+      commands.add("-F " + name(chain));
+    } else {
+      rules.forEach(rule -> commands.add("-A " + name(chain) + " " + text(rule)));
+      old.forEach(any -> commands.add("-D " + name(chain) + " 1"));
+    }
+    host.require(
+        "change the firewall",
+        commands.stream().map("firewall -w "::concat).collect(Collectors.joining(" && ")));
+  }
+
+  private static String text(Rule rule) {
+    String action =
+        switch (rule.action()) {
+          case DROP -> "-j DROP";
+          case REFUSE ->
+              rule.isTcp()
+                  ? "-m tcp --tcp-flags RST NONE -j REJECT --reject-with tcp-reset"
+                  : "-j REJECT";
+          case COUNT_CONNECTIONS -> "-m tcp --tcp-flags SYN,ACK SYN";
+          case COUNT_DATA -> rule.isTcp() ? "-m tcp --tcp-flags PSH PSH" : "";
+        };
+    return "-s %s -p %s -m multiport --%ss %s %s"
+        .formatted(rule.source(), rule.protocol(), rule.side(), rule.portList(), action);
+  }
+
+  @Override
+  public List<Rule> matched(String chain, List<Rule> rules) {
+    return Firewall.counted(
+        rules, COUNTER, host.require("read the firewall", "firewall -w -nvxL " + name(chain)));
+  }
+}

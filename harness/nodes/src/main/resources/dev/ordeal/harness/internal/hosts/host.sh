@@ -1,0 +1,351 @@
+# shellcheck shell=bash
+# The functions that Ordeal runs on a host, in bash 4.2 or later.
+#
+# A run has a token and a folder. Each of its processes has ORDEAL_PROCESS=TOKEN/ in its environment, and those of a node
+# have TOKEN/NODE/. No process id is ever stored for a later signal, because the host may have reused it.
+# A guardian process removes the run when the control shell ends, or when its heartbeats stop.
+
+# `open_run TOKEN FOLDER NODES LEASE` runs in the control shell, so that no clean-up can overtake it.
+open_run() {
+  local base program
+  token=$1 nodes=$3 lease=$4
+  if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 402)) || [[ ! -r /proc/self/stat ]]; then
+    echo "it needs Linux and bash 4.2, but has $(uname -s) and bash $BASH_VERSION"
+    exit 1
+  fi
+  for program in setsid grep find dd stat base64 cksum; do
+    type -P "$program" >/dev/null || { echo "it lacks the program $program"; exit 1; }
+  done
+  base=$(cd -- "$2" && pwd -P) || exit 1
+  sweep "$base"
+  root=$base/ordeal-$token
+  # Only root can start a node as another user, who then needs access.
+  mkdir -m "$((EUID == 0 ? 711 : 700))" -- "$root" || exit 1
+  if ! mkdir -- "$root/programs" "$root/nodes" || ! { declare -p token root nodes lease; declare -f; } >"$root/library"; then
+    rm -rf -- "$root"
+    exit 1
+  fi
+  # The guardian keeps this shell's output open, so the connection ends only when the host is clean.
+  exec 8>&1
+  exec 9> >(guardian "$root" >&8 2>&8)
+  exec 8>&-
+  trap 'echo end >&9' EXIT
+  open_firewall >"$root/firewall-errors" 2>&1 </dev/null
+}
+
+guardian() {
+  # shellcheck disable=SC2016 # The new shell expands it.
+  exec setsid env -u ORDEAL_PROCESS "$BASH" --norc -c 'source "$0" && guard' "$1/library" 8>&-
+}
+
+guard() {
+  local word
+  trap '' HUP INT PIPE
+  trap 'clean; exit' TERM
+  echo "$$ $HOSTNAME" >"$root/guardian"
+  while read -r -t "$lease" word && [[ $word == beat ]]; do :; done
+  clean
+}
+
+clean() {
+  local link left=
+  trap '' TERM
+  finish "$token/" || left+=" the processes ${found[*]};"
+  remove_firewall 2>/dev/null || left+=" the firewall rules named after $token;"
+  for link in /tmp/ordeal-ports-*; do
+    if [[ $link -ef $root ]]; then rm -f -- "$link"; fi
+  done
+  chmod -R u+rwX -- "$root" 2>/dev/null
+  rm -rf -- "$root" 2>/dev/null || left+=" the folder $root;"
+  if [[ $left ]]; then echo "ordeal-left:${left%;}"; fi
+}
+
+# Removes this user's runs whose guardian has gone, as it does when the host restarts.
+sweep() {
+  local old pid host
+  for old in "$1"/ordeal-*; do
+    if [[ -O $old && ! -L $old ]] && read -r pid host 2>/dev/null <"$old/guardian" && [[ $host == "$HOSTNAME" ]] &&
+      ! grep -qsaF -- "$old/library" "/proc/$pid/cmdline"; then
+      (guardian "$old") </dev/null >/dev/null 2>&1
+    fi
+  done
+}
+
+# Processes
+
+# `family PREFIX [SPARED]` sets `found` to the live processes whose marker has the prefix, to those in a session that one
+# of them leads, and to the descendants of all these. Servers overwrite their environment, and leave sessions.
+family() {
+  local file line pid state parent session more=yes
+  local -A member=() parents=() sessions=()
+  while read -r file; do
+    member[${file//[^0-9]/}]=yes
+  done < <(grep -lsaF -- "ORDEAL_PROCESS=$1" /proc/[0-9]*/environ)
+  for file in /proc/[0-9]*/stat; do
+    line=
+    IFS= read -r -d '' line 2>/dev/null <"$file"
+    [[ $line ]] || continue
+    pid=${line%% *} line=${line##*') '}
+    state=${line%% *} line=${line#* }
+    parent=${line%% *} line=${line#* * }
+    session=${line%% *}
+    if [[ $state != Z && $session != "$$" ]]; then parents[$pid]=$parent sessions[$pid]=$session; fi
+  done
+  while [[ $more ]]; do
+    more=
+    for pid in "${!parents[@]}"; do
+      if [[ ! ${member[$pid]} && ${member[${parents[$pid]}]}${member[${sessions[$pid]}]} ]]; then
+        member[$pid]=yes more=yes
+      fi
+    done
+  done
+  found=()
+  for pid in "${!parents[@]}"; do
+    if [[ ${member[$pid]} && $pid != "$2" ]]; then found+=("$pid"); fi
+  done
+}
+
+# `finish PREFIX [SPARED]` kills a family. It stops all first, so that none forks or sees another die.
+finish() {
+  local attempt stopped
+  for ((attempt = 0; attempt < 100; attempt++)); do
+    family "$@"
+    ((${#found[@]})) || return 0
+    stopped=("${found[@]}")
+    kill -STOP "${stopped[@]}" 2>/dev/null
+    family "$@"
+    kill -KILL "${stopped[@]}" "${found[@]}" 2>/dev/null
+    ((attempt == 0)) || sleep 0.1
+  done
+  return 1
+}
+
+# `of_node FUNCTION NODE` applies `family` or `finish` to a node, without the keeper that reports its exit.
+of_node() {
+  local keeper=
+  read -r keeper 2>/dev/null <"$root/nodes/$2/keeper"
+  "$1" "$token/$2/" "$keeper"
+}
+
+create_node() {
+  mkdir -- "$root/nodes/$1"{,/data,/tmp,/saved} && mkfifo -m 600 -- "$root/nodes/$1"/{input,output}
+  if ((EUID == 0)); then chmod 777 -- "$root/nodes/$1/tmp"; fi
+}
+
+# `launch NODE START VARIABLES...` starts the command in the array `words`. The node's output also carries its events.
+launch() {
+  local node=$1 start=$2 variables=("${@:3}")
+  finish "$token/$node/" || { echo "the processes ${found[*]} of its last start do not end"; return 1; }
+  # shellcheck disable=SC2154 # The caller sets words.
+  (umask 077; declare -p node start variables words >"$root/nodes/$node/launch") || return
+  (
+    trap - INT QUIT
+    # shellcheck disable=SC2016 # The new shell expands it.
+    exec setsid env "ORDEAL_PROCESS=$token/$node/" "$BASH" --norc -c 'source "$0" && source "$1" && keep' \
+      "$root/library" "$root/nodes/$node/launch"
+  ) 9>&- </dev/null >/dev/null 2>&1 &
+}
+
+# Runs a node. It then stays, because the node's orphans are found by the session that it leads.
+keep() {
+  local home=$root/nodes/$node
+  echo $$ >"$home/keeper"
+  (
+    event "started $start"
+    cd -- "$home/data" || exit 126
+    # shellcheck disable=SC2016 # The new shell expands it.
+    exec env -- "PATH=$root/programs:$PATH" "${variables[@]}" "$BASH" --norc -c 'exec -- "$@"' ordeal "${words[@]}"
+  ) 0<>"$home/input" >"$home/output" 2>&1
+  event "exited $start $?" >"$home/output"
+  read -r 0<>"$home/input"
+}
+
+event() { printf '\001%s %s\n' "$token" "$1"; }
+
+# `signal NODE SIGNAL...` fails if the node has no process.
+signal() {
+  local name
+  of_node family "$1"
+  ((${#found[@]})) || return 1
+  for name in "${@:2}"; do kill "-$name" "${found[@]}" 2>/dev/null; done
+  return 0
+}
+
+pause() {
+  local attempt pid file line running
+  for ((attempt = 0; attempt < 100; attempt++)); do
+    signal "$1" STOP || { echo "its process has exited"; return 1; }
+    of_node family "$1"
+    running=
+    for pid in "${found[@]}"; do
+      for file in "/proc/$pid"/task/*/stat; do
+        line=
+        IFS= read -r -d '' line 2>/dev/null <"$file"
+        [[ ! $line || ${line##*') '} == [TtZX]* ]] || running=yes
+      done
+    done
+    [[ $running ]] || return 0
+    sleep 0.1
+  done
+  echo "it is blocked in the kernel, or belongs to another user"
+  return 1
+}
+
+# Ports
+
+# Prints the protocol, port and inode of each socket that listens for TCP, or that uses UDP.
+listeners() {
+  local protocol address inode
+  for protocol in tcp udp; do
+    grep -hsE " $([[ $protocol == tcp ]] && echo 0A || echo '0[17]') [0-9A-F]{8}:" "/proc/net/$protocol"{,6} |
+      while read -r _ address _ _ _ _ _ _ _ inode _; do echo "$protocol $((16#${address##*:})) $inode"; done
+  done
+}
+
+# Prints the protocol and port of a node's listeners, or `hidden` for a process whose files cannot be read.
+ports() {
+  local pid link protocol port inode
+  local -A own=()
+  of_node family "$1"
+  for pid in "${found[@]}"; do
+    # A process that is exiting is unreadable too.
+    if [[ ! -r /proc/$pid/fd ]] && sleep 0.2 && [[ ! -r /proc/$pid/fd ]] && grep -qsa . "/proc/$pid/cmdline"; then
+      echo hidden
+    fi
+    while read -r link; do
+      own[${link//[^0-9]/}]=yes
+    done < <(find "/proc/$pid/fd" -lname 'socket:*' -printf '%l\n' 2>/dev/null)
+  done
+  while read -r protocol port inode; do
+    if [[ ${own[$inode]} ]]; then echo "$protocol $port"; fi
+  done < <(listeners)
+}
+
+# `claim ADDRESS FIRST COUNT` reserves free ports against the other runs on this host, of any user.
+claim() {
+  local port
+  while read -r _ port _; do
+    ((port < $2 || port >= $2 + $3)) || return 1
+  done < <(listeners)
+  ln -sT -- "$root" "/tmp/ordeal-ports-$1-$2"
+}
+
+# Succeeds if a TCP socket in any state has one of the ports.
+is_bound() {
+  local port
+  for port; do
+    grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$port") " /proc/net/tcp{,6} && return
+  done
+}
+
+# The firewall. Each node has a chain that counts packets, and then one that drops them.
+
+firewall() {
+  local program
+  read -r program <"$root/firewall" || return
+  if ((EUID == 0)); then "$program" "$@"; else sudo -n "$program" "$@"; fi
+}
+
+open_firewall() {
+  local name
+  for name in nft iptables; do
+    if ! PATH=$PATH:/usr/sbin:/sbin type -P "$name" >"$root/firewall"; then
+      echo "$name is not installed"
+    elif "open_$name"; then
+      return
+    fi
+    remove_firewall 2>/dev/null
+  done
+  : >"$root/firewall"
+}
+
+# The chain `check` is never entered. It shows that the kernel has each kind of rule.
+open_nft() {
+  local chain chains='' jumps=''
+  for chain in $(chain_names); do chains+="chain $chain { }; " jumps+="jump $chain; "; done
+  firewall -f - <<<"table ip ordeal_$token { $chains
+    chain input { type filter hook input priority -10; $jumps }
+    chain check { tcp dport { 1, 2 } counter reject with tcp reset; udp dport 1 reject; }
+  }"
+}
+
+open_iptables() {
+  local chain first=ORDEAL-$token-cut0
+  firewall -w -N "ORDEAL-$token" || return
+  for chain in $(chain_names); do
+    firewall -w -N "ORDEAL-$token-$chain" && firewall -w -A "ORDEAL-$token" -j "ORDEAL-$token-$chain" || return
+  done
+  firewall -w -A "$first" -p tcp -m multiport --dports 1,2 -j REJECT --reject-with tcp-reset &&
+    firewall -w -F "$first" && firewall -w -I INPUT -j "ORDEAL-$token"
+}
+
+chain_names() {
+  local kind index
+  for kind in sum cut; do
+    for ((index = 0; index < nodes; index++)); do echo "$kind$index"; done
+  done
+}
+
+remove_firewall() {
+  local chain status=0
+  case $(cat -- "$root/firewall") in
+    */nft) ! firewall list table ip "ordeal_$token" >/dev/null || firewall delete table ip "ordeal_$token" ;;
+    */iptables)
+      firewall -w -n -L "ORDEAL-$token" >/dev/null || return 0
+      firewall -w -D INPUT -j "ORDEAL-$token"
+      for chain in '' $(chain_names); do
+        chain=ORDEAL-$token${chain:+-$chain}
+        firewall -w -F "$chain" && firewall -w -X "$chain" || status=1
+      done
+      return $status
+      ;;
+  esac
+}
+
+# Files
+
+# Reads records of a mode (`d` for a folder), a size and a path, each ended by NUL, and then the content.
+receive() {
+  local mode size path
+  while IFS= read -r -d '' mode && IFS= read -r -d '' size && IFS= read -r -d '' path; do
+    if [[ $mode == d ]]; then
+      mkdir -p -- "$path" || return
+    else
+      dd "of=$path" bs=64K "count=$size" iflag=fullblock,count_bytes status=none || return
+      if [[ $mode == x ]]; then chmod +x -- "$path" || return; fi
+    fi
+  done
+}
+
+# Writes the data of a node in the format of `receive`, and then the mode `end`.
+send() {
+  local path size
+  cd -- "$root/nodes/$1/data" || return
+  while IFS= read -r -d '' path; do
+    if [[ -d $path ]]; then
+      printf '%s\0' d 0 "$path"
+    else
+      size=$(stat -c %s -- "$path") || return
+      printf '%s\0' f "$size" "$path"
+      dd "if=$path" bs=64K "count=$size" iflag=fullblock,count_bytes status=none || return
+    fi
+  done < <(find . -mindepth 1 \( -type d -o -type f \) -print0)
+  printf 'end\0'
+}
+
+# `data_file NODE NAME` sets `file` to a regular file in a node's data folder, whose path has no symbolic link.
+data_file() {
+  file=$root/nodes/$1/data/$2
+  [[ -f $file && $(readlink -e -- "$file"; echo .) == "$file"$'\n.' ]] && return
+  echo "it is not a regular file in the data folder"
+  return 1
+}
+
+# Runs a command that changes `file`. Some servers make their finished files read-only.
+changing() {
+  local mode status
+  mode=$(stat -c %a -- "$file") && chmod u+w -- "$file" || return
+  "$@"
+  status=$?
+  chmod "$mode" -- "$file" && return $status
+}
