@@ -12,6 +12,7 @@ import java.util.Set;
  */
 enum TestGroup {
   SWARM("tests on a Docker swarm of two engines"),
+  HOSTS("nodes on three SSH hosts"),
   FUSE("disk faults on a FUSE file system"),
   ENGINE("the container backend's own tests"),
   BROWSER("HTML reports in Chromium"),

@@ -20,6 +20,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
+import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -168,7 +169,14 @@ final class StackCatalogue {
     return offered(
         clusters.stream()
             .flatMap(experiments)
-            .filter(one -> one.mainFaults().stream().allMatch(fit::offers)));
+            .filter(one -> one.mainFaults().stream().allMatch(this::isAvailable)));
+  }
+
+  /**
+   * The clients' links may get a kind of fault that the peers' lack, so the verdict must say so.
+   */
+  private boolean isAvailable(Fault fault) {
+    return fault.aim().containsKey(Parameters.SHAPE) ? fit.allows(fault) : fit.offers(fault);
   }
 
   /** Returns the names of the clusters for which each node is visited, because none is a leader. */

@@ -58,6 +58,7 @@ public record StackExperiments(
     if (known.isEmpty() || !ClusterNames.all(cluster).containsAll(spared)) {
       return Optional.empty();
     }
+    var ofClusters = ofClusters(cluster, spared, fit);
     fit.lacks().forEach(leftOut);
     var sweep = sweep(source, cluster, fit, leftOut);
     var sweptNodes = sweep.map(any -> crashable(source, cluster)).orElse(List.of());
@@ -87,7 +88,7 @@ public record StackExperiments(
     }
     var custom = custom(cluster, catalogue, leftOut);
     var faults = new LinkedHashSet<Fault>();
-    Stream.of(known, custom, ofClusters(cluster, spared, fit))
+    Stream.of(known, custom, ofClusters)
         .flatMap(List::stream)
         .forEach(one -> faults.addAll(one.faults()));
     faults.addAll(catalogue.holds());
@@ -177,7 +178,8 @@ public record StackExperiments(
       if (!nodes.isEmpty()
           && obstacles.isEmpty()
           && cluster.capability(VirtualTime.class).isEmpty()) {
-        leftOut.accept("Faults at I/O points were left out: no application is a JVM process.");
+        String why = cluster.whyNot(JvmPoints.class).orElse("no application is a JVM process");
+        leftOut.accept("Faults at I/O points were left out: " + why + ".");
       }
       return Optional.empty();
     }

@@ -177,10 +177,17 @@ final class HostConnection implements AutoCloseable {
     } catch (TimeoutException | ExecutionException notYet) {
       // The state of both decides.
     }
-    if (!event.isDone() && lost.isDone()) {
-      throw new IllegalStateException(name + " was lost: " + lost.join().why());
+    if (!event.isDone()) {
+      requireNotLost();
     }
     return event.isDone();
+  }
+
+  /** Throws an {@link IllegalStateException} if the host is lost. */
+  void requireNotLost() {
+    if (lost.isDone()) {
+      throw new IllegalStateException("the host " + name + " was lost: " + lost.join().why());
+    }
   }
 
   /**

@@ -184,6 +184,7 @@ final class RemoteService extends StartingHost {
 
   @Override
   public boolean listens(Node node) {
+    node(node.name()).host.connection().requireNotLost();
     return spec().ports().isEmpty()
         || (mayBeRelayed(node.name())
             ? Listening.behind(probedAddress(node))

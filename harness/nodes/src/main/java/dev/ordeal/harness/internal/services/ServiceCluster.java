@@ -341,7 +341,7 @@ public final class ServiceCluster implements Cluster {
           "its nodes are in the test's JVM, so clients call them directly and there are no network"
               + " links");
     } else if (isOnHosts() && (PER_SERVICE.contains(kind) || kind == JvmPoints.class)) {
-      return Optional.of("Ordeal does not do that on hosts; run the trial on local nodes too");
+      return Optional.of("that is not supported on hosts; run the trial on local nodes too");
     }
     return PER_SERVICE.contains(kind) && !startsNodes()
         ? Optional.of(

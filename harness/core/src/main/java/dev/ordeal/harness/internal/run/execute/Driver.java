@@ -455,7 +455,10 @@ final class Driver {
     try {
       heal(false);
     } catch (Throwable failure) {
-      problems.add("the nemesis could not heal the faults: " + failure);
+      // The faults of a lost machine cannot be healed, and the verdict reports the loss.
+      if (!machines.hasHappened()) {
+        problems.add("the nemesis could not heal the faults: " + failure);
+      }
     }
   }
 }

@@ -24,6 +24,10 @@ final class MachineLoss {
     began = System.nanoTime();
   }
 
+  boolean hasHappened() {
+    return machines.flatMap(Machines::lost).isPresent();
+  }
+
   /** Throws {@link MachineLost} if a machine has been lost, unless that was thrown before. */
   void check() {
     if (!isReported) {

@@ -26,7 +26,7 @@ final class Recorder implements OpLog {
    * Creates a recorder.
    *
    * @param journal null if the run is not stored
-   * @param check runs before each op is recorded, and may abort the trial by throwing
+   * @param check runs before each op is recorded, and may abort the trial after it by throwing
    */
   Recorder(
       @Nullable Journal journal, HistoryBuilder history, Consumer<Op> check, LiveReader listener) {
@@ -38,11 +38,15 @@ final class Recorder implements OpLog {
 
   @Override
   public void add(Op op) {
-    check.accept(op);
-    if (journal != null) {
-      journal.add(op);
+    try {
+      check.accept(op);
+    } finally {
+      // The op has its index, and a stored history with a gap could not be read.
+      if (journal != null) {
+        journal.add(op);
+      }
+      history.add(op);
     }
-    history.add(op);
     if (isUnderstood) {
       listener
           .hear(op)

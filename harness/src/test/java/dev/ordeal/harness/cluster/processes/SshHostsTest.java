@@ -1,0 +1,305 @@
+package dev.ordeal.harness.cluster.processes;
+
+import static dev.ordeal.testing.TestHosts.H1;
+import static dev.ordeal.testing.TestHosts.H2;
+import static dev.ordeal.testing.TestHosts.H3;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.Clocks;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.ClusterDriver;
+import dev.ordeal.harness.cluster.Deaths;
+import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Machines;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Probes.Answer;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
+import dev.ordeal.harness.internal.packets.Shell;
+import dev.ordeal.harness.internal.supervision.DataArchiving;
+import dev.ordeal.results.internal.contents.DataArchives;
+import dev.ordeal.results.run.NodeLines;
+import dev.ordeal.testing.TestHosts;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what is particular to nodes on hosts, against real SSH servers. */
+@Tag("ci")
+@Tag("hosts")
+@EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
+class SshHostsTest {
+  private static final String TEXT = "a b'c\"d $(touch x) `touch x` \\n;|&*é\n-e %s!";
+  private static final Disturbance CUT = new Disturbance.Severed(Cut.BLACKHOLE);
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  @TempDir Path folder;
+
+  private Cluster open(Backend backend) throws IOException {
+    return EchoNodes.open(backend, folder);
+  }
+
+  private static SshHosts only(String host) {
+    return SshHosts.of(host).config(TestHosts.CONFIG);
+  }
+
+  /** Returns a configuration in which some lines precede, and so override, that of the hosts. */
+  private Path config(String lines) throws IOException {
+    return Files.writeString(
+        folder.resolve("config"), lines + "\n" + Files.readString(TestHosts.CONFIG));
+  }
+
+  private static String content(Cluster cluster, String file) {
+    var files = cluster.capability(DataFiles.class).orElseThrow();
+    return new String(files.read(cluster.nodes().get(0), file, 0, 1000), StandardCharsets.UTF_8);
+  }
+
+  private String log() throws IOException {
+    return Files.readString(logFolder().resolve("n1.log"));
+  }
+
+  private Path logFolder() throws IOException {
+    try (var all = Files.list(folder)) {
+      return all.filter(one -> Files.exists(one.resolve("n1.log"))).findFirst().orElseThrow();
+    }
+  }
+
+  @Test
+  void arguments_variables_files_and_paths_stay_text() throws IOException {
+    String odd = "it's $(a) \"b\" " + UUID.randomUUID();
+    TestHosts.run(H2, "mkdir " + Shell.quoteText(odd));
+    Path upload = Files.writeString(folder.resolve("up 'load' $(x)"), TEXT);
+    var backend =
+        EchoNodes.after(
+                1,
+                "printf %s \"$1\" >argument; printf %s \"$TEXT\" >variable; cp \"$2\" upload;"
+                    + " cp ./given* copy",
+                TEXT,
+                upload.toString())
+            .environment(place -> Map.of("TEXT", TEXT, "with.dots", "x"))
+            .file("given $(x) 'y'", TEXT)
+            .on(only(H2).folder(odd).upload(upload));
+
+    try (var cluster = open(backend)) {
+      assertThat(List.of("argument", "variable", "upload", "copy"))
+          .allSatisfy(file -> assertThat(content(cluster, file)).isEqualTo(TEXT));
+      assertThat(cluster.capability(DataFiles.class).orElseThrow().list(cluster.nodes().get(0)))
+          .containsOnlyKeys("argument", "variable", "upload", "copy");
+    }
+
+    assertThat(TestHosts.run(H2, "rmdir " + Shell.quoteText(odd))).isEmpty();
+  }
+
+  @Test
+  void the_install_step_provides_a_program_and_its_failure_shows_its_output() throws IOException {
+    var hosts = only(H1).install("printf '#!/bin/sh\\necho installed >proof' >tool; chmod +x tool");
+    try (var cluster = open(EchoNodes.after(1, "tool").on(hosts))) {
+      assertThat(content(cluster, "proof")).isEqualTo("installed\n");
+    }
+
+    assertThatThrownBy(() -> open(EchoNodes.of(1).on(hosts.install("echo no space; false; true"))))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessage("the install step ended with exit code 1 on ordeal-h1\n  | no space");
+  }
+
+  @Test
+  void a_program_with_a_relative_path_is_uploaded() throws IOException {
+    Path program =
+        Files.writeString(folder.resolve("echo"), "#!/usr/bin/perl\n" + EchoNodes.SERVER);
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    String relative = Path.of("").toAbsolutePath().relativize(program).toString();
+
+    try (var cluster = open(ProcessBackend.of(1, relative, "${address}").on(only(H1)))) {
+      var probes = cluster.capability(Probes.class).orElseThrow();
+      assertThat(probes.node(cluster.nodes().get(0), LONG).answer()).isEqualTo(Answer.ANSWERED);
+    }
+    assertThatThrownBy(() -> open(ProcessBackend.of(1, program.toString()).on(only(H1))))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("exit code 127", "on ordeal-h1", "SshHosts.upload");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ordeal-h1,false", "ordeal-h1,true", "ordeal-h3,false"})
+  void an_unknown_or_changed_key_is_a_setup_failure(String host, boolean isChanged)
+      throws IOException {
+    var keys = Files.readAllLines(TestHosts.CONFIG.resolveSibling("known_hosts"));
+    String first = isChanged ? keys.get(1).replace("10.98.0.2", "10.98.0.1") : "";
+    Path known = Files.write(folder.resolve("known_hosts"), List.of(first, keys.get(2)));
+    // The jump host of ordeal-h3 has the default, which is to ask.
+    String lax = host.equals(H1) ? "\nStrictHostKeyChecking no" : "";
+    var hosts = SshHosts.of(host).config(config("UserKnownHostsFile " + known + lax));
+
+    assertThatThrownBy(() -> open(EchoNodes.of(1).on(hosts)))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll(host, "Host key verification failed", "known_hosts");
+    assertThat(Files.readAllLines(known)).hasSize(2);
+  }
+
+  @Test
+  void a_partition_cuts_undeclared_ports_and_spares_another_run() throws IOException {
+    var backend =
+        EchoNodes.of(3).environment(place -> Map.of("MORE", place.listen().host() + ":0"));
+    try (var cut = open(backend);
+        var log = Files.lines(logFolder().resolve("n1.log"));
+        var other = open(EchoNodes.of(3))) {
+      String port = log.filter(line -> line.startsWith("port ")).toList().get(1).substring(5);
+      String connect = "timeout %d bash -c ': 3<>/dev/tcp/10.98.0.1/" + port + "'; echo $?";
+      assertThat(TestHosts.run(H2, connect.formatted(30))).isEqualTo("0\n");
+
+      EchoNodes.isolateFirst(cut);
+
+      assertThat(TestHosts.run(H2, connect.formatted(1))).isEqualTo("124\n");
+      var links = List.of(new Link("n1", "n2"), new Link("n3", "n1"));
+      assertThat(other.capability(Probes.class).orElseThrow().links(links, 1, LONG).values())
+          .extracting(Probes.Reply::answer)
+          .containsExactly(Answer.ANSWERED, Answer.ANSWERED);
+      assertThat(cut.capability(Machines.class).orElseThrow().areAllThere()).isTrue();
+    }
+  }
+
+  @Test
+  void nodes_that_share_a_host_are_partitioned_only_together() throws IOException {
+    try (var cluster = open(EchoNodes.of(4))) {
+      var network = cluster.capability(Network.class).orElseThrow();
+      var one = Grudge.between(List.of(List.of("n1"), List.of("n2", "n3", "n4")));
+      var both = Grudge.between(List.of(List.of("n1", "n4"), List.of("n2", "n3")));
+
+      assertThat(network.objection(one.links(), CUT))
+          .hasValueSatisfying(why -> assertThat(why).startsWith("n1 and n4 share a host"));
+      assertThat(network.objection(Set.of(new Link("n2", "n4")), CUT)).isPresent();
+      assertThatThrownBy(() -> network.impose(one.links(), CUT)).hasMessageContaining("share");
+      network.impose(both.links(), CUT);
+
+      var probes = cluster.capability(Probes.class).orElseThrow();
+      assertThat(probes.links(both.links(), 1).values())
+          .hasSize(8)
+          .allMatch(reply -> reply.answer() == Answer.SILENT);
+      assertThat(probes.links(List.of(new Link("n1", "n4")), 1, LONG).values())
+          .extracting(Probes.Reply::answer)
+          .containsExactly(Answer.ANSWERED);
+    }
+  }
+
+  @Test
+  void without_sudo_only_partitions_are_missing() throws IOException {
+    var hosts = SshHosts.of(H1, "guest@" + H2).config(TestHosts.CONFIG);
+    try (var cluster = open(EchoNodes.of(2).withDisks().withClocks().on(hosts))) {
+      var link = new Link("n2", "n1");
+      assertThat(cluster.capability(Network.class).orElseThrow().objection(Set.of(link), CUT))
+          .hasValueSatisfying(why -> assertThat(why).contains("sudo", "guest@ordeal-h2"));
+      assertThat(cluster.capability(Disks.class)).isEmpty();
+      assertThat(cluster.whyNot(Clocks.class).orElseThrow()).contains("on hosts");
+    }
+  }
+
+  @Test
+  void an_exit_is_reported_with_the_last_words_and_a_kill_reaches_detached_processes()
+      throws Exception {
+    String script = "(setsid sleep 600 &); (env -i sleep 600 &); printf unfinished; echo $$ >pid";
+    try (var cluster = open(EchoNodes.after(1, script).on(only(H1)))) {
+      Node node = cluster.nodes().get(0);
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      String inFolder = "ls -l /proc/[0-9]*/cwd 2>/dev/null | grep -c " + EchoNodes.token(node);
+
+      TestHosts.run(H1, "kill -SEGV " + content(cluster, "pid"));
+      new ClusterDriver(cluster).eventually("it exits", () -> !processes.alive(node));
+
+      assertThat(cluster.capability(Deaths.class).orElseThrow().unasked())
+          .singleElement()
+          .asString()
+          .contains("exit code 139", "unfinished");
+      assertThat(TestHosts.run(H1, inFolder)).isEqualTo("2\n");
+      processes.kill(node);
+      assertThat(TestHosts.run(H1, inFolder)).isEqualTo("0\n");
+    }
+  }
+
+  @Test
+  void files_are_damaged_and_brought_back() throws IOException {
+    String script = "mkdir 'a b'; printf 0123456789 >'a b/f'; chmod 400 'a b/f'; ln -s /etc link";
+    try (var cluster = open(EchoNodes.after(1, script).on(only(H3)))) {
+      Node node = cluster.nodes().get(0);
+      var files = cluster.capability(DataFiles.class).orElseThrow();
+      String sum = files.checksum(node, "a b/f");
+      assertThat(files.list(node)).containsExactly(Map.entry("a b/f", 10L));
+      assertThat(files.save(node, "a b/f")).isTrue();
+      assertThat(files.save(node, "gone")).isFalse();
+      assertThatThrownBy(() -> files.delete(node, "a b/f")).hasMessageContaining("is running");
+      assertThatThrownBy(() -> files.read(node, "link/passwd", 0, 1))
+          .hasMessageContaining("not a regular file");
+      cluster.capability(Processes.class).orElseThrow().kill(node);
+
+      files.overwrite(node, "a b/f", 2, new byte[] {0, 'x'});
+      files.truncate(node, "a b/f", 6);
+      assertThat(content(cluster, "a b/f")).isEqualTo("01\0x45");
+      assertThat(files.checksum(node, "a b/f")).isNotEqualTo(sum);
+      files.restore(node, "a b/f");
+      assertThat(files.read(node, "a b/f", 8, 5)).asString().isEqualTo("89");
+      assertThat(files.checksum(node, "a b/f")).isEqualTo(sum);
+
+      cluster
+          .capability(DataArchiving.class)
+          .orElseThrow()
+          .keep(DataArchives.END, Assertions::fail);
+    }
+
+    try (var zip = new ZipFile(logFolder().resolve("n1.data.zip").toFile())) {
+      assertThat(zip.stream().map(ZipEntry::getName)).containsExactly("a b/", "a b/f");
+      assertThat(zip.getInputStream(zip.getEntry("a b/f"))).hasContent("0123456789");
+    }
+  }
+
+  @Test
+  void a_skewed_clock_does_not_misplace_log_lines() throws IOException {
+    String faketime = TestHosts.run(H1, "ls /usr/lib/*/faketime/libfaketimeMT.so.1").strip();
+    var hosts = SshHosts.of(H1).config(config("SetEnv LD_PRELOAD=" + faketime + " FAKETIME=+1d"));
+    var began = Instant.now();
+
+    open(EchoNodes.after(1, "date -u '+%FT%T.%3NZ hello'").on(hosts)).close();
+
+    var took = Duration.between(began, Instant.now());
+    var times = new ArrayList<Long>();
+    NodeLines.read(
+        logFolder(),
+        List.of("n1"),
+        Optional.of(began),
+        (node, line) ->
+            times.addAll(line.text().equals("hello") ? List.of(line.nanos()) : List.of()));
+    assertThat(log()).contains("clock offset +86");
+    assertThat(times).singleElement().matches(nanos -> nanos > 0 && nanos < took.toNanos());
+  }
+
+  @Test
+  void a_host_that_is_named_wrongly_is_rejected_before_ssh_runs() {
+    assertThatThrownBy(() -> SshHosts.of("-oProxyCommand=x")).hasMessageContaining("as for ssh");
+    assertThatThrownBy(() -> SshHosts.of("a;b")).hasMessageContaining("as for ssh");
+    assertThatThrownBy(() -> SshHosts.of("a", "a")).hasMessageContaining("twice");
+  }
+}

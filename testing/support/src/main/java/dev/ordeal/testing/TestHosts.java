@@ -1,0 +1,68 @@
+package dev.ordeal.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The SSH hosts that {@code .ci/hosts.sh up} starts. */
+public final class TestHosts {
+  /** The condition for {@code @EnabledIf}. */
+  public static final String ARE_UP = "dev.ordeal.testing.TestHosts#areUp";
+
+  /** The reason why a test is skipped without them. */
+  public static final String MISSING = "no SSH hosts: run .ci/hosts.sh up";
+
+  /** The OpenSSH configuration that names them. */
+  public static final Path CONFIG = Path.of("/var/lib/ordeal-hosts/config");
+
+  public static final String H1 = "ordeal-h1";
+  public static final String H2 = "ordeal-h2";
+  public static final String H3 = "ordeal-h3";
+
+  /** Prints each rule, process, folder and reservation of all runs on a host. */
+  private static final String INVENTORY =
+      """
+      sudo -n /usr/sbin/nft list ruleset 2>/dev/null || sudo -n /usr/sbin/iptables -w -S
+      grep -hsaoE 'ORDEAL_PROCESS=[[:alnum:]/-]*' /proc/[0-9]*/environ
+      grep -hsaoE 'ordeal-[[:alnum:]]*/library' /proc/[0-9]*/cmdline
+      ls -l /tmp /var/tmp
+      """;
+
+  private TestHosts() {}
+
+  /** Returns whether this user can connect to the hosts. */
+  public static boolean areUp() {
+    return Files.isReadable(CONFIG.resolveSibling("user"));
+  }
+
+  /** Returns the token of a run on a host, given a path in its folder. */
+  public static String token(String path) {
+    return path.replaceFirst("(?s).*/ordeal-(\\w{12})/.*", "$1");
+  }
+
+  /** Returns what a host still has of the run with a token. */
+  public static List<String> remains(String host, String token) {
+    return run(host, INVENTORY).lines().filter(line -> line.contains(token)).toList();
+  }
+
+  /** Runs a script on a host, and returns its output. */
+  public static String run(String host, String script) {
+    var command = List.of("ssh", "-F", CONFIG.toString(), "-o", "BatchMode=yes", host, "bash -s");
+    try {
+      var ssh = new ProcessBuilder(command).redirectErrorStream(true).start();
+      try (var input = ssh.getOutputStream()) {
+        input.write(script.getBytes(StandardCharsets.UTF_8));
+      }
+      String output = new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (ssh.onExit().join().exitValue() == 255) {
+        throw new IOException(output);
+      }
+      return output.replaceFirst("^# Welcome.*\n", "");
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+}
