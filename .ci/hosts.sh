@@ -7,7 +7,7 @@
 #
 # Each has the user `tester`, no JVM, and none of this machine's home folders. They differ as users' hosts do:
 #   ordeal-h1   sudo allows only iptables
-#   ordeal-h2   sudo allows only nft; the login shell is sh, and prints a greeting
+#   ordeal-h2   sudo allows only nft; the login shell is sh, and prints a greeting; it has a second address
 #   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both
 # The user `guest` of each may not use sudo.
 set -euo pipefail
@@ -106,6 +106,7 @@ END
   # A container engine makes the kernel drop what crosses other bridges.
   iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT
   for name in "${names[@]}"; do start "$name" "$net.$((++number))"; done
+  ip -n ordeal-h2 addr add "$net.102/24" dev eth0
   ip netns exec ordeal-h3 nft "table ip host { chain input { type filter hook input priority 0; ip saddr $net.254 drop; }; }"
   for name in "${names[@]}"; do await "$name"; done
   echo "$home/config"

@@ -5,10 +5,12 @@
 . "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
 
 packages=()
-for program in git iptables jq; do
+for program in git iptables jq sudo; do
   has "$program" || packages+=("$program")
 done
 has ip || packages+=(iproute2)
+has sshd || packages+=(openssh-server)
+has nft || packages+=(nftables)
 has xz || packages+=(xz-utils)
 has redis-server || packages+=(redis-server)
 compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || packages+=(postgresql)

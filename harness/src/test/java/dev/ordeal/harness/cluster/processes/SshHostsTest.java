@@ -23,6 +23,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.supervision.DataArchiving;
@@ -181,6 +182,32 @@ class SshHostsTest {
           .extracting(Probes.Reply::answer)
           .containsExactly(Answer.ANSWERED, Answer.ANSWERED);
       assertThat(cut.capability(Machines.class).orElseThrow().areAllThere()).isTrue();
+    }
+  }
+
+  @Test
+  void a_connection_from_another_address_rules_out_partitions() throws Exception {
+    String script =
+        """
+        [ -z "$PEER" ] || perl -MIO::Socket::INET -e 'sleep 1 until $open =
+          IO::Socket::INET->new(LocalAddr => "10.98.0.102", PeerAddr => $ENV{PEER}); sleep' &
+        """;
+    var backend =
+        EchoNodes.after(2, script)
+            .environment(
+                place ->
+                    place.name().equals("n2")
+                        ? Map.of("PEER", place.fill("${n1.address}"))
+                        : Map.of());
+    try (var cluster = open(backend)) {
+      var link = new Link("n2", "n1");
+      var traffic = cluster.capability(Traffic.class).orElseThrow().since(Duration.ZERO);
+
+      new ClusterDriver(cluster).eventually("it is seen", () -> traffic.heard().contains(link));
+
+      assertThatThrownBy(
+              () -> cluster.capability(Network.class).orElseThrow().impose(Set.of(link), CUT))
+          .hasMessageStartingWith("n2 connects to a peer from 10.98.0.102 to 10.98.0.1");
     }
   }
 

@@ -4,8 +4,11 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.hosts.Firewall.Action;
 import dev.ordeal.harness.internal.hosts.Firewall.Rule;
+import dev.ordeal.harness.internal.hosts.NodePorts.Port;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.packets.Shell;
+import dev.ordeal.harness.internal.sockets.TcpSocket;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,15 +38,16 @@ final class HostFilter implements PacketFilter {
   private volatile Set<Port> ports;
   private volatile boolean hasHiddenPorts;
 
-  private Map<PacketFilter, Cut> cuts = Map.of();
+  /** A connection of the node to a peer that no rule matches, if it has ever had one. */
+  private volatile Optional<TcpSocket> stray = Optional.empty();
+
+  private volatile Map<PacketFilter, Cut> cuts = Map.of();
   private List<Rule> cutRules = List.of();
   private Collection<PacketFilter> watched = List.of();
   private List<Rule> countRules = List.of();
 
   /** The source addresses that were counted before the rules last changed. */
   private final Set<String> seen = new HashSet<>();
-
-  private record Port(String protocol, int number) {}
 
   /**
    * Creates a filter without rules.
@@ -83,7 +87,35 @@ final class HostFilter implements PacketFilter {
             + " the user of ssh; connect as root";
     return host.firewall()
         .obstacle()
-        .or(() -> Optional.of(hidden.formatted(node)).filter(any -> hasHiddenPorts));
+        .or(() -> Optional.of(hidden.formatted(node)).filter(any -> hasHiddenPorts))
+        .or(() -> stray.map(this::describe));
+  }
+
+  private String describe(TcpSocket socket) {
+    return ("%s connects to a peer from %s to %s, which are not both the addresses of their hosts,"
+            + " so no partition would cut that; let the nodes use ${host}, or declare these"
+            + " addresses with SshHosts.address")
+        .formatted(node, ip(socket.local()), ip(socket.remote()));
+  }
+
+  private static String ip(InetSocketAddress address) {
+    return address.getAddress().getHostAddress();
+  }
+
+  /**
+   * Returns whether a connection goes to a port of a peer, but not between the hosts' addresses.
+   */
+  private boolean isStray(TcpSocket socket) {
+    var port = new Port("tcp", socket.remote().getPort());
+    var peers = all.stream().filter(peer -> peer != this && peer.ports.contains(port)).toList();
+    return !peers.isEmpty()
+        && !(ip(socket.local()).equals(address())
+            && all.stream().anyMatch(peer -> peer.address().equals(ip(socket.remote()))));
+  }
+
+  /** Returns whether this node's filter drops any packets. */
+  boolean isCutting() {
+    return !cuts.isEmpty();
   }
 
   @Override
@@ -105,18 +137,11 @@ final class HostFilter implements PacketFilter {
   private void survey(boolean forgets) {
     boolean hasChanged;
     synchronized (surveying) {
-      var lines =
-          host.connection()
-              .require("list ports", "ports " + Shell.quoteText(node))
-              .lines()
-              .toList();
+      var now = NodePorts.of(host.connection(), node);
       var found = new HashSet<>(forgets ? declared : ports);
-      lines.stream()
-          .filter(line -> line.matches("(tcp|udp) \\d+"))
-          .forEach(
-              line ->
-                  found.add(new Port(line.substring(0, 3), Integer.parseInt(line.substring(4)))));
-      hasHiddenPorts = lines.contains("hidden");
+      found.addAll(now.listening());
+      hasHiddenPorts = now.isPartial();
+      stray = stray.or(() -> now.outgoing().stream().filter(this::isStray).findFirst());
       hasChanged = !found.equals(ports);
       ports = found;
     }
@@ -160,7 +185,7 @@ final class HostFilter implements PacketFilter {
     for (String protocol : PROTOCOLS) {
       var numbers =
           ports.stream()
-              .filter(port -> port.protocol.equals(protocol))
+              .filter(port -> port.protocol().equals(protocol))
               .map(Port::number)
               .sorted()
               .toList();
@@ -201,9 +226,12 @@ final class HostFilter implements PacketFilter {
     host.firewall().matched(countChain, countRules).forEach(rule -> seen.add(rule.source()));
   }
 
+  /** The counters miss a stray connection, and its link must not pass for unused. */
   @Override
   public synchronized Set<PacketFilter> counted() {
     collect();
-    return watched.stream().filter(one -> seen.contains(one.address())).collect(Collectors.toSet());
+    return watched.stream()
+        .filter(one -> seen.contains(one.address()) || ((HostFilter) one).stray.isPresent())
+        .collect(Collectors.toSet());
   }
 }

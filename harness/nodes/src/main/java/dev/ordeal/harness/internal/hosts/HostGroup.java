@@ -4,14 +4,17 @@ import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.services.Topology;
+import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -41,6 +45,11 @@ final class HostGroup implements Machines, AutoCloseable {
   /** Windows needs two seconds to report a refused connection. */
   private static final int REFUSAL_MILLIS = 3_000;
 
+  private static final Duration SURVEY = Duration.ofSeconds(1);
+
+  /** Without a partition, only one in this many surveys takes place. */
+  private static final int QUIET_TICKS = 5;
+
   private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
 
   private final HostSettings settings;
@@ -49,6 +58,7 @@ final class HostGroup implements Machines, AutoCloseable {
   private final List<HostConnection> connections = new CopyOnWriteArrayList<>();
   private final Map<String, Host> byNode = new ConcurrentHashMap<>();
   private final List<HostFilter> filters = new CopyOnWriteArrayList<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Deals the nodes out to the hosts in turn. Jobs come last, because they need no own host. */
   HostGroup(HostSettings settings, Topology topology) {
@@ -74,6 +84,20 @@ final class HostGroup implements Machines, AutoCloseable {
     requireDistinctAddresses();
     int firstPort = claimPorts();
     InParallel.run("preparing hosts", connections, one -> prepare(one, firstPort));
+    Daemons.start("ordeal-host-ports", this::surveyPorts);
+  }
+
+  /** A node can open a port or a connection at any time, which matters most during a partition. */
+  private void surveyPorts() {
+    for (int tick = 1; !Waiting.uninterruptibly(SURVEY.toNanos(), closed::await); tick++) {
+      if (tick % QUIET_TICKS == 0 || filters.stream().anyMatch(HostFilter::isCutting)) {
+        try {
+          InParallel.run("surveying", filters, HostFilter::survey);
+        } catch (IllegalStateException failure) {
+          // The hosts are closing, or the next partition reports the same failure.
+        }
+      }
+    }
   }
 
   private List<String> nodesOf(HostConnection connection) {
@@ -222,6 +246,7 @@ final class HostGroup implements Machines, AutoCloseable {
 
   @Override
   public void close() {
+    closed.countDown();
     InParallel.run("cleaning hosts", connections, HostConnection::close);
   }
 }

@@ -122,13 +122,13 @@ public final class PacketNetwork implements Network {
     if (areOfClients(links)) {
       return clients.impose(links, disturbance);
     }
+    var byPacket = betweenNodes(links);
+    InParallel.run("surveying", ends(byPacket), node -> of(node).survey());
     var objection = objection(links, disturbance);
     if (!(disturbance instanceof Severed severed) || objection.isPresent()) {
       throw new IllegalStateException(objection.orElseThrow());
     }
     var byProxy = links.stream().filter(PacketNetwork::isOfClients).collect(Collectors.toSet());
-    var byPacket = betweenNodes(links);
-    InParallel.run("surveying", ends(byPacket), node -> of(node).survey());
     var imposition = new Imposition(byPacket, severed.style());
     impositions.add(imposition);
     filter(byPacket.stream().map(Link::to).collect(Collectors.toSet()));

@@ -202,10 +202,11 @@ listeners() {
   done
 }
 
-# Prints the protocol and port of a node's listeners, or `hidden` for a process whose files cannot be read.
-ports() {
-  local pid link protocol port inode
-  local -A own=()
+# Prints the protocol and port of a node's listeners, the kernel's line for each TCP connection that the node has made,
+# and `hidden` for a process whose files cannot be read.
+sockets() {
+  local pid link protocol port inode line address
+  local -A own=() listens=()
   of_node family "$1"
   for pid in "${found[@]}"; do
     # A process that is exiting is unreadable too.
@@ -217,8 +218,17 @@ ports() {
     done < <(find "/proc/$pid/fd" -lname 'socket:*' -printf '%l\n' 2>/dev/null)
   done
   while read -r protocol port inode; do
-    if [[ ${own[$inode]} ]]; then echo "$protocol $port"; fi
+    if [[ ${own[$inode]} ]]; then
+      echo "$protocol $port"
+      listens[$protocol$port]=yes
+    fi
   done < <(listeners)
+  grep -hsE ' 01 [0-9A-F]{8}:' /proc/net/tcp{,6} | while read -r link address line; do
+    # shellcheck disable=SC2086 # The words are numbers.
+    set -- $line
+    if [[ ${own[$8]} && ! ${listens[tcp$((16#${address##*:}))]} ]]; then echo "$link $address $line"; fi
+  done
+  return 0
 }
 
 # `claim ADDRESS FIRST COUNT` reserves free ports against the other runs on this host, of any user.
