@@ -19,6 +19,7 @@
     <!-- The versions with the published violations, and their clients. Do not upgrade them. -->
     <curator.version>5.7.0</curator.version>
     <hazelcast.version>3.8.3</hazelcast.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <jgroups.version>5.2.3.Final</jgroups.version>
     <jgroups-raft.version>1.0.10.Final</jgroups-raft.version>
     <kafka.version>3.8.0</kafka.version>
@@ -32,6 +33,24 @@
     <!-- Matches the slf4j-api that Kafka and ZooKeeper depend on. -->
     <slf4j.version>1.7.36</slf4j.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- The parts of gRPC and of Netty must each have one version: those that jetcd needs. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-stub</artifactId>
+        <version>1.82.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.2.21.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -105,6 +124,12 @@
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
       <version>${amqp-client.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>${jetcd.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -27,6 +27,7 @@ abstract class ModuleRules {
           "checkers.internal.rules",
           "checkers.internal.thresholds",
           "checkers.internal.timeline",
+          "checkers.logs.internal",
           "checkers.store.internal",
           "checkers.transactions.internal.state",
           "harness.cluster.internal.capabilities",

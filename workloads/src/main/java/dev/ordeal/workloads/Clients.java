@@ -235,6 +235,11 @@ public final class Clients {
         .on("read", op -> op.ok(elements(reading.call())));
   }
 
+  /** Returns a client for {@link OffsetLogs} that calls the given one, and closes it. */
+  public static Handlers offsetLog(LogClient log) {
+    return new LogHandlers(log).handlers();
+  }
+
   private static @Nullable List<?> elements(@Nullable Collection<?> found) {
     return found == null ? null : new ArrayList<>(found);
   }

@@ -6,7 +6,7 @@ import dev.ordeal.harness.client.Client;
 
 /**
  * A workload for append-only logs, such as event streams or audit trails. Clients append unique
- * integers and read the whole log.
+ * integers and read the whole log. For consumers that poll from an offset, use {@link OffsetLogs}.
  *
  * <p>A client must implement these operations:
  *

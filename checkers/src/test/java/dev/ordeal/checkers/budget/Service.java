@@ -23,6 +23,7 @@ enum Service {
   COUNTER(s -> s.flip() ? s.count() : call("read", null, s.sum)),
   SET(s -> s.grow("add", "read")),
   LOG(s -> s.grow("append", "read")),
+  OFFSET_LOG(State::offsetLog),
   EFFECTS(s -> s.grow("request", "effects")),
   MEMBERS(State::member),
   QUEUE(s -> s.container("enqueue", "dequeue", true)),
@@ -136,6 +137,20 @@ enum Service {
       }
       items.add(fresh());
       return call(add, last, null);
+    }
+
+    private Call offsetLog() {
+      if (flip()) {
+        items.add(fresh());
+        var sent = List.of("send", "k", List.of(items.size() - 1, last));
+        return call("send", List.of(List.of("send", "k", last)), List.of(sent));
+      }
+      var records = new ArrayList<List<?>>();
+      for (int at = (int) store.getOrDefault(client, 0); at < items.size(); at++) {
+        records.add(List.of(at, items.get(at)));
+      }
+      store.put(client, items.size());
+      return call("poll", List.of(List.of("poll")), List.of(List.of("poll", Map.of("k", records))));
     }
 
     private Call member() {

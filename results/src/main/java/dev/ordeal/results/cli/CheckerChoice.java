@@ -3,6 +3,7 @@ package dev.ordeal.results.cli;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
@@ -244,7 +245,32 @@ final class CheckerChoice {
         && verdict.counts().containsKey("thin-air-read")) {
       notes.add("If the counter does not start at 0, specify its value with --initial.");
     }
+    if (verdict.evidence().causes().stream()
+        .anyMatch(gap -> gap.cause() == Gap.Cause.UNREADABLE_HISTORY)) {
+      fitting(checker, history).ifPresent(notes::add);
+    }
     return notes;
+  }
+
+  /**
+   * Names the only checker that can read a history whose functions the selected one does not know.
+   */
+  private static Optional<String> fitting(Checker selected, History history) {
+    var functions = new HashSet<String>();
+    history.invocations().forEach(at -> functions.add(history.f(at)));
+    if (selected.vocabulary().functions().containsAll(functions)) {
+      return Optional.empty();
+    }
+    var names = new ArrayList<String>();
+    for (String name : Checkers.names()) {
+      Vocabulary known = Checkers.named(name).orElseThrow().vocabulary();
+      if (known.functions().containsAll(functions) && known.read(history).isUnderstood()) {
+        names.add(name);
+      }
+    }
+    return names.size() == 1
+        ? Optional.of("--checker " + names.get(0) + " reads these operations as they are.")
+        : Optional.empty();
   }
 
   private ParameterException wrong(String what) {

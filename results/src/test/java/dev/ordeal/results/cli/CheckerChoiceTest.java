@@ -37,6 +37,13 @@ class CheckerChoiceTest {
           SKEW.replace("append", "w").replace("[]", "0"),
           "register",
           "p0 invoke get nil\np0 ok get 0\n",
+          "offsets",
+          """
+          p0 invoke send [[send a 7]]
+          p0 ok send [[send a [0 7]]]
+          p1 invoke poll [[poll]]
+          p1 ok poll [[poll {a [[0 7] [0 7]]}]]
+          """,
           "bank",
           """
           p0 invoke open {a 5 b 5}
@@ -76,6 +83,10 @@ class CheckerChoiceTest {
           bank     | --checker bank                                   | 1 | INVALID
           bank     | --checker bank --isolation si                    | 2 | no final heal
           bank     | --checker bank --isolation read-committed        | 3 | allows lost updates
+          offsets  | --checker log-durable                            | 2 | --checker offset-log reads
+          offsets  | --checker offset-log                             | 1 | rewound-poll
+          offsets  | --checker offset-log-allowing-rewound-poll       | 0 | VALID
+          offsets  | --checker offset-log-allowing-gaps               | 3 | must be one of lost-record
           bank     | --checker bank --initial 0                       | 3 | --initial
           register | --checker linearizable-register --initial 0 --rename get=read | 0 | VALID
           register | --model register --initial 0 --rename get=read --rename a=b | 0 | --rename a=b

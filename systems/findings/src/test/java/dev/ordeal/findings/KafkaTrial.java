@@ -22,6 +22,8 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Logs;
+import dev.ordeal.workloads.OffsetLogs;
+import dev.ordeal.workloads.kafka.KafkaLogs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,16 +91,16 @@ class KafkaTrial {
   }
 
   /** The first request of a client goes to its bootstrap server. */
-  private static boolean leads(Node node) {
+  private static boolean leads(Node node, String topic) {
     var kafka = Map.<String, Object>of("bootstrap.servers", "" + node.direct(node.name()));
     try (var log = new KafkaConsumer<>(kafka, new LongDeserializer(), new LongDeserializer())) {
-      var leader = log.partitionsFor("log", ofSeconds(1)).get(0).leader();
+      var leader = log.partitionsFor(topic, ofSeconds(1)).get(0).leader();
       return node.fill("${number}").equals(leader.idString());
     }
   }
 
   /** Runs three brokers. The first request creates the topic, which takes a while. */
-  private static Trial on(Trial trial, String settings) {
+  private static Stack brokers(String settings, String topic) {
     var zookeeper =
         Service.java(
                 "zk",
@@ -115,10 +117,20 @@ class KafkaTrial {
             .probe(Question.kafka())
             .startTimeout(ofMinutes(2))
             .readyWhenLogged("id=.] started")
-            .leaderWhen(KafkaTrial::leads);
+            .leaderWhen(node -> leads(node, topic));
+    return Stack.of(brokers).packets();
+  }
+
+  private static Trial on(Trial trial, String settings) {
     var clients = Outcomes.standard().within(ofSeconds(3)).reads("read");
     var log = Logs.durable(clients.connector(KafkaTrial::client));
-    return trial.on(Stack.of(brokers).packets()).workload(log);
+    return trial.on(brokers(settings, "log")).workload(log);
+  }
+
+  /** Consumers poll from their offsets, instead of reading the whole topic each time. */
+  private static Trial withOffsets(Trial trial, String settings) {
+    var logs = OffsetLogs.of(KafkaLogs.connector()).keys(1);
+    return trial.on(brokers(settings, "ordeal-k0")).workload(logs).concurrency(6).pace(0.3);
   }
 
   private static Trial list(Trial trial, String settings) {
@@ -143,10 +155,10 @@ class KafkaTrial {
    * During the partition the leader is killed, and it stays down until the end, because a broker
    * cannot start without ZooKeeper.
    */
-  private static Trial under(Trial trial, String settings) {
+  private static Trial underFaults(Trial trial) {
     var cuts = partition(RANDOM_HALVES).every(ofSeconds(25)).lasting(ofSeconds(20));
     var crashes = kill(leader()).poisson(ofSeconds(3)).lasting(ofHours(1));
-    return on(trial, settings)
+    return trial
         .faults(Plan.together(cuts.after(ofSeconds(8)), crashes.after(ofSeconds(20))))
         .time(ofSeconds(31));
   }
@@ -154,11 +166,32 @@ class KafkaTrial {
   @Test
   void loses_what_only_the_leader_has(Trial trial) {
     Seeds.configured(1)
-        .assertAnomaly(under(trial, "unclean.leader.election.enable=true"), "lost-append", 0.8);
+        .assertAnomaly(
+            underFaults(on(trial, "unclean.leader.election.enable=true")), "lost-append", 0.8);
   }
 
   @Test
   void keeps_what_two_have(Trial trial) {
-    Seeds.configured(1).assertValid(under(trial, "min.insync.replicas=2"));
+    Seeds.configured(1).assertValid(underFaults(on(trial, "min.insync.replicas=2")));
+  }
+
+  @Test
+  void consumers_lose_what_only_the_leader_has(Trial trial) {
+    var unclean = withOffsets(trial, "unclean.leader.election.enable=true");
+    Seeds.configured(1).assertAnomaly(underFaults(unclean), "lost-record", 0.8);
+  }
+
+  @Test
+  void consumers_get_what_two_have(Trial trial) {
+    Seeds.configured(1).assertValid(underFaults(withOffsets(trial, "min.insync.replicas=2")));
+  }
+
+  @Test
+  void the_list_finds_the_loss_through_offsets(Trial trial) {
+    withOffsets(trial, "unclean.leader.election.enable=true")
+        .allExperiments()
+        .failFast()
+        .run()
+        .assertAnomaly(Set.of("lost-record", "conflicting-offset"));
   }
 }

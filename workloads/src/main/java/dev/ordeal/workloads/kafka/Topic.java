@@ -56,13 +56,7 @@ public final class Topic {
    * @throws IllegalStateException if the Kafka client is not on the class path
    */
   public static Topic of(String service, String name) {
-    if (Topic.class
-            .getClassLoader()
-            .getResource("org/apache/kafka/clients/consumer/KafkaConsumer.class")
-        == null) {
-      throw new IllegalStateException(
-          "observing a topic needs the test dependency org.apache.kafka:kafka-clients");
-    }
+    KafkaLibrary.require("observing a topic");
     return new Topic(
         Objects.requireNonNull(service, "service"),
         Objects.requireNonNull(name, "name"),

@@ -16,6 +16,7 @@ final class Entries {
     all.addAll(TransactionEntries.all());
     all.addAll(OrderService.entries());
     all.addAll(BookingService.entries());
+    all.addAll(LogBroker.entries());
     return all;
   }
 

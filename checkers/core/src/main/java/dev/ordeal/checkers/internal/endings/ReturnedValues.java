@@ -66,7 +66,7 @@ public final class ReturnedValues {
 
   private Optional<String> find() {
     collect();
-    if (failed.isEmpty()) {
+    if (failed.isEmpty() || hasOffsets()) {
       return Optional.empty();
     }
     var seen = new LinkedHashMap<Object, Integer>();
@@ -83,6 +83,17 @@ public final class ReturnedValues {
           .removeIf(end -> !echoing.computeIfAbsent(history.f(end), f -> echoes(f, inputs)));
     }
     return seen.entrySet().stream().findFirst().map(first -> note(first, seen.size()));
+  }
+
+  /**
+   * Returns whether clients poll logs. An offset cannot be told from a value here, and the checker
+   * of logs reports an aborted read itself.
+   */
+  private boolean hasOffsets() {
+    return history
+        .invocations()
+        .filter(at -> history.f(at).equals("poll"))
+        .anyMatch(at -> List.of(List.of("poll")).equals(history.value(at)));
   }
 
   /** A value that was read before the failed operation was invoked cannot come from it. */

@@ -57,7 +57,7 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
                 step ->
                     step instanceof List<?> parts
                         && !parts.isEmpty()
-                        && ("" + parts.get(0)).matches("r|read|get"));
+                        && ("" + parts.get(0)).matches("r|read|get|poll"));
   }
 
   /** Returns whether the reads have many results, none of which any operation has as its input. */

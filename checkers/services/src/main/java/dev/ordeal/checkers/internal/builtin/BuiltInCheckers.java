@@ -7,6 +7,7 @@ import dev.ordeal.checkers.elections.ElectionCheckers;
 import dev.ordeal.checkers.internal.registry.CheckerRegistry;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.lock.LockCheckers;
+import dev.ordeal.checkers.logs.LogCheckers;
 import dev.ordeal.checkers.models.Models;
 import dev.ordeal.checkers.routes.RouteCheckers;
 import dev.ordeal.checkers.services.ServiceCheckers;
@@ -39,6 +40,7 @@ public final class BuiltInCheckers implements CheckerRegistry {
     checkers.put("set-linearizable", ServiceCheckers::linearizableSet);
     checkers.put("log-durable", ServiceCheckers::durableLog);
     checkers.put("log-linearizable", ServiceCheckers::linearizableLog);
+    checkers.put("offset-log", LogCheckers::offsetLog);
     checkers.put("idempotent", ServiceCheckers::idempotent);
     checkers.put("actions", ActionCheckers::actions);
     checkers.put("decisions", ServiceCheckers::decisions);
@@ -64,6 +66,7 @@ public final class BuiltInCheckers implements CheckerRegistry {
   @Override
   public Optional<Checker> parameterized(String name) {
     return ServiceCheckers.named(name)
+        .or(() -> LogCheckers.named(name))
         .or(() -> ElectionCheckers.named(name))
         .or(() -> DetectorCheckers.named(name))
         .or(() -> RouteCheckers.named(name))

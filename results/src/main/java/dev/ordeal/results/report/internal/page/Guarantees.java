@@ -48,6 +48,8 @@ final class Guarantees {
         "detector-",
         "the failure detector suspects every crashed node, and eventually no live node");
     ALL.put("routes-", "every node reaches every other node over working links");
+    ALL.put("offset-log-allowing-", "the logs have no anomalies other than the allowed ones");
+    ALL.put("offset-log", "consumers receive each acknowledged record once, in order");
     ALL.put("set-linearizable", IN_ORDER);
     ALL.put("log-linearizable", IN_ORDER);
     ALL.put("linearizable-", IN_ORDER);

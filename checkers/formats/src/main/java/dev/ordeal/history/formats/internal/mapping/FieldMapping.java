@@ -67,14 +67,18 @@ public final class FieldMapping {
       isPreferred =
           options.fields().containsValue(name)
               || (implied != null && implied.word().equals(Meaning.letters(name)));
-      isDismissed = implied != null || isNamed(name);
+      isDismissed = implied != null || isNamed(name) || known.contains(name);
       isEnvelope = hasNamedItem(name) && !isNamed(name);
-      isOpened = hasNamedItem(name) || (meanings.length == 0 && !isNamed(name));
+      isOpened =
+          hasNamedItem(name) || (meanings.length == 0 && !isNamed(name) && !known.contains(name));
     }
   }
 
   private final ImportOptions options;
   private final Tape tape;
+
+  /** The fields that the format defines, and that have no meaning unless an option gives one. */
+  private final Set<String> known;
 
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
@@ -99,7 +103,8 @@ public final class FieldMapping {
   private final @Nullable Field[] sources = new Field[MEANINGS.length];
   private final List<Field> unused = new ArrayList<>();
 
-  public FieldMapping(ImportOptions options, Tape tape, SourceLines lines) {
+  public FieldMapping(ImportOptions options, Tape tape, SourceLines lines, Set<String> known) {
+    this.known = known;
     this.options = options;
     this.lines = lines;
     this.tape = tape;

@@ -16,6 +16,7 @@ import dev.ordeal.history.formats.internal.mapping.CurrentRecord;
 import dev.ordeal.history.formats.internal.mapping.Durations;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.mapping.Importer;
+import dev.ordeal.history.formats.internal.mapping.JepsenKafka;
 import dev.ordeal.history.formats.internal.mapping.KeyedValues;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.Outcomes;
@@ -77,7 +78,9 @@ public final class OpRecords {
     this.mapping = mapping;
     importer = new Importer(mapping);
     ops = importer.ops();
-    fields = new FieldMapping(mapping.options(), tape, ops.lines);
+    fields =
+        new FieldMapping(
+            mapping.options(), tape, ops.lines, JepsenKafka.fields(mapping.signatures()));
     outcomes = new Outcomes(tape, fields, mapping);
     current = new CurrentRecord(tape, fields, outcomes, ops);
     unused = new UnusedFields(fields, tape, ops, mapping);
@@ -159,7 +162,7 @@ public final class OpRecords {
       skip(line, ABSENT);
       return;
     }
-    String f = current.function(open);
+    String f = asSeek(current.function(open), map);
     Role role = role(f);
     fields.compose(map, f);
     int own = fields.at(Meaning.ORDEAL);
@@ -201,6 +204,21 @@ public final class OpRecords {
     } else {
       add(fields.at(Meaning.KEY), value, outcomes.error(), input == value);
     }
+  }
+
+  /** Returns {@code seek} for an {@code assign} that rewinds, and for its completion. */
+  private String asSeek(String f, int map) {
+    if (!f.equals("assign") || !JepsenKafka.isExpected(mapping.signatures())) {
+      return f;
+    }
+    int process = fields.at(Meaning.PROCESS);
+    int invocation = process == ABSENT ? NO_INVOCATION : (int) pending.get(process(process));
+    int flag = tape.find(map, JepsenKafka.REWINDS);
+    boolean isSeek =
+        invocation == NO_INVOCATION
+            ? tape.kind(flag) == Tape.BOOLEAN && tape.number(flag) != 0
+            : ops.f(invocation).equals("seek");
+    return isSeek ? "seek" : f;
   }
 
   /** Returns whether each record is still needed for the preview or for advice. */

@@ -1,0 +1,82 @@
+package dev.ordeal.checkers.logs;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.checkers.Checker;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The checker for append-only logs whose records have offsets. Each key names one log, which must
+ * be empty at the start. The values of one key must be unique, and offsets may have gaps.
+ *
+ * <table>
+ * <caption>Operations</caption>
+ * <tr><th>f</th><th>input</th><th>ok</th></tr>
+ * <tr><td>{@code send}</td><td>{@code [[send key value]]}</td>
+ *     <td>{@code [[send key [offset value]]]}; the offset may be nil</td></tr>
+ * <tr><td>{@code poll}</td><td>{@code [[poll]]}</td>
+ *     <td>{@code [[poll {key [[offset value] ...]}]]}</td></tr>
+ * <tr><td>{@code txn}</td><td>several such steps, and {@code [abort]} if it is to fail</td>
+ *     <td>the steps with their results</td></tr>
+ * <tr><td>{@code seek}</td><td>{@code {key offset}}, or {@code [key ...]} for their beginnings</td>
+ *     <td></td></tr>
+ * <tr><td>{@code assign}</td><td>{@code [key ...]}, to be read from unknown offsets</td><td></td></tr>
+ * <tr><td>{@code subscribe}</td><td>{@code [key ...]}, to be read as a member of the group</td>
+ *     <td></td></tr>
+ * <tr><td>{@code commit}</td><td>{@code {key offset}}, the next offsets to read</td><td></td></tr>
+ * <tr><td>{@code committed}</td><td>{@code [key ...]}</td><td>{@code {key offset}}</td></tr>
+ * </table>
+ *
+ * <p>Each process is one consumer. Its positions are unknown after any operation that does not
+ * succeed. The steps are those of Jepsen's and Maelstrom's Kafka workloads, whose {@code crash} and
+ * {@code debug-topic-partitions} are accepted too.
+ */
+public final class LogCheckers {
+  private static final String NAME = "offset-log";
+  private static final String ALLOWING = NAME + "-allowing-";
+
+  private LogCheckers() {}
+
+  /**
+   * Returns {@code offset-log}, which reports every {@link LogAnomaly} but the given ones. They are
+   * part of its name, as in {@code offset-log-allowing-duplicate-record,rewound-poll}.
+   */
+  public static Checker offsetLog(LogAnomaly... allowed) {
+    var all = EnumSet.noneOf(LogAnomaly.class);
+    Collections.addAll(all, allowed);
+    String name = all.isEmpty() ? NAME : ALLOWING + names(all.stream(), ",");
+    return Checker.reading(
+        LogVocabulary.named(name), reading -> new OffsetLogCheck(reading.plain(), all).verdict());
+  }
+
+  /**
+   * Returns the checker with a name that begins with {@code offset-log-allowing-}, or else empty.
+   *
+   * @throws IllegalArgumentException if the rest of the name is not a list of anomalies
+   */
+  public static Optional<Checker> named(String name) {
+    if (!name.startsWith(ALLOWING)) {
+      return Optional.empty();
+    }
+    var words = Stream.of(name.substring(ALLOWING.length()).split(",", -1));
+    return Optional.of(offsetLog(words.map(LogCheckers::anomaly).toArray(LogAnomaly[]::new)));
+  }
+
+  private static LogAnomaly anomaly(String name) {
+    return Stream.of(LogAnomaly.values())
+        .filter(one -> one.anomalyName().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "an allowed anomaly must be one of %s, but was \"%s\""
+                        .formatted(names(Stream.of(LogAnomaly.values()), ", "), name)));
+  }
+
+  private static String names(Stream<LogAnomaly> anomalies, String separator) {
+    return anomalies.map(LogAnomaly::anomalyName).collect(joining(separator));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.ordeal.checkers.logs;
+
+import static dev.ordeal.checkers.logs.LogAnomaly.LOST_RECORD;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.finalstate.FinalReads;
+import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.history.History;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Runs the checks of one history of logs, and decides whether it has the evidence for a pass. */
+final class OffsetLogCheck {
+  private final History history;
+  private final Violations violations;
+  private final LogIndex index;
+  private final FinalReads finals;
+
+  OffsetLogCheck(History history, Set<LogAnomaly> allowed) {
+    this.history = history;
+    this.violations = new Violations(history, allowed);
+    this.index = new LogIndex(history, violations);
+    this.finals = new FinalReads(history, -1);
+  }
+
+  Verdict verdict() {
+    var repeated = index.readSends();
+    if (repeated.isPresent()) {
+      return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
+          repeated.get() + " is sent twice: give each send of a key a value of its own");
+    }
+    int finalStart = finalStart();
+    index.readResults(finalStart);
+    var group = new GroupCheck(history, index);
+    var stalls = new StallCheck(history, finals);
+    var consumers = new Consumers(history, index, violations, group, stalls, finalStart);
+    consumers.follow();
+    var missing = new MissingRecords(history, index, consumers, violations, finalStart);
+    if (violations.forbids(LOST_RECORD)) {
+      missing.reportLosses();
+      stalls.report(index, violations);
+    }
+    missing.reportSkips(group);
+    Verdict ofCommits = new CommitCheck(history, finals, violations).check();
+    if (!violations.findings.isEmpty()) {
+      return violations.findings.verdict();
+    }
+    Verdict ofRecords = withoutViolations();
+    return ofRecords.validity() == Verdict.Validity.VALID
+            && ofCommits.validity() != Verdict.Validity.VALID
+        ? ofCommits
+        : ofRecords;
+  }
+
+  /** Returns the position from which invocations belong to the final phase. */
+  private int finalStart() {
+    int low = 0;
+    int high = history.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (finals.isFinal(history.get(middle))) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  private Verdict withoutViolations() {
+    List<SentRecord> acknowledged = index.records.stream().filter(index::isAcknowledged).toList();
+    if (acknowledged.isEmpty()) {
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no send was ever acknowledged");
+    }
+    if (acknowledged.stream().allMatch(record -> record.lastPoll < 0)) {
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no poll returned an acknowledged record: check how the client seeks and polls");
+    }
+    // The sends of a trial's final phase only mark the ends of the logs, or probe the nodes.
+    int heal = FinalWindow.in(history).map(FinalWindow::heal).orElse(history.size());
+    List<SentRecord> unseen =
+        acknowledged.stream().filter(one -> one.sent < heal && !one.isPolledInTheEnd).toList();
+    boolean isShown =
+        violations.forbids(LOST_RECORD)
+            ? unseen.isEmpty()
+            : acknowledged.stream().anyMatch(one -> one.isPolledInTheEnd);
+    if (!isShown && !unseen.isEmpty()) {
+      return finals.undecided(
+          "whether records are lost (%d, such as %s)".formatted(unseen.size(), unseen.get(0)),
+          "poll returned them");
+    }
+    return Verdict.valid().withStats(Map.of("records", (long) acknowledged.size()));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.ordeal.checkers.logs;
+
+import dev.ordeal.history.Notation;
+import org.jspecify.annotations.Nullable;
+
+/** A record that a client tried to send, and what the history shows of it. Mutable. */
+final class SentRecord {
+  final KeyLog log;
+  final Object value;
+
+  /** The position of the invocation that sent it. */
+  final int sent;
+
+  /** The highest offset of its key that had been acknowledged when it was sent. */
+  @Nullable Placement floor;
+
+  /** The first offset at which it was seen. */
+  @Nullable Placement first;
+
+  /** The completion of the last poll that returned it, or -1. */
+  int lastPoll = -1;
+
+  /** Whether a poll of the final phase returned it. */
+  boolean isPolledInTheEnd;
+
+  boolean isLost;
+
+  SentRecord(KeyLog log, Object value, int sent) {
+    this.log = log;
+    this.value = value;
+    this.sent = sent;
+  }
+
+  @Override
+  public String toString() {
+    return "record " + Notation.value(value) + " of key " + log.key;
+  }
+}
