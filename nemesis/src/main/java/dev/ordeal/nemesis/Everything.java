@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.internal.catalogue.EverythingRounds;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,7 +66,14 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
                     || cluster.capability(ExperimentQueue.class).isPresent())
         .flatMap(any -> StackExperiments.of(this, cluster, leftOut))
         .<Plan>map(list -> new StackPlan(this, list))
-        .orElseGet(() -> NamedPlan.super.fittedTo(cluster, leftOut));
+        .orElseGet(() -> timed(cluster, leftOut));
+  }
+
+  private Plan timed(Cluster cluster, Consumer<String> leftOut) {
+    if (!ClusterNames.toleratingDamage(cluster).isEmpty()) {
+      leftOut.accept("Damage to files was left out: it needs Trial.allExperiments().");
+    }
+    return NamedPlan.super.fittedTo(cluster, leftOut);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.internal.faults.Deployment;
 import dev.ordeal.nemesis.internal.faults.DiskFaults;
 import dev.ordeal.nemesis.internal.faults.FailoverFault;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
+import dev.ordeal.nemesis.internal.faults.FileFaults;
 import dev.ordeal.nemesis.internal.faults.JvmFaults;
 import dev.ordeal.nemesis.internal.faults.LinkFaults;
 import dev.ordeal.nemesis.internal.faults.LostDisks;
@@ -293,17 +294,19 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
 
   /**
    * Returns a copy of this fault whose injections each affect at most so many requests, responses
-   * or connections on each link.
+   * or connections on each link, or so many files of each node.
    *
    * @throws IllegalArgumentException if {@code count} is not positive
-   * @throws IllegalStateException unless {@link #atRequest} applies to this fault
+   * @throws IllegalStateException unless this fault damages files, or {@link #atRequest} applies
    */
   public Fault atMost(int count) {
     return with(ConnectionFaults.COUNT, Integer.toString(count));
   }
 
   private Fault with(String key, String value) {
-    if (FaultKinds.find(inject).flatMap(kind -> kind.key(ConnectionFaults.REQUEST)).isEmpty()) {
+    boolean limitsFiles = key.equals(ConnectionFaults.COUNT) && aim.containsKey("files");
+    if (!limitsFiles
+        && FaultKinds.find(inject).flatMap(kind -> kind.key(ConnectionFaults.REQUEST)).isEmpty()) {
       throw new IllegalStateException(
           "only hold, disconnect, lose-responses and http-error can select requests, but the fault"
               + " was "
@@ -517,6 +520,45 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    */
   public static Fault loseDisk(Targets targets) {
     return of(LostDisks.LOSE_DISK, targets.word());
+  }
+
+  /**
+   * Returns a fault that kills the target nodes and flips one bit in each of {@code bytes} written
+   * bytes of every matching file. The heal starts the nodes, and repairs nothing. A damaged node
+   * may refuse to start, or exit later. The fault is confirmed if a file has changed.
+   *
+   * @param files a {@linkplain java.nio.file.FileSystem#getPathMatcher glob} for paths relative to
+   *     the data folder, such as {@code wal/*.log}; in a simulation, for the keys of records
+   * @throws IllegalArgumentException if the glob is invalid, or {@code bytes} is not positive
+   */
+  public static Fault corruptFile(Targets targets, String files, int bytes) {
+    return of(FileFaults.CORRUPT_FILE, targets.word(), files, Integer.toString(bytes));
+  }
+
+  /**
+   * Returns a fault that kills the target nodes and cuts every matching file at a random offset
+   * within its written data. The glob and the heal are as for {@link #corruptFile}.
+   */
+  public static Fault truncateFile(Targets targets, String files) {
+    return of(FileFaults.TRUNCATE_FILE, targets.word(), files);
+  }
+
+  /**
+   * Returns a fault that kills the target nodes and deletes every matching file. The glob and the
+   * heal are as for {@link #corruptFile}.
+   */
+  public static Fault deleteFile(Targets targets, String files) {
+    return of(FileFaults.DELETE_FILE, targets.word(), files);
+  }
+
+  /**
+   * Returns a fault that replaces every matching file with an older version. It copies the files
+   * when it begins, and the nodes keep running. When it ends, it kills the nodes, puts the copies
+   * back, and starts the nodes. It is confirmed if a file had changed meanwhile. The glob is as for
+   * {@link #corruptFile}.
+   */
+  public static Fault revertFile(Targets targets, String files) {
+    return of(FileFaults.REVERT_FILE, targets.word(), files);
   }
 
   /**

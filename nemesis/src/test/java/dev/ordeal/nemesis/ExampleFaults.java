@@ -24,6 +24,7 @@ final class ExampleFaults {
           Map.entry("jitter", "5 ms"),
           Map.entry("width", "10000 bytes/s"),
           Map.entry("bytes", "2"),
+          Map.entry("files", "**"),
           Map.entry("sync", "50 ms"),
           Map.entry("share", "0.05"),
           Map.entry("left", "0"),

@@ -45,7 +45,12 @@ class RealProcessFaultsTest extends RealFaults {
 
   @Override
   List<Fault> more() {
-    return List.of(Fault.starveFiles(Targets.named("n3"), 0));
+    var one = Targets.named("n2");
+    return List.of(
+        Fault.starveFiles(Targets.named("n3"), 0),
+        Fault.corruptFile(one, "here", 1),
+        Fault.truncateFile(one, "here"),
+        Fault.deleteFile(one, "here"));
   }
 
   /** Each connection costs the node a file descriptor and a thread stack. */

@@ -86,6 +86,7 @@ class StackPlanTest {
             Set.of(),
             Set.of(),
             Set.of(),
+            Map.of(),
             1,
             Optional.empty());
     var list = new ArrayList<Procedure>();

@@ -26,7 +26,7 @@ abstract class EventRules {
   private static final String KEYS =
       "bit|probe|draw|late-ms|failed|down|unverified|applied-as|saw|timing|stepwise|auxiliary"
           + "|missed|untested|idle|at-starts|recovery-ms|cap-ms|timeout-ms|standbys|failed-starts"
-          + "|failed-assertions|not-covered|extended-ms";
+          + "|failed-assertions|not-covered|extended-ms|forbidden-lines|searched-logs";
 
   /** The classes in which one of the words has another meaning. */
   private static final Map<String, Set<String>> HOMONYMS =

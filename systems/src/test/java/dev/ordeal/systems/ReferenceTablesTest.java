@@ -127,7 +127,8 @@ class ReferenceTablesTest {
 
   private static Object argument(Parameter parameter) {
     Class<?> type = parameter.getType();
-    Object named = Map.of("status", 503, "version", "v2").get(parameter.getName());
+    Object named =
+        Map.of("status", 503, "version", "v2", "files", "wal/*").get(parameter.getName());
     return named != null
         ? named
         : ARGUMENTS.stream()

@@ -199,7 +199,12 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /** A sweep did not exercise all the points that it found. */
     SWEEP_INCOMPLETE(Category.UNEXERCISED, Kind.SWEEP, ""),
     /** The program did I/O that the Java agent did not see. */
-    SWEEP_BLIND(Category.MISWIRED, Kind.SWEEP, "");
+    SWEEP_BLIND(Category.MISWIRED, Kind.SWEEP, ""),
+    /** A log in which lines are forbidden was not available, or not in full. */
+    LOG_INCOMPLETE(
+        Category.UNDECIDED,
+        Kind.CHECK,
+        "let Ordeal start the node, or name the other nodes in Trial.forbidLogLine");
 
     private final Category category;
     private final Kind obligation;

@@ -9,6 +9,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.internal.run.configure.Overrides;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +102,7 @@ public final class Trial {
   private List<SetupHook> hooks = List.of();
   private Optional<List<String>> fragileNodes = Optional.empty();
   private Optional<List<String>> standbys = Optional.empty();
+  private List<ForbiddenLine> forbiddenLines = List.of();
   private List<String> waivers = List.of();
   private ExperimentOptions experiments = ExperimentOptions.DEFAULT;
 
@@ -133,6 +136,7 @@ public final class Trial {
     hooks = other.hooks;
     fragileNodes = other.fragileNodes;
     standbys = other.standbys;
+    forbiddenLines = other.forbiddenLines;
     waivers = other.waivers;
     experiments = other.experiments;
   }
@@ -237,6 +241,27 @@ public final class Trial {
    */
   public Trial standbys(String... nodes) {
     return with(trial -> trial.standbys = Optional.of(List.of(nodes)));
+  }
+
+  /**
+   * Returns a copy of this trial in which the given nodes or services must never print a line with
+   * a match of the regular expression, such as a panic or a failed assertion. If none is given,
+   * this applies to all nodes that Ordeal starts. A match is the anomaly {@code
+   * forbidden-log-line}, unless a fault has damaged that node's files before. The run is
+   * inconclusive if a log could not be searched in full. Earlier calls still apply.
+   *
+   * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
+   */
+  public Trial forbidLogLine(String regex, String... nodes) {
+    var line = new ForbiddenLine(Pattern.compile(regex), List.of(nodes));
+    if (line.pattern().matcher("").find()) {
+      throw new IllegalArgumentException(
+          "regex must not match an empty line, but was '" + regex + "'");
+    }
+    return with(
+        trial ->
+            trial.forbiddenLines =
+                Stream.concat(forbiddenLines.stream(), Stream.of(line)).toList());
   }
 
   /**
@@ -501,6 +526,7 @@ public final class Trial {
         hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
         fragileNodes,
         standbys,
+        forbiddenLines,
         ConfiguredWaivers.addedTo(waivers),
         experiments.accepted(),
         store,

@@ -22,6 +22,7 @@ import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,13 @@ class EtcdTrial {
   @Test
   void the_list_passes_the_keys(Trial trial) {
     trial.on(CLUSTER).workload(store(false)).pace(0.3).allExperiments().run().assertValid();
+  }
+
+  @Test
+  void an_older_log_on_one_node_loses_writes(Trial trial) {
+    var damaged = trial.on(CLUSTER.toleratesFileDamage()).workload(store(false)).pace(0.3);
+    Damage.run(damaged, "member/wal/N.wal by an older version")
+        .assertAnomaly(Set.of("lost-write", "stale-read"));
   }
 
   static Workload store(boolean readsLocally) {

@@ -147,6 +147,15 @@ class ZooKeeperTrial {
     assertThat(run.text()).contains("Plan.sweep()");
   }
 
+  static Trial withDamage(Trial trial) {
+    var clients = Outcomes.standard().within(ofSeconds(2)).reads("read");
+    return trial
+        .on(Stack.of(ENSEMBLE.toleratesFileDamage()).packets())
+        .workload(Sets.durable(clients.connector(ZooKeeperTrial::set)))
+        .concurrency(6)
+        .pace(0.2);
+  }
+
   @Test
   void a_lock_has_two_holders_after_a_pause_beyond_the_session(Trial trial) {
     var pauses = pause(majorityOf("client")).every(ofSeconds(5)).lasting(ofMillis(2_500));

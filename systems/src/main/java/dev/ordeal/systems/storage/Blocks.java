@@ -72,6 +72,11 @@ final class Blocks {
     }
   }
 
+  /** Marks all regions as incomplete, until they have been compared with those of other disks. */
+  void distrust() {
+    regions.forEach(region -> region.whole = false);
+  }
+
   /** Returns whether all regions are complete. */
   boolean isWhole() {
     return regions.stream().allMatch(region -> region.whole);

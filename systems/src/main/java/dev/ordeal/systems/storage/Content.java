@@ -27,12 +27,14 @@ final class Content {
     throw new MalformedBodyException("value must be an integer or a string, but was " + value);
   }
 
-  /** Returns the value of a text, or null for null. Corrupt text is returned as a string. */
+  /**
+   * Returns the value of a text, or null if there is none. Corrupt text is returned as a string.
+   */
   static @Nullable Object value(@Nullable String text) {
-    if (text == null) {
+    if (text == null || text.isEmpty()) {
       return null;
     }
-    if (!text.isEmpty() && text.charAt(0) == QUOTE) {
+    if (text.charAt(0) == QUOTE) {
       return text.substring(1);
     }
     try {

@@ -16,7 +16,7 @@ public final class Disks implements Family {
 
   @Override
   public List<String> names() {
-    return List.of("storage-striped", "storage-mirrored", "storage-parity");
+    return List.of("storage-striped", "storage-mirrored", "storage-verified", "storage-parity");
   }
 
   @Override
@@ -28,7 +28,8 @@ public final class Disks implements Family {
             options.millis("scrub-ms", 1_000));
     return switch (name) {
       case "storage-striped" -> () -> new StripedDisks(timings);
-      case "storage-mirrored" -> () -> new MirroredDisks(timings);
+      case "storage-mirrored" -> () -> new MirroredDisks(timings, false);
+      case "storage-verified" -> () -> new MirroredDisks(timings, true);
       case "storage-parity" -> () -> new ParityDisks(timings);
       default -> throw new IllegalArgumentException("unknown storage system " + name);
     };

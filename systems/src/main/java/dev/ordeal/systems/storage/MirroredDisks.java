@@ -21,8 +21,30 @@ import org.jspecify.annotations.Nullable;
 final class MirroredDisks extends RedundantDisks {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);
 
-  MirroredDisks(Timings timings) {
+  private final boolean verifies;
+
+  /**
+   * Creates one disk.
+   *
+   * @param verifies whether each start begins with a {@link Verification}
+   */
+  MirroredDisks(Timings timings, boolean verifies) {
     super(timings);
+    this.verifies = verifies;
+  }
+
+  @Override
+  boolean trustsItsDisk() {
+    return !verifies;
+  }
+
+  @Override
+  void recover(Runnable done) {
+    if (verifies) {
+      new Verification(this, host()).begin(done);
+    } else {
+      super.recover(done);
+    }
   }
 
   @Override
@@ -88,11 +110,11 @@ final class MirroredDisks extends RedundantDisks {
     return newest;
   }
 
-  private static Copy copy(Map<String, @Nullable Object> message) {
+  static Copy copy(Map<String, @Nullable Object> message) {
     return new Copy(Version.in(message), Bodies.textOrNull(message, "text"));
   }
 
-  private static Copy copy(List<?> content) {
+  static Copy copy(List<?> content) {
     return content.isEmpty()
         ? Copy.NONE
         : new Copy(
@@ -110,8 +132,12 @@ final class MirroredDisks extends RedundantDisks {
       }
       return STORED;
     }
+    return toBody(here);
+  }
+
+  static Map<String, @Nullable Object> toBody(Copy copy) {
     return Bodies.of(
-        "number", here.version().number(), "by", here.version().by(), "text", here.text());
+        "number", copy.version().number(), "by", copy.version().by(), "text", copy.text());
   }
 
   private void put(String key, Copy copy) {

@@ -80,6 +80,9 @@ abstract class RedundantDisks extends ServiceNode {
   protected final void begin() {
     label = new Label(host(), storage());
     blocks = new Blocks(storage());
+    if (!trustsItsDisk()) {
+      blocks().distrust();
+    }
     long firstCall = host().random().nextLong() >>> 1;
     peers = new PeerCalls(host(), this::send, silent -> {}, timings.retry(), firstCall);
     repairer = new Repairer(this, host(), blocks());
@@ -89,11 +92,21 @@ abstract class RedundantDisks extends ServiceNode {
   }
 
   private void formed() {
+    recover(this::resumed);
+    scrubLater(0);
+  }
+
+  /** Returns whether intact checksums show that the disk has all that was written to it. */
+  boolean trustsItsDisk() {
+    return true;
+  }
+
+  /** Restores the incomplete regions, once this disk has joined the array. */
+  void recover(Runnable done) {
     if (label().isFounder()) {
       blocks().format();
     }
-    started(repairer).rebuild(this::resumed);
-    scrubLater(0);
+    started(repairer).rebuild(done);
   }
 
   private void scrubLater(int region) {
@@ -160,6 +173,12 @@ abstract class RedundantDisks extends ServiceNode {
         int region = Math.floorMod(Bodies.number(body, "region"), Blocks.REGIONS);
         if (blocks().isWhole(region)) {
           reply(src, body, Bodies.of("keys", blocks().keys(region)));
+        }
+      }
+      case "dump" -> {
+        if (!trustsItsDisk()) {
+          int region = Math.floorMod(Bodies.number(body, "region"), Blocks.REGIONS);
+          reply(src, body, Verification.dump(blocks(), region));
         }
       }
       default -> ofBlock(type, src, body);

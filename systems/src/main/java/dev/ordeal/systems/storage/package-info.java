@@ -2,8 +2,8 @@
  * Block storage on a disk array in which each node is one disk: striped (buggy), mirrored and
  * erasure-coded.
  *
- * <p>{@link dev.ordeal.systems.storage.RedundantDisks} is the base class of the two correct
- * variants, and explains why the loss of a disk loses no acknowledged write.
+ * <p>{@link dev.ordeal.systems.storage.RedundantDisks} is the base class of the correct variants,
+ * and explains why the loss of a disk loses no acknowledged write.
  *
  * <p>With five nodes, the variants compare as follows:
  *
@@ -13,6 +13,9 @@
  *       two values.
  *   <li>{@code storage-mirrored} (correct, {@code MirroredDisks}) needs 500 bytes. Three disks must
  *       respond, and two may be lost at the same time.
+ *   <li>{@code storage-verified} (correct) is mirrored too, and compares each disk with the others
+ *       at every start ({@code Verification}). It alone survives files that were cut, deleted or
+ *       replaced by older versions. After a restart of a majority, it needs all disks.
  *   <li>{@code storage-parity} (correct, {@code ParityDisks}) needs 167 bytes, plus old versions
  *       that are being replaced. Four disks must respond, and one may be lost.
  * </ul>

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.internal;
 
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.harness.generator.Context;
 import java.time.Duration;
 
 /**
@@ -23,6 +24,11 @@ public record Schedule(FinalWindow window, int clients) {
   /** Returns the node that a process polls. */
   public int node(int process) {
     return ClientNodes.unnamed(nodes()).indexOf(process);
+  }
+
+  /** Returns whether a process of the phase uses a node, unlike one that has refused to start. */
+  public boolean isPolled(int node, Context context) {
+    return context.processes().clients().stream().anyMatch(process -> node(process) == node);
   }
 
   /** Returns the client of a process. A process that replaces another has the same one. */

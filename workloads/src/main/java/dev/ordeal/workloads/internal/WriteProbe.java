@@ -88,6 +88,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
       // A node that served no read is a standby, or has an outage that a success must not hide.
       var owed =
           probes.stream()
+              .filter(one -> schedule.isPolled(one.node(), context))
               .filter(one -> !isLate || serving.contains(one.node()))
               // A standby may block writes, so it is tried only if the other nodes keep failing.
               .map(

@@ -39,5 +39,11 @@ public enum FaultTrait {
   /** The fault can be injected while a JVM is held at the point that triggered it. */
   ACTS_AT_POINT,
   /** The fault is over as soon as it is injected, whenever its heal follows. */
-  MOMENTARY
+  MOMENTARY,
+
+  /**
+   * The heal leaves the data of the target nodes damaged, so a correct node may never serve again.
+   * Such a fault also needs {@link #DAMAGES_DATA}.
+   */
+  LEAVES_DAMAGE
 }

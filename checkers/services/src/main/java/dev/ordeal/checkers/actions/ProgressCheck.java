@@ -8,12 +8,12 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
-import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.progress.Liveness;
 import dev.ordeal.checkers.internal.progress.Liveness.Legal;
 import dev.ordeal.checkers.internal.progress.Liveness.Unserved;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.Notation;
 import java.util.List;
@@ -70,8 +70,9 @@ final class ProgressCheck {
     var liveness = new Liveness(all, Legal.REJECTIONS, end.heal(), Optional.of(end));
     if (require(liveness, kind, "", all)) {
       List<String> nodes = end.settings().nodes();
+      var damaged = DamagedNodes.in(run.history());
       for (int node = 0; node < nodes.size(); node++) {
-        if (active.isActive(node, kind) && !FailedStart.explains(run.history(), nodes.get(node))) {
+        if (active.isActive(node, kind) && !damaged.isOutOfService(nodes.get(node))) {
           require(liveness, kind, nodes.get(node), all.to(node));
         }
       }

@@ -141,7 +141,10 @@ record RandomEvents(SplittableRandom random) {
         some(() -> new NodeCrash(text(), time(), text(), text())),
         some(() -> new FailedAssertion(text(), flag(), text(), time().toNanos(), text())),
         texts(),
-        maybe(new Extension(time(), flag())));
+        maybe(new Extension(time(), flag())),
+        new LogReport(
+            some(() -> new LogReport.Match(text(), text(), text(), time(), random.nextInt(9))),
+            some(() -> new LogReport.Search(text(), random.nextInt(9), text(), flag()))));
   }
 
   private List<FailedStart> failedStarts() {

@@ -73,6 +73,16 @@ public interface Backend {
   }
 
   /**
+   * Returns a copy of this backend whose cluster must survive damage to the files of a minority of
+   * its nodes, which {@code Plan.everything()} then tests. For one service of a stack, use {@code
+   * Service.toleratesFileDamage}. Call this method after any backend-specific configuration
+   * methods, because it returns a plain {@code Backend}.
+   */
+  default Backend toleratesFileDamage() {
+    return new DamageTolerantBackend(this);
+  }
+
+  /**
    * Returns a copy of this backend in which the given nodes have a named role that faults can
    * target, as in {@code role("sentinel", "n4", "n5", "n6")}. Call this method after any
    * backend-specific configuration methods, because it returns a plain {@code Backend}.

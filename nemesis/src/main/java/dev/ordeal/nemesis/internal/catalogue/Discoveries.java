@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param peers the services whose nodes exchange traffic
  * @param led the services whose leader was found
  * @param called the services that the clients use through their links
+ * @param files the kinds of file of each service that tolerates their damage
  * @param seed that of the random experiments
  * @param lease the one that the workload declares
  */
@@ -32,6 +34,7 @@ public record Discoveries(
     Set<String> peers,
     Set<String> led,
     Set<String> called,
+    Map<String, List<FileKind>> files,
     long seed,
     Optional<Lease> lease) {
   /** What is known from the topology alone. */
@@ -48,6 +51,7 @@ public record Discoveries(
         services,
         services,
         services,
+        Map.of(),
         0,
         Optional.empty());
   }

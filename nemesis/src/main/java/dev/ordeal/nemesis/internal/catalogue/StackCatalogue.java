@@ -137,6 +137,7 @@ final class StackCatalogue {
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
     all.addAll(all(applications, this::isolations));
     all.addAll(whole(ClusterExperiments::others));
+    all.addAll(offered(damage().flatMap(DamageExperiments::all)));
     all.addAll(
         all(
             links,
@@ -186,6 +187,19 @@ final class StackCatalogue {
         .filter(one -> Leaders.of(cluster).among(one.nodes()).isEmpty())
         .map(Member::name)
         .toList();
+  }
+
+  /** Returns a sentence for each service whose files could be damaged, but are not. */
+  List<String> withoutDamage() {
+    return damage().flatMap(one -> one.omission().stream()).toList();
+  }
+
+  /** A service that has declared its tolerance is a cluster, even if no traffic has shown that. */
+  private Stream<DamageExperiments> damage() {
+    var tolerant = ClusterNames.toleratingDamage(cluster);
+    return services.stream()
+        .filter(one -> one.isCluster() || tolerant.containsAll(one.nodes()))
+        .map(one -> new DamageExperiments(new ClusterExperiments(one, List.of()), cluster));
   }
 
   /** Only the links of its clients can be disturbed if a lone service runs elsewhere. */

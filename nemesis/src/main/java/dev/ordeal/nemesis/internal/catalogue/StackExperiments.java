@@ -86,6 +86,7 @@ public record StackExperiments(
                   + " instead. If it has a leader, .leaderWhen(...) saves that time.")
               .formatted(String.join(", ", leaderless)));
     }
+    catalogue.withoutDamage().forEach(leftOut);
     var custom = custom(cluster, catalogue, leftOut);
     var faults = new LinkedHashSet<Fault>();
     Stream.of(known, custom, ofClusters)

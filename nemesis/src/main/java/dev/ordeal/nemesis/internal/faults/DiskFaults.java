@@ -73,16 +73,15 @@ public final class DiskFaults {
   /** Corrupts bytes on disks. */
   public static final FaultKind FLIP_BYTES =
       FaultKind.of(
-              "flip-bytes targets",
-              "mend-bytes",
-              () ->
-                  new DiskMechanism(
-                      "flip bytes on the disks of nodes",
-                      DiskFaults::flip,
-                      DiskFaults::repair,
-                      "returned flipped bytes",
-                      DiskEvidence::flippedBytesRead))
-          .with("bytes", ValueType.POSITIVE_COUNT);
+          "flip-bytes targets bytes",
+          "mend-bytes",
+          () ->
+              new DiskMechanism(
+                  "flip bytes on the disks of nodes",
+                  DiskFaults::flip,
+                  DiskFaults::repair,
+                  "returned flipped bytes",
+                  DiskEvidence::flippedBytesRead));
 
   static final List<FaultKind> KINDS = List.of(FLIP_BYTES, FULL_DISK, SLOW_SYNC, FAIL_SYNC);
 

@@ -28,6 +28,7 @@ public final class FaultKinds {
               Deployment.KINDS,
               PowerFaults.KINDS,
               LostDisks.KINDS,
+              FileFaults.KINDS,
               DiskFaults.KINDS,
               StarvationFaults.KINDS,
               JvmFaults.KINDS,

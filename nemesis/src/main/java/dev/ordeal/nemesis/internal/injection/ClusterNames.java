@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.injection;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.internal.DamageTolerance;
 import java.util.List;
 
 /** Resolves the names in a plan, each of which is that of a node or of a service. */
@@ -27,6 +28,11 @@ public final class ClusterNames {
     var whole =
         new Services.Member("cluster", cluster.backend(), all(cluster), List.of(), false, false);
     return cluster.capability(Services.class).orElse(new Services(List.of(whole)));
+  }
+
+  /** Returns the nodes whose services must survive damage to the files of a minority. */
+  public static List<String> toleratingDamage(Cluster cluster) {
+    return cluster.capability(DamageTolerance.class).map(DamageTolerance::nodes).orElse(List.of());
   }
 
   /** Returns the end of an error message that lists the services, if there are any. */

@@ -26,6 +26,8 @@ public record Key(String name, ValueType type, boolean isRequired, Optional<Stri
       case "probability" -> new Key(word, ValueType.PROBABILITY, false, Optional.of("0.1"));
       case "type" -> required(word, ValueType.MESSAGE_TYPE);
       case "mean" -> required(word, ValueType.MEAN_DELAY);
+      case "files" -> required(word, ValueType.GLOB);
+      case "bytes" -> required(word, ValueType.POSITIVE_COUNT);
       case "count" -> new Key(word, ValueType.POSITIVE_COUNT, false, Optional.empty());
       case "request" -> new Key(word, ValueType.REQUEST, false, Optional.empty());
       case "held" -> new Key(word, ValueType.HELD, false, Optional.of("requests"));

@@ -3,7 +3,9 @@ package dev.ordeal.nemesis.internal.injection;
 import dev.ordeal.nemesis.internal.literals.SignedTime;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.math.BigDecimal;
+import java.nio.file.FileSystems;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -70,6 +72,8 @@ public enum ValueType {
   VERSION("the name of a version", "v2", text -> checked(text, !text.isBlank())),
   /** What becomes of the old primary in a failover. */
   OLD_PRIMARY("read-only or gone", "read-only", text -> matching(text, "read-only|gone")),
+  /** Selects files in a data folder. */
+  GLOB("a glob for paths relative to the data folder", "**", ValueType::glob),
   POSITIVE_COUNT("a positive whole number", "2", text -> checked(text, Integer.parseInt(text) > 0));
 
   private static final Duration YEAR = Duration.ofDays(366);
@@ -142,6 +146,11 @@ public enum ValueType {
     var time = TimeText.parse(text.matches("\\d+") ? text + " ms" : text);
     checked(text, time.toNanosPart() % 1_000_000 == 0 && time.compareTo(YEAR) <= 0);
     return text.matches("\\d+( ms)?") ? text : time.toMillis() + " ms";
+  }
+
+  private static String glob(String text) {
+    Objects.requireNonNull(FileSystems.getDefault().getPathMatcher("glob:" + text));
+    return checked(text, !text.isBlank() && !text.matches("(\\.{0,2}/).*"));
   }
 
   private static String rate(String text) {

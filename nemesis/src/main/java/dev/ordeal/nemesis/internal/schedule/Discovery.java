@@ -4,13 +4,16 @@ import dev.ordeal.checkers.Lease;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.catalogue.FileKind;
 import dev.ordeal.nemesis.internal.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,6 +73,9 @@ final class Discovery {
   private Set<String> called = Set.of();
 
   private Optional<Traffic.Ear> ofRound;
+
+  /** Only the baseline counts, because the files that faults cause differ from run to run. */
+  private Map<String, List<FileKind>> files = Map.of();
 
   Discovery(Cluster cluster, StackExperiments plan, long now, long seed, Optional<Lease> lease) {
     this.seed = seed;
@@ -182,12 +189,27 @@ final class Discovery {
             .map(link -> service(link.to()))
             .collect(Collectors.toSet());
     ofRound = listen();
+    files = cluster.capability(DataFiles.class).map(this::kindsOfFile).orElse(Map.of());
     var points = plan.events().points();
     points.forEach(one -> earlyPoints.add(one.point().name()));
     int known = kinds;
     int sent = requests(1, now).size();
     kinds = sent + (int) points.stream().filter(PointFault::isLocal).count();
     return kinds == known && sent == recurring.size();
+  }
+
+  private Map<String, List<FileKind>> kindsOfFile(DataFiles data) {
+    var tolerant = ClusterNames.toleratingDamage(cluster);
+    var byService = new HashMap<String, List<Map.Entry<String, Long>>>();
+    for (Node node : cluster.nodes()) {
+      if (tolerant.contains(node.name()) && data.obstacle(node).isEmpty()) {
+        byService
+            .computeIfAbsent(service(node.name()), any -> new ArrayList<>())
+            .addAll(data.list(node).entrySet());
+      }
+    }
+    return byService.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, one -> FileKind.of(one.getValue())));
   }
 
   /** Takes note that an experiment begins. */
@@ -257,6 +279,7 @@ final class Discovery {
         Set.copyOf(peers),
         Set.copyOf(led),
         called,
+        files,
         seed,
         lease);
   }

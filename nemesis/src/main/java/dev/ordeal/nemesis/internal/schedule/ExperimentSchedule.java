@@ -283,7 +283,8 @@ final class ExperimentSchedule {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
           if (run.hasTakenEffect()) {
-            return followers(at, ATTEMPTS);
+            // A damaged node may fail any check, so the final phase, which knows that, follows.
+            return procedure.leavesDamage() ? closing() : followers(at, ATTEMPTS);
           } else if (run.lacksEvent() && procedure.needsLeader()) {
             var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
             return then(mark(missed), later -> check(at));
@@ -363,7 +364,7 @@ final class ExperimentSchedule {
             .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
             .reduce("it was not probed", (earlier, later) -> later);
     boolean isOfLink = procedure.target().contains("->");
-    String kind = ProbeReason.of(why) == ProbeReason.ONLY_READS ? "" : procedure.kind();
+    String kind = ProbeReason.of(why).hadNothingToAffect() ? "" : procedure.kind();
     return then(
         mark(new Missed(at.step(), kind, isOfLink ? procedure.target() : "", why)),
         now -> check(at));

@@ -259,7 +259,25 @@ final class EventReader {
         in.objects("failed-assertions", EventReader::assertion, "name", "node", "ago-ns", "site"),
         in.texts("not-covered"),
         in.maybe("extended-ms", EventReader::millis)
-            .map(length -> new Extension(length, in.flag("slow"))));
+            .map(length -> new Extension(length, in.flag("slow"))),
+        logs(in));
+  }
+
+  static LogReport logs(PlainFields in) {
+    return new LogReport(
+        in.objects("forbidden-lines", EventReader::match, "node"),
+        in.objects("searched-logs", EventReader::search, "node"));
+  }
+
+  private static LogReport.Match match(PlainFields in) {
+    var ago = Duration.ofNanos(Math.max(0, in.number("ago-ns")));
+    return new LogReport.Match(
+        in.text("node"), in.text("pattern"), in.text("line"), ago, in.number("count"));
+  }
+
+  private static LogReport.Search search(PlainFields in) {
+    return new LogReport.Search(
+        in.text("node"), in.number("lines"), in.text("problem"), !in.flag("optional"));
   }
 
   private static List<FailedStart> failedStarts(PlainFields in) {

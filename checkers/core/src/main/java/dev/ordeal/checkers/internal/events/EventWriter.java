@@ -225,6 +225,23 @@ final class EventWriter {
     some("not-covered", report.notCovered());
     maybe("extended-ms", report.extension().map(extension -> extension.length().toMillis()));
     maybe("slow", report.extension().map(Extension::isSlow));
+    some("forbidden-lines", rows(report.logs().matches(), EventWriter::match));
+    some("searched-logs", rows(report.logs().searches(), EventWriter::search));
+  }
+
+  private EventWriter match(LogReport.Match match) {
+    return put("node", match.node())
+        .put("pattern", match.pattern())
+        .put("line", match.line())
+        .put("ago-ns", match.ago().toNanos())
+        .put("count", match.count());
+  }
+
+  private EventWriter search(LogReport.Search search) {
+    return put("node", search.node())
+        .put("lines", search.lines())
+        .putIf(!search.problem().isEmpty(), "problem", search.problem())
+        .putIf(!search.isRequired(), "optional", true);
   }
 
   private EventWriter failedStart(FailedStart start) {

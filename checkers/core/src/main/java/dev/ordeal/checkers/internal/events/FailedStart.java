@@ -1,9 +1,7 @@
 package dev.ordeal.checkers.internal.events;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Describes a node that could not be restarted after all faults were healed. It is stored in the
@@ -34,18 +32,6 @@ public record FailedStart(
     return FinalHeal.reports(history).stream()
         .flatMap(report -> report.event().failedStarts().stream())
         .toList();
-  }
-
-  /**
-   * Returns whether a failed start explains why a node does not serve clients in the final phase:
-   * its own, or any if nothing succeeds in that phase, as when the quorum is lost.
-   */
-  public static boolean explains(History history, String node) {
-    var failed = in(history);
-    return failed.stream().anyMatch(start -> start.node().equals(node))
-        || (!failed.isEmpty()
-            && IntStream.range(FinalHeal.position(history).orElseThrow(), history.size())
-                .noneMatch(at -> history.type(at) == Op.Type.OK));
   }
 
   /** Returns a copy that is declared expected, or not. */

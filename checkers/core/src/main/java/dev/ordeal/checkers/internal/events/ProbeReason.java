@@ -18,6 +18,10 @@ public enum ProbeReason {
   /** A read-only failover met idle links. */
   NO_REQUESTS(
       "no read-only connection carried a request: the links were idle; let the fault last longer"),
+  /** The node has files, but none with such a path. */
+  NO_FILE("no file in the data folder matches the pattern"),
+  /** The matching files are empty, or equal their older versions. */
+  NO_DATA("the matching files had no data to damage, or had not changed"),
   /** Any other observation, or none. */
   OTHER("");
 
@@ -30,6 +34,11 @@ public enum ProbeReason {
   /** Returns the reason that an observation stands for. */
   public static ProbeReason of(String observation) {
     return Stream.of(values()).filter(one -> one.text.equals(observation)).findAny().orElse(OTHER);
+  }
+
+  /** Returns whether the system gave the fault nothing to affect. */
+  public boolean hadNothingToAffect() {
+    return this == ONLY_READS || this == NO_FILE || this == NO_DATA;
   }
 
   /** Returns the observation. */

@@ -244,11 +244,28 @@ public sealed interface RunEvent {
       List<NodeCrash> crashes,
       List<FailedAssertion> failedAssertions,
       List<String> notCovered,
-      Optional<Extension> extension)
+      Optional<Extension> extension,
+      LogReport logs)
       implements RunEvent {
     /** The report of nothing. */
     public static final NodeReport EMPTY =
         new NodeReport(List.of(), List.of(), List.of(), List.of(), Optional.empty());
+
+    /** Creates a report without a search of the logs. */
+    public NodeReport(
+        List<FailedStart> failedStarts,
+        List<NodeCrash> crashes,
+        List<FailedAssertion> failedAssertions,
+        List<String> notCovered,
+        Optional<Extension> extension) {
+      this(failedStarts, crashes, failedAssertions, notCovered, extension, LogReport.EMPTY);
+    }
+
+    /** Returns a copy with a search of the logs. */
+    public NodeReport with(LogReport searched) {
+      return new NodeReport(
+          failedStarts, crashes, failedAssertions, notCovered, extension, searched);
+    }
   }
 
   /**

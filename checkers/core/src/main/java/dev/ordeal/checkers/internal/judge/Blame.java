@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
+import dev.ordeal.checkers.internal.events.LogReport;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
@@ -73,7 +74,7 @@ public record Blame(
 
   /** An anomaly that ends no session can be that of several of its experiments. */
   private static Collection<List<Anomaly>> byCause(List<Anomaly> alike, Session session) {
-    return isControlled(alike.get(0))
+    return isControlled(alike.get(0)) || alike.get(0).name().equals(LogReport.ANOMALY)
         ? alike.stream()
             .collect(
                 Collectors.groupingBy(

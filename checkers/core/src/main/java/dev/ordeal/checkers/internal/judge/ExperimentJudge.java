@@ -20,6 +20,8 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -295,6 +297,9 @@ public final class ExperimentJudge {
     }
     boolean hasFailedLater =
         session.attempts().stream().anyMatch(one -> one.ending() == Ending.UNFINISHED);
+    if (!entry.name().equals(BASELINE) && hasDamage(session) && !findings(session).isEmpty()) {
+      return passed.as(Status.INCONCLUSIVE, findings(session).get(0).text());
+    }
     return findings(session).stream()
         .filter(gap -> !(hasFailedLater && gap.cause() == Cause.CONNECTIONS_HUNG))
         .filter(
@@ -311,6 +316,16 @@ public final class ExperimentJudge {
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
+  }
+
+  /** An experiment that leaves damage has a session of its own, whose final phase is its check. */
+  private boolean hasDamage(Session session) {
+    return verdict(session).stream()
+        .flatMap(one -> one.evidence().faults().entrySet().stream())
+        .anyMatch(
+            kind ->
+                kind.getValue().bit() > 0
+                    && FaultTraits.has(kind.getKey(), FaultTrait.LEAVES_DAMAGE));
   }
 
   private ExperimentRow unfinished(ExperimentRow row, Session session) {

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.rules.FirstStartRule;
 import dev.ordeal.checkers.internal.rules.Holders;
 import dev.ordeal.checkers.internal.rules.ImportRule;
 import dev.ordeal.checkers.internal.rules.LinkRule;
+import dev.ordeal.checkers.internal.rules.LogRule;
 import dev.ordeal.checkers.internal.rules.PlanRule;
 import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.internal.rules.RecoveryRule;
@@ -55,7 +56,8 @@ public final class Judge {
           FailedRestarts::checkFirstStart,
           FailedRestarts::check,
           RecoveryRule::check,
-          NodeAssertions::check);
+          NodeAssertions::check,
+          LogRule::check);
 
   private Judge() {}
 

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
@@ -74,10 +75,14 @@ final class Starvation {
                 .orElse(phase() / Thresholds.STUCK_DIVISOR);
     var starved = new TreeMap<>(waiting);
     starved.values().removeIf(own -> end() - own.began() < enough);
-    var down = FailedStart.in(history).stream().map(FailedStart::node).toList();
+    var damaged = DamagedNodes.in(history);
     // If no process was served, or their nodes are unknown, a failed start explains them all.
     var nodes = served() > 0 ? ClientNodes.in(history) : ClientNodes.unnamed(0);
-    starved.keySet().removeIf(one -> nodes.nodeOf(one).map(down::contains).orElse(!down.isEmpty()));
+    boolean explainsAll =
+        served() > 0 ? !FailedStart.in(history).isEmpty() : !damaged.neededButDown().isEmpty();
+    starved
+        .keySet()
+        .removeIf(one -> nodes.nodeOf(one).map(damaged::isOutOfService).orElse(explainsAll));
     return starved;
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.Crash;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.History;
@@ -85,11 +86,15 @@ public final class FailedRestarts {
           ("%s cannot start again, but it may depend on nodes that are also down (%s): it %s")
               .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
       evidence = evidence.and(Evidence.missing(Gap.Cause.NODE_NOT_RECOVERED, start.node(), text));
-    } else if (!start.exited() && failed.stream().anyMatch(FailedStart::exited)) {
+    } else if (!start.exited() && failed.stream().anyMatch(this::mayBlockOthers)) {
       note(start, "perhaps because it needs another node, which exits on startup");
     } else {
       anomalies.add(anomaly.apply(start));
     }
+  }
+
+  private boolean mayBlockOthers(FailedStart start) {
+    return start.exited() && !DamagedNodes.in(timeline).isTolerated(start.node());
   }
 
   private void note(FailedStart start, String why) {
@@ -108,6 +113,7 @@ public final class FailedRestarts {
       return Optional.of("as the trial expects");
     }
     return faultsOn(start.node())
+        .filter(fault -> !fault.leftFilesIntact())
         .filter(fault -> EXCUSES.stream().anyMatch(fault::has) && !isOvercome(fault, start.node()))
         .findFirst()
         .map(fault -> "which is allowed after " + describe(fault));
@@ -123,7 +129,10 @@ public final class FailedRestarts {
 
   private List<String> mayDependOn(FailedStart start) {
     var excused = failed.stream().filter(one -> excuse(one).isPresent()).map(FailedStart::node);
-    return Stream.concat(excused, start.alsoDown().stream()).toList();
+    var damaged = DamagedNodes.in(timeline);
+    return Stream.concat(excused, start.alsoDown().stream())
+        .filter(node -> !damaged.isTolerated(node))
+        .toList();
   }
 
   private Stream<AppliedFault> faultsOn(String node) {

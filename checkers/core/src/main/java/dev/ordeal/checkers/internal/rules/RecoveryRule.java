@@ -7,7 +7,6 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.NodeAnomalies;
-import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.facts.RunFacts;
@@ -18,6 +17,7 @@ import dev.ordeal.checkers.internal.recovery.NodeResponses;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.Crash;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
@@ -44,17 +44,20 @@ public final class RecoveryRule {
   private final History history;
   private final NodeResponses responses;
   private final FinalWindow window;
+  private final DamagedNodes damaged;
 
   /** The position of the op that healed the last fault, or -1. */
   private final int lastFault;
 
   private final List<Anomaly> anomalies = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   private RecoveryRule(FaultTimeline timeline, NodeResponses responses, Duration recovery) {
     this.timeline = timeline;
     this.history = timeline.history();
     this.responses = responses;
+    this.damaged = DamagedNodes.in(timeline);
     this.window =
         FinalWindow.in(history, timeline.finalHeal(), new FinalHeal(responses.nodes(), recovery));
     this.lastFault = lastHeal(any -> true);
@@ -73,7 +76,8 @@ public final class RecoveryRule {
     rule.checkCluster();
     rule.checkUnpolled(responses.requests(), "", Requests::isRejecting);
     for (int node = 0; node < responses.nodes().size(); node++) {
-      if (obligations.get(node).status() == Obligation.Status.MET) {
+      if (obligations.get(node).status() == Obligation.Status.MET
+          && rule.damaged.cause(responses.nodes().get(node)).isEmpty()) {
         rule.checkUnpolled(
             responses.requests().to(node),
             " on " + responses.nodes().get(node),
@@ -82,6 +86,7 @@ public final class RecoveryRule {
     }
     return NodeAnomalies.addedTo(Verdict.valid(), rule.anomalies)
         .withEvidence(Evidence.missing(rule.gaps))
+        .withEvidence(Evidence.noting(Evidence.NoteKind.CRASH, rule.notes))
         .withEvidence(Evidence.of(obligations));
   }
 
@@ -92,7 +97,7 @@ public final class RecoveryRule {
     if (!responses.isMember(node)) {
       return obligation.notApplicable("it is no member of the cluster in the end");
     }
-    if (FailedStart.explains(history, name)) {
+    if (damaged.failedStartExplains(name)) {
       return obligation.notApplicable("a node cannot start again");
     }
     Requests all = responses.requests().to(node);
@@ -100,7 +105,16 @@ public final class RecoveryRule {
     int worked = all.after(affected).lastCompletion(responses::works);
     Requests faultFree = all.after(lastFault);
     Requests failing = faultFree.after(faultFree.lastCompletion(responses::works));
-    if (!failing.isEmpty() && !isSporadic(failing, worked)) {
+    boolean isFailing = !failing.isEmpty() && !isSporadic(failing, worked);
+    var finding = crashed(name, worked).or(() -> failingRequest(faultFree, name));
+    var damage = damaged.cause(name);
+    if (damage.isPresent() && (isFailing || finding.isPresent())) {
+      notes.add(
+          "%s did not serve all requests in the end, which is allowed after the %s at %s."
+              .formatted(name, damage.get().kind(), Notation.moment(damage.get().began().time())));
+      return obligation.notApplicable("its files are damaged");
+    }
+    if (isFailing) {
       var unserved = new Unserved(name, notRecovered(name, "it served no request"), failing);
       new Liveness(all, Legal.ERRORS_AND_REJECTIONS, lastFault, Optional.of(window))
           .decide(
@@ -109,7 +123,6 @@ public final class RecoveryRule {
               gap -> gaps.add(Gap.of(gap.cause(), name, gap.text() + ".")));
       return obligation;
     }
-    var finding = crashed(name, worked).or(() -> failingRequest(faultFree, name));
     if (finding.isPresent()) {
       gaps.add(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, name, finding.get()));
       return obligation;
@@ -190,7 +203,11 @@ public final class RecoveryRule {
     }
     // Each node by itself may be a standby that returns errors, but not all of them.
     Requests failing = responses.requests().after(window.heal()).sinceSuccess();
-    boolean isEverywhere = failing.by(failing::node).size() == responses.nodes().size();
+    var failingNodes = failing.by(failing::node).keySet();
+    boolean isEverywhere =
+        IntStream.range(0, responses.nodes().size())
+            .allMatch(
+                at -> failingNodes.contains(at) || damaged.isTolerated(responses.nodes().get(at)));
     if (gaps.isEmpty() && anomalies.isEmpty() && isEverywhere) {
       keepsFailing(failing, "every node")
           .ifPresent(text -> gaps.add(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, "", text)));

@@ -84,6 +84,11 @@ public record AppliedFault(
     return isIneffective() && probe.reason() == ProbeReason.ONLY_READS;
   }
 
+  /** Returns whether it was to damage files, and a probe has found them unchanged. */
+  public boolean leftFilesIntact() {
+    return has(FaultTrait.LEAVES_DAMAGE) && isIneffective();
+  }
+
   /** Returns whether a heal succeeded. */
   public boolean isHealed() {
     return healed.happened();

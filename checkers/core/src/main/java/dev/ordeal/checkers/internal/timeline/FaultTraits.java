@@ -9,6 +9,7 @@ import static dev.ordeal.checkers.timeline.FaultTrait.DELAYS_MESSAGES;
 import static dev.ordeal.checkers.timeline.FaultTrait.ENDS_PROCESS;
 import static dev.ordeal.checkers.timeline.FaultTrait.ERASES_DATA;
 import static dev.ordeal.checkers.timeline.FaultTrait.KEEPS_DOWN;
+import static dev.ordeal.checkers.timeline.FaultTrait.LEAVES_DAMAGE;
 import static dev.ordeal.checkers.timeline.FaultTrait.LOSES_DATA;
 import static dev.ordeal.checkers.timeline.FaultTrait.MAY_CRASH_NODE;
 import static dev.ordeal.checkers.timeline.FaultTrait.MOMENTARY;
@@ -61,6 +62,10 @@ public final class FaultTraits {
           kind("power-loss", ENDS_PROCESS, KEEPS_DOWN, LOSES_DATA, ACTS_AT_POINT),
           kind("torn-write", ENDS_PROCESS, KEEPS_DOWN, LOSES_DATA, DAMAGES_DATA, ACTS_AT_POINT),
           kind("lose-disk", ENDS_PROCESS, KEEPS_DOWN, LOSES_DATA, ERASES_DATA),
+          kind("corrupt-file", ENDS_PROCESS, KEEPS_DOWN, DAMAGES_DATA, LEAVES_DAMAGE),
+          kind("truncate-file", ENDS_PROCESS, KEEPS_DOWN, DAMAGES_DATA, LEAVES_DAMAGE),
+          kind("delete-file", ENDS_PROCESS, KEEPS_DOWN, DAMAGES_DATA, LEAVES_DAMAGE),
+          kind("revert-file", ENDS_PROCESS, DAMAGES_DATA, LEAVES_DAMAGE),
           kind("flip-bytes", DAMAGES_DATA),
           kind("full-disk", MAY_CRASH_NODE),
           kind("slow-sync", MAY_CRASH_NODE),

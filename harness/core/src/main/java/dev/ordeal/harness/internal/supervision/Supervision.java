@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.supervision;
 
 import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.events.NodeCrash;
+import dev.ordeal.harness.cluster.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -15,6 +16,12 @@ public interface Supervision {
 
   /** Reports whether any fault is active. Time under a fault does not count against a start. */
   default void faultsActive(boolean active) {}
+
+  /**
+   * Reports that a fault has damaged the files of a node. From now on, the node may refuse to
+   * start: such a start throws nothing, and is given up after a few exits.
+   */
+  void damaged(Node node);
 
   /**
    * Begins the final heal. From now on, a start that fails because of the node throws nothing and

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
-import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Follows node logs that are stored in files. */
-public final class FileLogs implements Logs, AutoCloseable {
+public final class FileLogs implements WholeLogs, AutoCloseable {
   private final Function<Node, Path> files;
   private final Set<LogFollower> open = ConcurrentHashMap.newKeySet();
 
@@ -24,13 +24,16 @@ public final class FileLogs implements Logs, AutoCloseable {
 
   @Override
   public Following follow(Node node, Consumer<String> line) {
-    var follower = new LogFollower(node.name(), files.apply(node), line);
+    return read(node, false, line);
+  }
+
+  @Override
+  public Reading read(Node node, boolean fromStart, Consumer<String> line) {
+    var follower = new LogFollower(node.name(), files.apply(node), fromStart, line);
+    open.removeIf(LogFollower::isClosed);
     open.add(follower);
     follower.start();
-    return () -> {
-      open.remove(follower);
-      follower.close();
-    };
+    return follower;
   }
 
   /** Stops following all logs. Idempotent. */

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -11,7 +13,7 @@ import java.util.function.Consumer;
  * Tails a node's log file and passes each new line to a listener. A dedicated thread polls every
  * few milliseconds, so that a fault that is triggered by a log line can be injected promptly.
  */
-final class LogFollower implements AutoCloseable {
+final class LogFollower implements WholeLogs.Reading {
   private static final long LOOK_MILLIS = 5;
 
   private final Path file;
@@ -19,11 +21,12 @@ final class LogFollower implements AutoCloseable {
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final LogLines lines;
+  private Optional<String> loss = Optional.empty();
 
-  LogFollower(String name, Path file, Consumer<String> listener) {
+  LogFollower(String name, Path file, boolean fromStart, Consumer<String> listener) {
     this.file = file;
     this.listener = listener;
-    this.lines = LogLines.fromNowOn(file);
+    this.lines = fromStart ? LogLines.ofAll(file) : LogLines.fromNowOn(file);
     this.thread = Daemons.thread("ordeal-log-" + name, this::run);
   }
 
@@ -34,14 +37,47 @@ final class LogFollower implements AutoCloseable {
   private void run() {
     try (lines) {
       while (!closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        lines.read(this::dispatch);
+        catchUp();
       }
     } catch (IOException | InterruptedException lost) {
-      warn("stopped following the log " + file + ": " + lost);
+      fail(lost);
     }
   }
 
+  @Override
+  public synchronized void catchUp() {
+    try {
+      if (closed.getCount() > 0) {
+        lines.read(this::dispatch);
+      }
+    } catch (IOException lost) {
+      fail(lost);
+    }
+  }
+
+  @Override
+  public synchronized Optional<String> finish() {
+    try {
+      if (closed.getCount() == 0) {
+        return loss.or(() -> Optional.of("its cluster was closed"));
+      }
+      var skipped = lines.finish(this::dispatch);
+      loss = loss.or(() -> skipped);
+    } catch (IOException lost) {
+      fail(lost);
+    }
+    close();
+    return loss;
+  }
+
+  private synchronized void fail(Exception cause) {
+    loss = Optional.of("it could not be read: " + cause);
+    warn("stopped following the log " + file + ": " + cause);
+    close();
+  }
+
   private void dispatch(String line) {
+    loss = loss.or(() -> LogLines.lossIn(line));
     if (closed.getCount() == 0 || LogLines.isMark(line)) {
       return;
     }
@@ -54,6 +90,11 @@ final class LogFollower implements AutoCloseable {
 
   private static void warn(String text) {
     System.getLogger(LogFollower.class.getName()).log(System.Logger.Level.WARNING, text);
+  }
+
+  /** Returns whether it has stopped following. */
+  boolean isClosed() {
+    return closed.getCount() == 0;
   }
 
   @Override

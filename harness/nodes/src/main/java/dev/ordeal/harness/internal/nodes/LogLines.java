@@ -1,11 +1,13 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class LogLines implements AutoCloseable {
   private final byte[] buffer = new byte[8 * 1024];
   private @Nullable RandomAccessFile log;
   private long position;
+  private Optional<String> loss = Optional.empty();
 
   private LogLines(Path file, long position) {
     this.file = file;
@@ -74,6 +77,9 @@ final class LogLines implements AutoCloseable {
       }
       log = new RandomAccessFile(file.toFile(), "r");
     }
+    if (log.length() < position) {
+      loss = Optional.of("its file was truncated");
+    }
     log.seek(position);
     for (int count = log.read(buffer); count > 0; count = log.read(buffer)) {
       position += count;
@@ -82,9 +88,32 @@ final class LogLines implements AutoCloseable {
           listener.accept(end());
         } else if (line.size() < LONGEST_LINE) {
           line.write(buffer[i]);
+        } else {
+          loss = Optional.of("only the first " + (LONGEST_LINE >> 10) + " KiB of a line were read");
         }
       }
     }
+  }
+
+  /**
+   * Passes on the remaining lines, even a last one without its line break.
+   *
+   * @return why some text was not passed on, as a clause
+   */
+  Optional<String> finish(Consumer<String> listener) throws IOException {
+    read(listener);
+    if (line.size() > 0) {
+      listener.accept(end());
+    }
+    return log == null || !Files.exists(file) ? Optional.of("its file does not exist") : loss;
+  }
+
+  /** Returns the reason if a line is a marker that reports lost lines. */
+  static Optional<String> lossIn(String line) {
+    var mark = MARK.matcher(line);
+    return mark.find() && line.startsWith(WholeLogs.LOSS, mark.end())
+        ? Optional.of(line.substring(mark.end() + WholeLogs.LOSS.length()))
+        : Optional.empty();
   }
 
   private String end() {

@@ -48,7 +48,9 @@ public record NodeSettings(
     /** A node that exits by itself is started again at once. */
     RESTARTS,
     /** Java processes reach the nodes by host names. */
-    HOST_NAME
+    HOST_NAME,
+    /** The service survives damage to the files of a minority of its nodes. */
+    TOLERATES_DAMAGE
   }
 
   /** Copies the options. */

@@ -8,6 +8,7 @@ import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ final class NodeStart {
   private static final long LONGEST_BACKOFF = Duration.ofSeconds(2).toNanos();
   private static final long PROBATION = Duration.ofSeconds(3).toNanos();
   private static final int RELOCATIONS = 4;
+
+  /** A damaged node may repair a file and exit, so only this many exits are a refusal to start. */
+  private static final int REFUSALS = 3;
 
   /** Linux keeps a closed connection, and so its port, for 60 s. */
   private static final long LONGEST_HOLDUP = Duration.ofSeconds(65).toNanos();
@@ -53,6 +57,8 @@ final class NodeStart {
   private volatile @Nullable ReadyQuestion question;
   private volatile @Nullable String obstacle;
   private volatile @Nullable Exit lastExit;
+  private final AtomicInteger exits = new AtomicInteger();
+  private volatile boolean mayRefuse;
 
   private record Exit(long launched, StartFailure failure) {}
 
@@ -72,6 +78,16 @@ final class NodeStart {
 
   void begin() {
     Daemons.start("ordeal-start-" + node.name(), this::run);
+  }
+
+  /** Makes this start fail after a few exits without faults, and not only at its timeout. */
+  void allowRefusal() {
+    mayRefuse = true;
+  }
+
+  /** Returns whether the node may refuse to start, and has exited often enough for that. */
+  boolean hasRefused() {
+    return mayRefuse && exits.get() >= REFUSALS;
   }
 
   Node node() {
@@ -172,6 +188,7 @@ final class NodeStart {
           unlessCancelled(() -> launcher.restarted(node, false));
         }
         lastExit = new Exit(launched, failure(Kind.EXITED, exit.get()));
+        exits.incrementAndGet();
         backOff(backoff);
         backoff = Math.min(LONGEST_BACKOFF, 2 * backoff);
       }
@@ -276,7 +293,7 @@ final class NodeStart {
   private void backOff(long nanos) {
     long from = RunClock.nanoTime();
     while (isPending() && RunClock.nanoTime() - from < nanos) {
-      if (mayGiveUp()) {
+      if (hasRefused() || mayGiveUp()) {
         decisiveExit().ifPresent(this::fail);
       }
       Waiting.pause(POLL);

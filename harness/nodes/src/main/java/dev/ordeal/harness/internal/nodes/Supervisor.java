@@ -56,6 +56,9 @@ public final class Supervisor implements Supervision {
   /** How many deaths of each node {@link #newCrashes} has returned. */
   private final Map<String, Integer> reported = new ConcurrentHashMap<>();
 
+  /** The nodes that may refuse to start. */
+  private final Set<String> damaged = ConcurrentHashMap.newKeySet();
+
   private volatile UnaryOperator<Duration> startStretch = UnaryOperator.identity();
   private boolean closed;
 
@@ -117,7 +120,17 @@ public final class Supervisor implements Supervision {
     boolean isFinalHeal = timer.isFinalHeal();
     var all = wanted.stream().map(this::ensureStarted).toList();
     var failures = await(all);
-    raise(isFinalHeal ? StartFailure.ofHarness(failures) : failures, IllegalStateException::new);
+    raise(
+        failures.stream()
+            .filter(
+                one -> one.kind() == Kind.HARNESS || !(isFinalHeal || damaged.contains(one.node())))
+            .toList(),
+        IllegalStateException::new);
+  }
+
+  @Override
+  public void damaged(Node node) {
+    damaged.add(node.name());
   }
 
   /** Returns whether a node was starting at any moment since a {@link System#nanoTime}. */
@@ -362,6 +375,9 @@ public final class Supervisor implements Supervision {
       throw new IllegalArgumentException(node.name() + " is not a node of this cluster");
     }
     var start = new NodeStart(node, mode, launchers.apply(node), timer, this::allAreStuck);
+    if (damaged.contains(node.name())) {
+      start.allowRefusal();
+    }
     starts.put(node.name(), start);
     return start;
   }
@@ -389,7 +405,9 @@ public final class Supervisor implements Supervision {
         }
       }
       // A nemesis that runs one op at a time cannot heal its faults while it waits here.
-      if (timer.hasFaults() && RunClock.nanoTime() - began > timeout(all).toNanos()) {
+      if (timer.hasFaults()
+          && (RunClock.nanoTime() - began > timeout(all).toNanos()
+              || all.stream().filter(NodeStart::isPending).allMatch(NodeStart::hasRefused))) {
         break;
       }
     }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -81,8 +82,8 @@ final class PerService {
   }
 
   private static String why(Class<?> kind, ServiceHost host) {
-    var fix =
-        host.spec().isStarted() ? "add .with" + kind.getSimpleName() + "() to it" : NOT_STARTED;
+    String option = kind == DataFiles.class ? "Disks" : kind.getSimpleName();
+    var fix = host.spec().isStarted() ? "add .with" + option + "() to it" : NOT_STARTED;
     return "the service " + host.spec().name() + " does not support this fault: " + fix;
   }
 }

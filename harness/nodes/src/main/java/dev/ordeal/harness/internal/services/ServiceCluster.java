@@ -19,6 +19,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.internal.DamageTolerance;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
@@ -85,6 +86,7 @@ public final class ServiceCluster implements Cluster {
         .with(Processes.class, () -> processes)
         .with(Supervision.class, () -> supervisor)
         .with(Failovers.class, () -> new ServiceFailovers(parts))
+        .with(DamageTolerance.class, topology::damageTolerance)
         .with(Addressing.class, parts::addressing)
         .<TmpfsMounts>with(TmpfsMounts.class, () -> node -> host(node.name()).tmpfsMounts(node))
         .withAny(Network.class, this::network)
@@ -342,6 +344,9 @@ public final class ServiceCluster implements Cluster {
               + " links");
     } else if (isOnHosts() && (PER_SERVICE.contains(kind) || kind == JvmPoints.class)) {
       return Optional.of("that is not supported on hosts; run the trial on local nodes too");
+    }
+    if (kind == DataFiles.class && startsNodes()) {
+      return Optional.of("the files of a container can be reached only with .withDisks()");
     }
     return PER_SERVICE.contains(kind) && !startsNodes()
         ? Optional.of(

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.internal.DamageTolerance;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
@@ -204,6 +205,13 @@ public final class Topology {
     var roles = new LinkedHashMap<String, Set<String>>();
     services().forEach(one -> roles.put(one.name(), new LinkedHashSet<>(one.nodeNames())));
     return new Roles(roles, Set.of(entry.name()));
+  }
+
+  DamageTolerance damageTolerance() {
+    return new DamageTolerance(
+        nodes().stream()
+            .filter(node -> of(node).nodes().has(NodeSettings.Option.TOLERATES_DAMAGE))
+            .toList());
   }
 
   Isolation isolation() {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +110,17 @@ final class Disk {
   /** Returns whether the disk has any durable record. */
   boolean hasData() {
     return !durable.isEmpty();
+  }
+
+  /** Returns a view of the durable records. */
+  Map<String, PlainMap> durable() {
+    return Collections.unmodifiableMap(durable);
+  }
+
+  /** Replaces a record for good, or deletes it if the new one is null. The node must be down. */
+  void replace(String key, @Nullable PlainMap record) {
+    durable.compute(key, (same, old) -> record);
+    visible.compute(key, (same, old) -> record);
   }
 
   /** Deletes all data. */

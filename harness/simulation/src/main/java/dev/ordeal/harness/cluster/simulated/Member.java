@@ -37,6 +37,13 @@ final class Member implements Node {
   private final Disk disk;
   private final Set<SimulatedRpc> connections = new LinkedHashSet<>();
   private final List<Consumer<String>> followers = new ArrayList<>();
+
+  /** Unlike followers, these also receive the stack trace of a crash, as a real log has it. */
+  private final List<Consumer<String>> readers = new ArrayList<>();
+
+  /** What the program printed in its first start, before anything could read it. */
+  private final List<String> firstLines = new ArrayList<>();
+
   private final WallClock wallClock;
   private @Nullable Incarnation incarnation;
   private int incarnations;
@@ -109,10 +116,18 @@ final class Member implements Node {
   /** Logs a line of the program, and passes it to the log's listeners. */
   void log(String text) {
     mark(text);
+    print(text);
     if (!followers.isEmpty()) {
       text.lines()
           .forEach(line -> List.copyOf(followers).forEach(listener -> listener.accept(line)));
     }
+  }
+
+  private void print(String text) {
+    if (incarnations == 1 && cluster.now() == 0) {
+      text.lines().forEach(firstLines::add);
+    }
+    readers.forEach(reader -> text.lines().forEach(reader));
   }
 
   /** Logs a change that the node observes, if the node is running. */
@@ -164,6 +179,15 @@ final class Member implements Node {
     return () -> followers.remove(listener);
   }
 
+  Logs.Following read(boolean fromStart, Consumer<String> line) {
+    Consumer<String> reader = line::accept;
+    if (fromStart) {
+      firstLines.forEach(reader);
+    }
+    readers.add(reader);
+    return () -> readers.remove(reader);
+  }
+
   void start() {
     var random = cluster.random(RandomStream.NODE, index, incarnations++);
     var born = new Incarnation(this, cluster, factory.create(name), random);
@@ -192,6 +216,7 @@ final class Member implements Node {
       crashes.add(new Thrown(cluster.now(), cause.toString(), tail()));
     }
     if (incarnation != null) {
+      print(trace(cause));
       end("crash: " + trace(cause));
       hasCrashed = true;
     }

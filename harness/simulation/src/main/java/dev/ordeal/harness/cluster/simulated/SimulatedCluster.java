@@ -17,6 +17,7 @@ import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.Assertions;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.cluster.internal.capabilities.Messages;
 import dev.ordeal.harness.cluster.internal.capabilities.Points;
@@ -82,6 +83,7 @@ final class SimulatedCluster implements Cluster {
   private Capabilities able() {
     var pressure = new SimulatedPressure(this);
     var disks = new SimulatedDisks(this);
+    var files = new SimulatedFiles(this);
     return new Capabilities()
         .with(VirtualTime.class, () -> simulation)
         .with(Network.class, () -> links)
@@ -92,11 +94,12 @@ final class SimulatedCluster implements Cluster {
         .with(Assertions.class, () -> assertions)
         .with(Pressure.class, () -> pressure)
         .with(Disks.class, () -> disks)
+        .with(DataFiles.class, () -> files)
         .with(Clocks.class, () -> new SimulatedClocks(this))
         .with(Jvms.class, () -> new SimulatedStalls(this))
         .with(Probes.class, () -> new SimulatedProbes(this))
         .with(Storage.class, () -> new SimulatedStorage(this))
-        .with(Logs.class, () -> (node, line) -> member(node).follow(line))
+        .with(Logs.class, () -> new SimulatedLogs(this))
         .with(Processes.class, () -> processes)
         .with(Supervision.class, () -> restarts)
         .with(Leaders.class, () -> processes)

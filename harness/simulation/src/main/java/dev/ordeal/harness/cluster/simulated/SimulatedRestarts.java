@@ -7,7 +7,9 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Restarts the simulated nodes that have crashed, after all faults have been healed at the end of a
@@ -16,6 +18,7 @@ import java.util.List;
 final class SimulatedRestarts implements Supervision {
   private final SimulatedCluster cluster;
   private final VirtualTime time;
+  private final Set<String> damaged = new HashSet<>();
   private boolean isFinalHeal;
 
   SimulatedRestarts(SimulatedCluster cluster, VirtualTime time) {
@@ -28,10 +31,15 @@ final class SimulatedRestarts implements Supervision {
     try {
       member.start();
     } catch (Member.CrashAtStart crash) {
-      if (!isFinalHeal) {
+      if (!isFinalHeal && !damaged.contains(member.name())) {
         throw crash;
       }
     }
+  }
+
+  @Override
+  public void damaged(Node node) {
+    damaged.add(node.name());
   }
 
   @Override

@@ -539,6 +539,17 @@ public final class Service {
   }
 
   /**
+   * Returns a copy that must survive damage to the files of a minority of its nodes. {@code
+   * Plan.everything()} then corrupts, truncates, deletes and reverts each kind of file in the data
+   * folder of one node. That node may refuse to start, but the others must keep serving, and no
+   * node may lose acknowledged data or return wrong data. This needs at least three replicas.
+   */
+  public Service toleratesFileDamage() {
+    return started("toleratesFileDamage")
+        .with(spec.nodes().with(NodeSettings.Option.TOLERATES_DAMAGE));
+  }
+
+  /**
    * Returns a copy whose leader, for faults that target it, is found by the function.
    *
    * <p>Only one service of a stack may have a leader.

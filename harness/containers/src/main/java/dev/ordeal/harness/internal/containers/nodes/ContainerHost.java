@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.InParallel;
@@ -72,7 +73,13 @@ final class ContainerHost extends StartingHost {
         .with(AccessMode.class, () -> network().mode())
         .withAny(Clocks.class, () -> clocks)
         .with(Jvms.class, () -> new LocalJvms(node -> container(node).localPids()))
+        .withAny(DataFiles.class, this::files)
         .with(Storage.class, this::storage);
+  }
+
+  /** An engine can neither delete a file of a stopped container, nor change a part of one. */
+  private Optional<DataFiles> files() {
+    return has(Option.DISKS) ? Optional.of(parts().data().files(this::alive)) : Optional.empty();
   }
 
   private Storage storage() {

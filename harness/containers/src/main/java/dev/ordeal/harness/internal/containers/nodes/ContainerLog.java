@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.containers.engine.Transfer;
 import dev.ordeal.harness.internal.containers.engine.Transfer.Timeouts;
@@ -102,10 +103,10 @@ final class ContainerLog implements AutoCloseable {
     try (stream) {
       if (!Waiting.uninterruptibly(
           LONGEST_WAIT.toNanos(), (time, unit) -> await(rest, time, unit))) {
-        mark("the rest of the container's log did not arrive in time");
+        mark(WholeLogs.LOSS + "the rest of the container's log did not arrive in time");
       }
     } catch (IOException | RuntimeException lost) {
-      mark("the rest of the container's log could not be read: " + lost);
+      mark(WholeLogs.LOSS + "the rest of the container's log could not be read: " + lost);
     }
   }
 

@@ -35,6 +35,11 @@ public interface Experiment {
     return group() == Group.MIX;
   }
 
+  /** Returns whether no other experiment may run on its stack, before or after it. */
+  default boolean leavesDamage() {
+    return group() == Group.DAMAGE;
+  }
+
   /** Returns whether the quick list has it. */
   default boolean isQuick() {
     return false;
@@ -71,6 +76,8 @@ public interface Experiment {
     HANDOVER,
     /** The other planned experiments of a cluster. */
     CLUSTER,
+    /** Those that damage files for good. */
+    DAMAGE,
     /** The random mixes. */
     MIX
   }

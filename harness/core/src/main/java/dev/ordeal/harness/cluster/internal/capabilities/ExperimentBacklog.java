@@ -65,7 +65,7 @@ public final class ExperimentBacklog {
         switch (one.group()) {
           case MIX -> Round.RANDOM;
           case HANDOVER -> cap.isEmpty() && planned != Round.LONG ? Round.HANDOVERS : planned;
-          case GENERAL, CLUSTER -> planned;
+          case GENERAL, CLUSTER, DAMAGE -> planned;
         });
     return true;
   }

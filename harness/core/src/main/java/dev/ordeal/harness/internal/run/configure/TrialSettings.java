@@ -32,6 +32,7 @@ import java.util.function.UnaryOperator;
  * @param checkerTime the time after which the checker gives up
  * @param fragileNodes the nodes that may fail to restart; an empty list stands for all
  * @param standbys the nodes that may reject every request, if the user has declared them
+ * @param forbiddenLines the lines that no node may log
  * @param waivers the codes of the findings that the user accepts
  * @param accepted the anomalies that the user accepts, and that must therefore hide no other
  * @param command builds the command that reruns the trial
@@ -55,6 +56,7 @@ public record TrialSettings(
     List<Hook> hooks,
     Optional<List<String>> fragileNodes,
     Optional<List<String>> standbys,
+    List<ForbiddenLine> forbiddenLines,
     List<String> waivers,
     Set<Symptom> accepted,
     RunStore store,
@@ -92,6 +94,7 @@ public record TrialSettings(
         hooks,
         fragileNodes,
         standbys,
+        forbiddenLines,
         waivers,
         accepted,
         store,
@@ -126,6 +129,7 @@ public record TrialSettings(
         hooks,
         fragileNodes,
         standbys,
+        List.of(),
         waivers,
         accepted,
         store,
@@ -154,6 +158,7 @@ public record TrialSettings(
         hooks,
         fragileNodes,
         standbys,
+        forbiddenLines,
         waivers,
         accepted,
         store,
@@ -187,6 +192,7 @@ public record TrialSettings(
         List.of(),
         fragileNodes,
         standbys,
+        List.of(),
         waivers,
         accepted,
         store,

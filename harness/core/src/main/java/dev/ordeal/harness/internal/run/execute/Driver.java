@@ -69,6 +69,7 @@ final class Driver {
   private final List<String> problems = new ArrayList<>();
   private final MachineLoss machines;
   private final NodeWatch nodes;
+  private final LogWatch logs;
   private final Releases releases;
   private final BoundedThread injections = new BoundedThread();
   private final LeaderLog leaders = new LeaderLog();
@@ -95,6 +96,7 @@ final class Driver {
     this.nemesis = nemesis;
     this.machines = new MachineLoss(cluster);
     this.nodes = new NodeWatch(settings, cluster);
+    this.logs = new LogWatch(settings, cluster);
   }
 
   /** Makes the history begin with the crashes that preceded it. */
@@ -106,7 +108,14 @@ final class Driver {
     nemesis.requireSupport(cluster);
     nodes.requireKnown(cluster.nodes());
     nodes.begin();
-    setUp();
+    try (logs) {
+      logs.begin();
+      setUp();
+      run(listener);
+    }
+  }
+
+  private void run(Consumer<Op> listener) throws InterruptedException {
     try (nodes;
         injections;
         leaders;
@@ -220,7 +229,7 @@ final class Driver {
 
   /** Records any extension of the final phase, and the nodes that crashed in it. */
   private void reportLate(FinalWindow window, Interpreter interpreter) throws InterruptedException {
-    report(nodes.lateReport(window), interpreter);
+    report(nodes.lateReport(window).with(logs.finish()), interpreter);
     areCrashesRecorded = nodes.seesCrashes();
   }
 
@@ -351,7 +360,10 @@ final class Driver {
                 ? Bounded.interruptibly(what, settings.stepTimeout(), work)
                 : guard.resting(() -> injections.interruptibly(what, settings.stepTimeout(), work));
         nodes.ended(op, result);
-        return result;
+        // A line is thus attributed to the experiment during which it was printed.
+        return event instanceof RunEvent.Recovered
+            ? EventCodec.withReport(result, NodeReport.EMPTY.with(logs.take()))
+            : result;
       } catch (Exception failure) {
         nodes.failed(op);
         throw failure;
@@ -445,7 +457,7 @@ final class Driver {
     if (guard == null || !guard.hasFired()) {
       try {
         interpreter.run(Healing.awaited(new HealAll(Optional.empty())).timeLimit(HEALING));
-        report(nodes.failedAssertions(), interpreter);
+        report(nodes.failedAssertions().with(logs.take()), interpreter);
       } catch (Throwable again) {
         if (again != broken) {
           broken.addSuppressed(again);

@@ -3,10 +3,13 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import dev.ordeal.checkers.internal.timeline.ClientNodes;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.harness.internal.phases.Extensible;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -17,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Ends a final generator at the deadline of the {@link FinalWindow}. When the deadline is reached,
@@ -38,6 +43,10 @@ final class FinalDeadline {
   private final FinalHeal settings;
   private final UnaryOperator<Duration> stretch;
   private final Set<List<Object>> served = new HashSet<>();
+
+  /** The indexes of the damaged nodes that have refused to start, which no client polls. */
+  private final Set<Integer> refusing;
+
   private FinalWindow window;
 
   /** The deadline that would apply without the cap. */
@@ -71,6 +80,12 @@ final class FinalDeadline {
     this.history = history;
     this.settings = settings;
     this.stretch = stretch;
+    var damaged = DamagedNodes.in(history);
+    this.refusing =
+        IntStream.range(0, settings.nodes().size())
+            .filter(node -> damaged.hasRefused(settings.nodes().get(node)))
+            .boxed()
+            .collect(Collectors.toSet());
     window = FinalWindow.from(settings, FinalHeal.position(history).orElse(-1), 0);
   }
 
@@ -147,11 +162,22 @@ final class FinalDeadline {
   Context inPhase(Context context) {
     return new Context(
         context.time(),
-        context.processes(),
-        context.free(),
+        polling(context.processes()),
+        polling(context.free()),
         context.seed(),
         context.disturbed(),
         Optional.of(new FinalPhase(history, window.deadline())));
+  }
+
+  private ProcessSet polling(ProcessSet all) {
+    ProcessSet some = all;
+    if (!refusing.isEmpty()) {
+      var nodes = new ClientNodes(settings.nodes());
+      for (int process : all.clients().stream().toArray()) {
+        some = refusing.contains(nodes.indexOf(process)) ? some.without(process) : some;
+      }
+    }
+    return some;
   }
 
   private final class Limited implements Generator {

@@ -209,7 +209,9 @@ final class Dispatcher {
   }
 
   private synchronized boolean needsOwnSession(Experiment one) {
-    return NEEDS_START.test(one) || (whyNoFreshStack.isEmpty() && runsAlone.test(one));
+    return NEEDS_START.test(one)
+        || one.leavesDamage()
+        || (whyNoFreshStack.isEmpty() && runsAlone.test(one));
   }
 
   /**
@@ -236,6 +238,7 @@ final class Dispatcher {
       // Only a restart reveals the points of a recovery.
       return backlog.all().stream()
           .filter(one -> one.repair() == Repair.RESTART && !NEEDS_START.test(one))
+          .filter(one -> !one.leavesDamage())
           .filter(selection::mayShareTarget)
           .filter(
               one ->

@@ -1,0 +1,97 @@
+package dev.ordeal.checkers.internal.timeline;
+
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.FailedStart;
+import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The nodes whose data a fault has damaged for good, and what follows for liveness. Such a node may
+ * refuse to start, exit, or never serve again.
+ */
+public final class DamagedNodes {
+  private final History history;
+  private final List<AppliedFault> faults;
+
+  private DamagedNodes(History history, List<AppliedFault> all) {
+    this.history = history;
+    this.faults =
+        all.stream()
+            .filter(fault -> fault.has(FaultTrait.LEAVES_DAMAGE) && !fault.isIneffective())
+            .toList();
+  }
+
+  /** Returns those of a run. */
+  public static DamagedNodes in(FaultTimeline timeline) {
+    return new DamagedNodes(timeline.history(), timeline.faults());
+  }
+
+  /** Returns those of a history whose plan is unknown. */
+  public static DamagedNodes in(History history) {
+    boolean hasAny =
+        Events.ops(history).stream()
+            .anyMatch(op -> FaultTraits.has(op.f(), op.value(), FaultTrait.LEAVES_DAMAGE));
+    return hasAny ? in(FaultTimeline.inferred(history)) : new DamagedNodes(history, List.of());
+  }
+
+  /** Returns the first fault that damaged a node. */
+  public Optional<AppliedFault> cause(String node) {
+    return faults.stream().filter(fault -> fault.targets().nodes().contains(node)).findFirst();
+  }
+
+  /** Returns the first fault that may have damaged a node by a time, in nanoseconds. */
+  public Optional<AppliedFault> causeBefore(String node, long time) {
+    return faults.stream()
+        .filter(fault -> fault.targets().nodes().contains(node))
+        .filter(
+            one -> (one.has(FaultTrait.KEEPS_DOWN) ? one.began() : one.healing()).time() <= time)
+        .findFirst();
+  }
+
+  /**
+   * Returns whether the other nodes must do without this one. An experiment damages only a minority
+   * of a service that has declared that it tolerates this.
+   */
+  public boolean isTolerated(String node) {
+    return cause(node).filter(fault -> fault.id().isOfExperiment()).isPresent();
+  }
+
+  /** Returns the nodes that cannot start, and on which the others may depend. */
+  public List<String> neededButDown() {
+    return FailedStart.in(history).stream()
+        .map(FailedStart::node)
+        .filter(node -> !isTolerated(node))
+        .toList();
+  }
+
+  /** Returns whether a node need not serve clients, because it is damaged or cannot start. */
+  public boolean isOutOfService(String node) {
+    return cause(node).isPresent() || cannotStart(node);
+  }
+
+  /** Returns whether a node is damaged, and has refused to start after the final heal. */
+  public boolean hasRefused(String node) {
+    return cause(node).isPresent() && cannotStart(node);
+  }
+
+  private boolean cannotStart(String node) {
+    return FailedStart.in(history).stream().anyMatch(start -> start.node().equals(node));
+  }
+
+  /**
+   * Returns whether a failed start explains why a node does not serve clients in the final phase:
+   * its own, or any that is not tolerated if nothing succeeds in that phase, as when the quorum is
+   * lost.
+   */
+  public boolean failedStartExplains(String node) {
+    return cannotStart(node)
+        || (!neededButDown().isEmpty()
+            && IntStream.range(FinalHeal.position(history).orElseThrow(), history.size())
+                .noneMatch(at -> history.type(at) == Op.Type.OK));
+  }
+}
