@@ -19,7 +19,6 @@ import dev.ordeal.workloads.Stores;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(OrdealExtension.class)
 class DamagedDisksTrial {
   private static final String SELECTION = "ordeal.experiment";
-  private static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
+  static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
 
   private static Trial on(Trial trial, Backend backend) {
     return trial
@@ -77,17 +76,16 @@ class DamagedDisksTrial {
     run.assertAnomaly(WRONG_DATA);
   }
 
-  @AfterEach
-  void selectAll() {
-    System.clearProperty(SELECTION);
-  }
-
-  private static Run list(Trial trial, Backend backend, String experiments) {
+  static Run list(Trial trial, Backend backend, String experiments) {
     System.setProperty(SELECTION, experiments);
-    return on(trial, backend.toleratesFileDamage()).allExperiments().run();
+    try {
+      return on(trial, backend.toleratesFileDamage()).allExperiments().run();
+    } finally {
+      System.clearProperty(SELECTION);
+    }
   }
 
-  private static List<String> damage(Run run, Status status) {
+  static List<String> damage(Run run, Status status) {
     return run.experiments().stream()
         .filter(one -> one.name().contains(": damage ") && one.status() == status)
         .map(ExperimentResult::name)
@@ -112,20 +110,5 @@ class DamagedDisksTrial {
     assertThat(damage(run.assertAnomaly(WRONG_DATA), Status.FAILED))
         .containsExactlyInAnyOrder(
             "cluster: damage block/N by deletion", "cluster: damage block/N by an older version");
-  }
-
-  @Test
-  @Tag("long")
-  void on_processes_the_list_passes_the_verified_array(Trial trial) {
-    Run run = list(trial, Clusters.processes("storage-verified"), "*: damage *").assertValid();
-
-    assertThat(damage(run, Status.PASSED)).hasSize(4);
-  }
-
-  @Test
-  @Tag("long")
-  void on_processes_the_list_finds_that_an_older_log_loses_writes(Trial trial) {
-    list(trial, Clusters.processes("storage-mirrored"), "*: damage * by an older version")
-        .assertAnomaly(WRONG_DATA);
   }
 }
