@@ -147,13 +147,13 @@ class ZooKeeperTrial {
     assertThat(run.text()).contains("Plan.sweep()");
   }
 
-  static Trial withDamage(Trial trial) {
+  @Test
+  void a_deleted_log_on_one_server_loses_writes(Trial trial) {
     var clients = Outcomes.standard().within(ofSeconds(2)).reads("read");
-    return trial
-        .on(Stack.of(ENSEMBLE.toleratesFileDamage()).packets())
-        .workload(Sets.durable(clients.connector(ZooKeeperTrial::set)))
-        .concurrency(6)
-        .pace(0.2);
+    var set = Sets.durable(clients.connector(ZooKeeperTrial::set));
+    var damaged = trial.on(Stack.of(ENSEMBLE.toleratesFileDamage()).packets()).workload(set);
+    Damage.run(damaged.concurrency(6).pace(0.2), "version-N/log.N by deletion")
+        .assertAnomaly("lost-element");
   }
 
   @Test

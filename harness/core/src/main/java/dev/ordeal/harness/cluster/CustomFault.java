@@ -64,6 +64,7 @@ public record CustomFault(String name, Injection injection, Probe probe, Set<Fau
    *       routes expect the nodes to be absent until the heal.
    *   <li>{@code MAY_CRASH_NODE}: an exit of a node is attributed to the fault.
    *   <li>{@code LOSES_DATA}: the fault counts as a power loss does.
+   *   <li>{@code LEAVES_DAMAGE}: a target need not serve clients again.
    *   <li>{@code DAMAGES_DATA}, {@code ERASES_DATA}: a node that cannot start again is no
    *       violation.
    *   <li>{@code ADDS_MEMBER}, {@code REMOVES_MEMBER}: a node that is no member in the end need not

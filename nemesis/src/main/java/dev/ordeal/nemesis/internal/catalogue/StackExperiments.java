@@ -135,7 +135,8 @@ public record StackExperiments(
     var all = new ArrayList<Procedure>();
     for (CustomFault fault : CustomFaults.of(cluster).values()) {
       if (Collections.disjoint(
-          fault.traits(), Set.of(FaultTrait.ERASES_DATA, FaultTrait.DAMAGES_DATA))) {
+          fault.traits(),
+          Set.of(FaultTrait.ERASES_DATA, FaultTrait.DAMAGES_DATA, FaultTrait.LEAVES_DAMAGE))) {
         all.addAll(catalogue.custom(fault));
       } else {
         leftOut.accept(
