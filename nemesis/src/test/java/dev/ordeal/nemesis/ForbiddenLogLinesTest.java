@@ -14,17 +14,20 @@ import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.report.internal.text.Suspect;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -75,6 +78,21 @@ class ForbiddenLogLinesTest {
                 .anomalies())
         .isEqualTo(run.verdict().anomalies());
     timed().forbidLogLine("^fatal").run().assertValid();
+  }
+
+  @Test
+  void only_a_fault_before_the_line_is_a_suspect() {
+    Trial killed = timed().faults(once(Fault.kill(Targets.named("n1")))).forbidLogLine("^at ");
+
+    replicas.atStart = host -> host.after(ofMillis(100), () -> host.log("at " + host.name()));
+    assertThat(suspect(killed.run())).isEmpty();
+
+    replicas.atStart = host -> host.after(ofMillis(800), () -> host.log("at " + host.name()));
+    assertThat(suspect(killed.run())).isPresent();
+  }
+
+  private static Optional<Suspect> suspect(Run run) {
+    return Suspect.of(FaultTimeline.inferred(run.history()), run.verdict().anomalies().get(0));
   }
 
   @Test

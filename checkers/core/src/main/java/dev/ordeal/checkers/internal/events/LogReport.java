@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.events;
 
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
 import java.util.List;
@@ -34,11 +35,16 @@ public record LogReport(List<Match> matches, List<Search> searches) {
    */
   public record Search(String node, long lines, String problem, boolean isRequired) {}
 
+  /** Returns the report in an op, which is empty if it has none. */
+  public static LogReport of(Op op) {
+    return EventReader.logs(PlainFields.lenient(op.value()));
+  }
+
   /** Returns the reports of a run. They follow each check between faults, and the final phase. */
   public static List<Events.Recorded<LogReport>> in(History history) {
     return Events.ops(history).stream()
         .filter(op -> op.type().completes() && EventCodec.isMark(op.f()))
-        .map(op -> new Events.Recorded<>(EventReader.logs(PlainFields.lenient(op.value())), op))
+        .map(op -> new Events.Recorded<>(of(op), op))
         .filter(one -> !one.event().equals(EMPTY))
         .toList();
   }

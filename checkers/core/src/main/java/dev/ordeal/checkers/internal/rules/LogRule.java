@@ -10,9 +10,11 @@ import dev.ordeal.checkers.internal.events.LogReport;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reports the log lines that a trial forbids, and the logs that could not be searched in full. The
@@ -29,11 +31,10 @@ public final class LogRule {
     Evidence evidence = Evidence.none();
     for (var report : LogReport.in(facts.history())) {
       for (LogReport.Match match : report.event().matches()) {
-        long time = report.op().time() - match.ago().toNanos();
+        long time = time(match, report.op());
         var damage = damaged.causeBefore(match.node(), time);
         if (damage.isEmpty()) {
-          String because = "%s:\n| %s".formatted(summary(match, time), match.line());
-          anomalies.add(Anomaly.of(LogReport.ANOMALY, because, report.op()));
+          anomalies.add(anomaly(match, report.op()));
         } else {
           String note =
               "%s, which is allowed after the %s: %s"
@@ -45,6 +46,27 @@ public final class LogRule {
           report.event().searches().stream().map(LogRule::coverage).reduce(evidence, Evidence::and);
     }
     return Verdict.of(anomalies).withEvidence(evidence);
+  }
+
+  /** Returns when the line of an anomaly was printed, which is earlier than its witness. */
+  public static Optional<Long> timeOf(Anomaly anomaly) {
+    return anomaly.witness().stream()
+        .filter(any -> anomaly.name().equals(LogReport.ANOMALY))
+        .flatMap(
+            op ->
+                LogReport.of(op).matches().stream()
+                    .filter(match -> anomaly(match, op).because().equals(anomaly.because()))
+                    .map(match -> Math.max(0, time(match, op))))
+        .findFirst();
+  }
+
+  private static long time(LogReport.Match match, Op report) {
+    return report.time() - match.ago().toNanos();
+  }
+
+  private static Anomaly anomaly(LogReport.Match match, Op report) {
+    String because = "%s:\n| %s".formatted(summary(match, time(match, report)), match.line());
+    return Anomaly.of(LogReport.ANOMALY, because, report);
   }
 
   private static String summary(LogReport.Match match, long time) {

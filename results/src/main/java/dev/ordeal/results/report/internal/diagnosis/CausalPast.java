@@ -2,6 +2,7 @@ package dev.ordeal.results.report.internal.diagnosis;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.events.FailedAssertion;
+import dev.ordeal.checkers.internal.rules.LogRule;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.contents.Trace;
@@ -59,7 +60,11 @@ public final class CausalPast {
     var assertion = FailedAssertion.first(history, anomaly.name());
     this.failure =
         assertion.flatMap(any -> trace.changes().stream().filter(Change::isFailure).findFirst());
-    this.end = assertion.map(FailedAssertion.Reported::time).orElseGet(() -> end(anomaly));
+    this.end =
+        assertion
+            .map(FailedAssertion.Reported::time)
+            .or(() -> LogRule.timeOf(anomaly))
+            .orElseGet(() -> end(anomaly));
     trace.messages().forEach(message -> byId.put(message.id(), message));
     findOwners();
     findWitnessMessages();

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FailedAssertion;
 import dev.ordeal.checkers.internal.events.RunEvent.AllHealed;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
+import dev.ordeal.checkers.internal.rules.LogRule;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
@@ -81,9 +82,12 @@ public final class ActiveFaults {
 
   /** Selects the faults between the first and the last op of a witness. */
   public static ActiveFaults of(FaultTimeline timeline, Anomaly anomaly) {
-    var assertion = FailedAssertion.first(timeline.history(), anomaly.name());
-    if (assertion.isPresent()) {
-      return before(timeline, assertion.get().time());
+    var inNode =
+        FailedAssertion.first(timeline.history(), anomaly.name())
+            .map(FailedAssertion.Reported::time)
+            .or(() -> LogRule.timeOf(anomaly));
+    if (inNode.isPresent()) {
+      return before(timeline, inNode.get());
     }
     List<Op> witness = anomaly.witness();
     Op first = witness.get(0);

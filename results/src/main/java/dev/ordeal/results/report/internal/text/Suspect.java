@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.judge.Blame;
+import dev.ordeal.checkers.internal.rules.LogRule;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.Op;
@@ -38,7 +39,9 @@ public record Suspect(
     var firstStart =
         FirstStartReport.in(timeline.history())
             .filter(report -> report.failures().isEmpty() && !report.crashes().isEmpty());
-    long until = anomaly.witness().stream().mapToLong(Op::time).max().orElse(Long.MAX_VALUE);
+    long until =
+        LogRule.timeOf(anomaly)
+            .orElse(anomaly.witness().stream().mapToLong(Op::time).max().orElse(Long.MAX_VALUE));
     var episodes = Episode.in(timeline).stream().filter(one -> one.began() <= until).toList();
     if (episodes.isEmpty()) {
       // The default plan always crashes the first start, also if the bug needs no fault.
