@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
@@ -25,6 +26,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.supervision.DataArchiving;
 import dev.ordeal.results.internal.contents.DataArchives;
@@ -42,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Assertions;
@@ -116,6 +119,21 @@ class SshHostsTest {
     }
 
     assertThat(TestHosts.run(H2, "rmdir " + Shell.quoteText(odd))).isEmpty();
+  }
+
+  @Test
+  void a_search_of_a_log_ends_with_all_that_the_node_has_printed() throws IOException {
+    try (var cluster = open(EchoNodes.after(1, "printf panic; exec >/dev/null").on(only(H1)))) {
+      var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
+      var lines = new CopyOnWriteArrayList<String>();
+      var reading = logs.read(cluster.nodes().get(0), true, lines::add);
+
+      reading.catchUp();
+      assertThat(lines).isEmpty();
+
+      assertThat(reading.finish()).isEmpty();
+      assertThat(lines).containsExactly("panic");
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.hosts;
 
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.nodes.NodeLog;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.results.internal.environment.Daemons;
@@ -32,7 +33,7 @@ final class NodeOutput {
   private final Map<String, CompletableFuture<String>> awaited = new ConcurrentHashMap<>();
   private final AtomicInteger flushes = new AtomicInteger();
   private long loggedOffset;
-  private boolean isAtLineStart = true;
+  private volatile boolean isAtLineStart = true;
 
   NodeOutput(String node, HostConnection host, NodeLog log) {
     this.node = node;
@@ -59,12 +60,17 @@ final class NodeOutput {
     return awaited.computeIfAbsent(kind + " " + number, any -> new CompletableFuture<>());
   }
 
-  /** Waits until the log has all that the node has printed so far. */
+  /** Waits until the log has all that the node has printed so far, or else marks the loss. */
   void flush() {
     int number = flushes.incrementAndGet();
     var flushed = expect("flushed", number);
-    host.require("read the log of " + node, "event 'flushed %d' >%s".formatted(number, fifo()));
-    require(flushed);
+    try {
+      host.require("read the log of " + node, "event 'flushed %d' >%s".formatted(number, fifo()));
+      require(flushed);
+    } catch (IllegalStateException lost) {
+      write(isAtLineStart ? "" : "\n");
+      log.mark(WholeLogs.LOSS + "the rest of the log did not arrive from " + host.name());
+    }
   }
 
   /** Waits for an event that the host has sent. */
@@ -99,7 +105,8 @@ final class NodeOutput {
       write(pending.substring(0, at));
       String[] words = pending.substring(at + prefix.length(), end).split(" ", -1);
       pending.delete(0, end + 1);
-      if (!isAtLineStart) {
+      // A flush may interrupt a line, which the node then continues.
+      if (!isAtLineStart && !words[0].equals("flushed")) {
         write("\n");
       }
       Optional.ofNullable(awaited.remove(words[0] + " " + words[1]))
@@ -110,7 +117,7 @@ final class NodeOutput {
     pending.delete(0, complete);
   }
 
-  private void write(String bytes) {
+  private synchronized void write(String bytes) {
     if (bytes.isEmpty()) {
       return;
     }

@@ -245,6 +245,11 @@ final class RemoteService extends StartingHost {
   }
 
   @Override
+  protected void flushLog(Node node) {
+    process(node).output().flush();
+  }
+
+  @Override
   protected void kill(List<Node> all) {
     if (all.size() > 1) {
       InParallel.run("stopping", all, node -> process(node).freeze());

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import java.nio.file.Path;
@@ -11,15 +12,18 @@ import java.util.function.Function;
 /** Follows node logs that are stored in files. */
 public final class FileLogs implements WholeLogs, AutoCloseable {
   private final Function<Node, Path> files;
+  private final Consumer<Node> flush;
   private final Set<LogFollower> open = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the capability.
    *
    * @param files returns the log file of a node, which need not exist yet
+   * @param flush returns when that file has all that the node has printed so far
    */
-  public FileLogs(Function<Node, Path> files) {
+  public FileLogs(Function<Node, Path> files, Consumer<Node> flush) {
     this.files = files;
+    this.flush = flush;
   }
 
   @Override
@@ -29,7 +33,8 @@ public final class FileLogs implements WholeLogs, AutoCloseable {
 
   @Override
   public Reading read(Node node, boolean fromStart, Consumer<String> line) {
-    var follower = new LogFollower(node.name(), files.apply(node), fromStart, line);
+    var follower =
+        new LogFollower(node.name(), files.apply(node), () -> flush.accept(node), fromStart, line);
     open.removeIf(LogFollower::isClosed);
     open.add(follower);
     follower.start();

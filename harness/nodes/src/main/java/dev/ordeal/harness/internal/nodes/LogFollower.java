@@ -17,14 +17,17 @@ final class LogFollower implements WholeLogs.Reading {
   private static final long LOOK_MILLIS = 5;
 
   private final Path file;
+  private final Runnable flush;
   private final Consumer<String> listener;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final LogLines lines;
   private Optional<String> loss = Optional.empty();
 
-  LogFollower(String name, Path file, boolean fromStart, Consumer<String> listener) {
+  LogFollower(
+      String name, Path file, Runnable flush, boolean fromStart, Consumer<String> listener) {
     this.file = file;
+    this.flush = flush;
     this.listener = listener;
     this.lines = fromStart ? LogLines.ofAll(file) : LogLines.fromNowOn(file);
     this.thread = Daemons.thread("ordeal-log-" + name, this::run);
@@ -37,7 +40,7 @@ final class LogFollower implements WholeLogs.Reading {
   private void run() {
     try (lines) {
       while (!closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        catchUp();
+        read();
       }
     } catch (IOException | InterruptedException lost) {
       fail(lost);
@@ -45,7 +48,12 @@ final class LogFollower implements WholeLogs.Reading {
   }
 
   @Override
-  public synchronized void catchUp() {
+  public void catchUp() {
+    flush.run();
+    read();
+  }
+
+  private synchronized void read() {
     try {
       if (closed.getCount() > 0) {
         lines.read(this::dispatch);
@@ -61,6 +69,7 @@ final class LogFollower implements WholeLogs.Reading {
       if (closed.getCount() == 0) {
         return loss.or(() -> Optional.of("its cluster was closed"));
       }
+      flush.run();
       var skipped = lines.finish(this::dispatch);
       loss = loss.or(() -> skipped);
     } catch (IOException lost) {

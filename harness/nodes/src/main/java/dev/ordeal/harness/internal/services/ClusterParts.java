@@ -45,7 +45,8 @@ public final class ClusterParts {
     this.data = new NodeData(site, topology);
     this.tls = new LinkTls(topology, wiring);
     this.trust = new TrustFiles(tls.identities(), data);
-    this.logs = new FileLogs(node -> logFile(node.name()));
+    this.logs =
+        new FileLogs(node -> logFile(node.name()), node -> host(node.name()).flushLog(node));
     topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));
   }
 

@@ -114,6 +114,9 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
         .toList();
   }
 
+  /** Waits until a node's log file has all that the node has printed, or a marker of the loss. */
+  protected void flushLog(Node node) {}
+
   /** Returns the JVM of a node, if it has one whose threads can be dumped. */
   protected Optional<JvmThreads> threads(String node) {
     return Optional.empty();
