@@ -5,7 +5,6 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Handlers;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
-import dev.ordeal.workloads.internal.logs.LogOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,7 @@ record LogHandlers(LogClient log) {
 
   private Op transact(Op op) throws Exception {
     var messages = messages(op);
-    boolean aborts = op.value() instanceof List<?> steps && steps.contains(LogOps.ABORT);
+    boolean aborts = LogSteps.aborts(op.value());
     List<Long> offsets = log.transact(messages, !aborts);
     return aborts ? op.fail("aborted as requested") : sent(op, messages, offsets);
   }

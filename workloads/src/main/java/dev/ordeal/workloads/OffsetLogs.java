@@ -26,8 +26,9 @@ import java.util.stream.Stream;
  * a backlog. With two clients per node, each node has a producer and a consumer.
  *
  * <p>The final phase sends one more record to each key. One client of each node then polls from the
- * beginning up to those records. A check between two experiments does the same, but begins at the
- * records that were sent after the last check but one.
+ * beginning up to those records, and the consumers and the group continue up to them. A check
+ * between two experiments does the same, but begins at the records that were sent after the last
+ * check but one.
  *
  * <p>By default, each {@link LogAnomaly} is a violation. This class is immutable.
  */

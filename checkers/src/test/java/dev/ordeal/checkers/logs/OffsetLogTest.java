@@ -102,6 +102,7 @@ class OffsetLogTest {
           rewound-poll       | | send a 0; seek 1; poll 0a
           rewound-poll       | | send a 0; subscribe; poll 0a 0a
           aborted-read       | | send a no; poll 0a
+          aborted-read       | | txn a [abort] ?; poll 0a
           fractured-commit   | | txn a b ?; poll 0a; send c 3; 2:seek 0; 2:poll 0a 3c
           thin-air-read      | | send a 0; poll 0a 1z
           future-read        | | poll 0a; send a 0
@@ -139,6 +140,7 @@ class OffsetLogTest {
           lost-record        | send a 0; send b 1; poll 0a; 2:seek 0; 2:poll 1b
           duplicate-record   | send a 1; poll 0a 1a
           reordered-record   | send a 1; send b 0; poll 0b 1a
+          lost-record,conflicting-offset,reordered-record | send a 0; send b 2; poll 0a 2b; send c 1; 2:seek 0; 2:poll 0a 1c
           conflicting-offset,rewound-poll | send a 0; send b 0; poll 0a; poll 0b
           skipped-record     | send a 0; send b 1; seek 0; poll 1b; 2:poll 0a
           rewound-poll       | send a 0; send b 1; send c 2; poll 0a 1b; poll 0a; poll 2c

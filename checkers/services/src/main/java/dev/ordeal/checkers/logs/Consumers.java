@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class Consumers {
    * @param shown the completion that shows this
    * @param isScan whether it continues a read of the final phase from the beginning of the log
    */
-  record Position(long after, int shown, boolean isScan) {}
+  private record Position(long after, int shown, boolean isScan) {}
 
   private static final class Consumer {
     final Map<String, Position> positions = new LinkedHashMap<>();
@@ -126,12 +127,20 @@ final class Consumers {
     switch (f) {
       case "seek" -> seek(consumer, at);
       case "assign", "crash" -> consumer.restart(Mode.ASSIGNED, false);
-      case "subscribe" -> consumer.restart(Mode.SUBSCRIBED, false);
+      case "subscribe" -> subscribe(consumer, at);
       default -> {
         if (LogSteps.areIn(f)) {
           poll(consumer, LogSteps.of(history.value(at)), at);
         }
       }
+    }
+  }
+
+  /** Other tools may configure a group to begin at the end of a log. */
+  private void subscribe(Consumer consumer, int at) {
+    consumer.restart(Mode.SUBSCRIBED, false);
+    if (stalls.isOfTrial()) {
+      group.beginAtStart(at);
     }
   }
 
@@ -159,8 +168,19 @@ final class Consumers {
         group.receive(batch, at);
       }
     }
-    if (consumer.isFinal && steps.polls()) {
-      stalls.observe(at, steps.batches().isEmpty(), consumer.positions);
+    if (steps.polls() && stalls.isOfTrial() && history.partner(at) >= finalStart) {
+      observe(consumer, steps, at);
+    }
+  }
+
+  private void observe(Consumer consumer, LogSteps steps, int at) {
+    if (consumer.mode == Mode.SUBSCRIBED) {
+      stalls.observe(StallCheck.Role.GROUP, at, steps.batches(), group.passed());
+    } else if (consumer.mode == Mode.SEEKING) {
+      var passed = new TreeMap<String, Long>();
+      consumer.positions.forEach((key, position) -> passed.put(key, position.after));
+      var role = consumer.isFinal ? StallCheck.Role.SCAN : StallCheck.Role.CONSUMER;
+      stalls.observe(role, at, steps.batches(), passed);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Finds the records that the consumer group skips. A rebalance may move a member back or forward,
@@ -38,6 +39,25 @@ final class GroupCheck {
     hasExplicitCommits = history.invocations().anyMatch(at -> history.f(at).equals("commit"));
   }
 
+  /** Declares that the group reads some keys from their beginnings, as it does in a trial. */
+  void beginAtStart(int subscription) {
+    LogSteps.offsets(history.value(history.partner(subscription)))
+        .keySet()
+        .forEach(key -> advance(key, LogSteps.NO_OFFSET, subscription));
+  }
+
+  /** Returns whether any consumer has tried to join the group. */
+  boolean hasMembers() {
+    return history.invocations().anyMatch(at -> history.f(at).equals("subscribe"));
+  }
+
+  /** Returns for each key the highest offset that the group has passed. */
+  Map<String, Long> passed() {
+    var passed = new TreeMap<String, Long>();
+    frontiers.forEach((key, frontier) -> passed.put(key, frontier.offset));
+    return passed;
+  }
+
   void beginCommit(int invocation) {
     LogSteps.offsets(history.value(invocation))
         .forEach((key, offset) -> advance(key, offset - 1, invocation));
@@ -50,7 +70,7 @@ final class GroupCheck {
     }
   }
 
-  /** Checks where a member's batch begins. The group's very first batch may begin anywhere. */
+  /** Checks where a member's batch begins. Without a known start, the first may be anywhere. */
   void resume(LogSteps.Batch batch, int poll) {
     Frontier frontier = frontiers.get(batch.key());
     if (frontier == null) {

@@ -15,7 +15,7 @@ record Jump(long after, int origin, long next, int poll) {
 
   /** Returns a clause such as {@code p1 went from offset 0 to 2}. */
   String text(String who, History history) {
-    return history.f(origin).equals("seek") || history.f(origin).equals("commit")
+    return history.f(origin).matches("seek|commit|subscribe")
         ? "%s was to start at offset %d and got %d first".formatted(who, after + 1, next)
         : "%s went from offset %d to %d".formatted(who, after, next);
   }

@@ -58,7 +58,8 @@ final class LogIndex {
   }
 
   boolean isAborted(SentRecord record) {
-    return history.outcome(record.sent) == Op.Type.FAIL;
+    return history.outcome(record.sent) == Op.Type.FAIL
+        || (!isAcknowledged(record) && LogSteps.aborts(history.value(record.sent)));
   }
 
   /** Returns the completion since which a record must be in its log, or -1 if it need not be. */
@@ -151,7 +152,9 @@ final class LogIndex {
       violations.add(
           ABORTED_READ,
           record,
-          () -> ofPoll(log, entry, "only a failed operation sent", List.of(at, record.sent)));
+          () ->
+              ofPoll(
+                  log, entry, "only a failed or aborted operation sent", List.of(at, record.sent)));
     } else if (isBefore(at, record.sent)) {
       violations.add(
           "future-read",

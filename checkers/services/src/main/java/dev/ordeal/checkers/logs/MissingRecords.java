@@ -161,12 +161,16 @@ record MissingRecords(
     group.skips().forEach(skip -> skipped(skip.placed(), skip.jump(), "the group"));
   }
 
-  /** If records may vanish, only a later poll shows that there was something to skip. */
+  /**
+   * If records may vanish, only a later poll shows that there was something to skip. If offsets may
+   * be assigned again, the record must also have had its offset before the jump.
+   */
   private void skipped(Placement placed, Jump jump, String who) {
     Budget.spend(1);
     boolean isStillThere = placed.lastPoll >= 0 && index.isBefore(jump.poll(), began(placed));
     if (!index.isAborted(placed.record)
         && !placed.record.isLost
+        && (violations.forbids(CONFLICTING_OFFSET) || index.isBefore(placed.shown, jump.poll()))
         && (isStillThere || violations.forbids(LOST_RECORD))) {
       violations.add(
           SKIPPED_RECORD,

@@ -35,24 +35,31 @@ final class OffsetLogCheck {
     int finalStart = finalStart();
     index.readResults(finalStart);
     var group = new GroupCheck(history, index);
-    var stalls = new StallCheck(history, finals);
+    var stalls = new StallCheck(history, finals, index, violations);
     var consumers = new Consumers(history, index, violations, group, stalls, finalStart);
     consumers.follow();
     var missing = new MissingRecords(history, index, consumers, violations, finalStart);
     if (violations.forbids(LOST_RECORD)) {
       missing.reportLosses();
-      stalls.report(index, violations);
     }
+    stalls.report(StallCheck.Role.SCAN);
     missing.reportSkips(group);
+    // A consumer that skips records may have skipped the last one.
+    if (violations.findings.isEmpty()) {
+      stalls.report(StallCheck.Role.CONSUMER);
+      stalls.report(StallCheck.Role.GROUP);
+    }
     Verdict ofCommits = new CommitCheck(history, finals, violations).check();
     if (!violations.findings.isEmpty()) {
       return violations.findings.verdict();
     }
     Verdict ofRecords = withoutViolations();
-    return ofRecords.validity() == Verdict.Validity.VALID
-            && ofCommits.validity() != Verdict.Validity.VALID
+    if (ofRecords.validity() != Verdict.Validity.VALID) {
+      return ofRecords;
+    }
+    return ofCommits.validity() != Verdict.Validity.VALID
         ? ofCommits
-        : ofRecords;
+        : stalls.unfinished(group).orElse(ofRecords);
   }
 
   /** Returns the position from which invocations belong to the final phase. */
@@ -75,13 +82,14 @@ final class OffsetLogCheck {
     if (acknowledged.isEmpty()) {
       return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no send was ever acknowledged");
     }
-    if (acknowledged.stream().allMatch(record -> record.lastPoll < 0)) {
-      return Verdict.unknown(
-          Gap.Cause.NOTHING_TO_CHECK,
-          "no poll returned an acknowledged record: check how the client seeks and polls");
-    }
     // The sends of a trial's final phase only mark the ends of the logs, or probe the nodes.
     int heal = FinalWindow.in(history).map(FinalWindow::heal).orElse(history.size());
+    if (acknowledged.stream().noneMatch(record -> record.sent < heal && record.lastPoll >= 0)) {
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no poll returned an acknowledged record of the load: check how the client seeks and"
+              + " polls");
+    }
     List<SentRecord> unseen =
         acknowledged.stream().filter(one -> one.sent < heal && !one.isPolledInTheEnd).toList();
     boolean isShown =

@@ -1,79 +1,192 @@
 package dev.ordeal.checkers.logs;
 
+import static dev.ordeal.checkers.logs.LogAnomaly.LOST_RECORD;
+import static dev.ordeal.checkers.logs.LogAnomaly.SKIPPED_RECORD;
+
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
+import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Finds the nodes whose polls were empty for the last half of the recovery time, although an
- * acknowledged record lay ahead. A consumer that still receives records is only slow. Mutable.
+ * Finds the readers of a trial's final phase that do not get to the ends of the logs. One whose
+ * polls made no progress for the last half of the recovery time has stalled. One that still
+ * receives records is only slow, which leaves the verdict open. Mutable.
  */
 final class StallCheck {
-  /** The empty polls of one node since its last record, by their completions. */
-  private record Silence(int first, int last, Map<String, Consumers.Position> positions) {}
+  /** Who polls. */
+  enum Role {
+    /** The consumers of one node that seek in the final phase. */
+    SCAN,
+    /** A consumer that continues from before that phase. */
+    CONSUMER,
+    /** All members of the group. */
+    GROUP
+  }
+
+  private static final String GROUP = "the polls of the group";
+
+  private static final class Reader {
+    final Role role;
+
+    /** For each key, where its last batch ended. A group may go back, and progress from there. */
+    final Map<String, Long> latest = new HashMap<>();
+
+    Map<String, Long> passed = Map.of();
+
+    /** The completions of the first poll since its last progress, or -1, and of the last poll. */
+    int idleSince = -1;
+
+    int last;
+
+    Reader(Role role) {
+      this.role = role;
+    }
+  }
 
   private final History history;
   private final FinalReads finals;
-  private final Map<String, Silence> byNode = new LinkedHashMap<>();
+  private final LogIndex index;
+  private final Violations violations;
+  private final Optional<FinalWindow> window;
+  private final DamagedNodes damaged;
+  private final Map<String, Reader> readers = new LinkedHashMap<>();
 
-  StallCheck(History history, FinalReads finals) {
+  StallCheck(History history, FinalReads finals, LogIndex index, Violations violations) {
     this.history = history;
     this.finals = finals;
+    this.index = index;
+    this.violations = violations;
+    this.window = FinalWindow.in(history);
+    this.damaged = DamagedNodes.in(history);
   }
 
-  /** Observes a successful poll of a consumer whose seek was in the final phase. */
-  void observe(int poll, boolean isEmpty, Map<String, Consumers.Position> positions) {
+  /** Returns whether the history has the final phase of a trial, unlike an imported one. */
+  boolean isOfTrial() {
+    return window.isPresent();
+  }
+
+  /** A consumer that may skip records cannot be expected to receive the last one. */
+  private boolean mustCatchUp(Role role) {
+    return violations.forbids(LOST_RECORD)
+        && (role == Role.SCAN || violations.forbids(SKIPPED_RECORD));
+  }
+
+  /**
+   * Observes a successful poll of the final phase.
+   *
+   * @param passed for each key, the highest offset that the reader has passed with this poll
+   */
+  void observe(Role role, int poll, List<LogSteps.Batch> batches, Map<String, Long> passed) {
     String node = finals.reader(history.process(poll));
-    if (!isEmpty) {
-      byNode.remove(node);
+    if (!mustCatchUp(role) || damaged.isOutOfService(node)) {
       return;
     }
-    Silence before = byNode.get(node);
-    boolean isLate = finals.isAtDeadline(history.get(history.partner(poll)));
-    byNode.put(
-        node,
-        new Silence(
-            before == null ? poll : before.first,
-            poll,
-            isLate ? new LinkedHashMap<>(positions) : Map.of()));
+    String name =
+        switch (role) {
+          case SCAN -> "the polls on " + node;
+          case CONSUMER -> "the polls of p" + history.process(poll);
+          case GROUP -> GROUP;
+        };
+    Reader reader = readers.computeIfAbsent(name, any -> new Reader(role));
+    boolean hasProgress = false;
+    for (LogSteps.Batch batch : batches) {
+      Long before = reader.latest.put(batch.key(), batch.highest());
+      hasProgress |= before == null || before < batch.highest();
+    }
+    if (hasProgress || reader.idleSince < 0) {
+      reader.idleSince = hasProgress ? -1 : poll;
+    }
+    reader.passed = passed;
+    reader.last = poll;
   }
 
-  void report(LogIndex index, Violations violations) {
-    long halfway = FinalWindow.in(history).map(FinalWindow::halfway).orElse(Long.MIN_VALUE);
-    byNode.forEach(
-        (node, silence) ->
-            silence.positions.forEach(
-                (key, position) -> {
-                  KeyLog log = index.log(key);
-                  log.placements.stream()
-                      .skip(log.indexAbove(position.after()))
-                      .filter(one -> history.time(history.partner(silence.first)) <= halfway)
-                      .filter(one -> index.isAcknowledged(one.record) && !one.record.isLost)
-                      .filter(one -> history.time(index.dueSince(one.record)) <= halfway)
-                      .findFirst()
-                      .ifPresent(
-                          one ->
-                              violations.add(
-                                  "stalled-poll", node, () -> proof(node, silence, one)));
-                }));
+  /** Reports the readers of one role that have stalled. */
+  void report(Role role) {
+    long halfway = window.map(FinalWindow::halfway).orElse(Long.MIN_VALUE);
+    readers.forEach(
+        (name, reader) -> {
+          if (reader.role == role
+              && reader.idleSince >= 0
+              && history.time(history.partner(reader.idleSince)) <= halfway
+              && finals.isAtDeadline(history.get(history.partner(reader.last)))) {
+            ahead(reader.passed)
+                .filter(one -> history.time(index.dueSince(one.record)) <= halfway)
+                .findFirst()
+                .ifPresent(
+                    one -> violations.add("stalled-poll", name, () -> proof(name, reader, one)));
+          }
+        });
   }
 
-  private Violations.Proof proof(String node, Silence silence, Placement ahead) {
+  private Stream<Placement> ahead(Map<String, Long> passed) {
+    return passed.entrySet().stream()
+        .flatMap(
+            position -> {
+              KeyLog log = index.log(position.getKey());
+              return log.placements.stream().skip(log.indexAbove(position.getValue()));
+            })
+        .filter(one -> index.isAcknowledged(one.record) && !one.record.isLost);
+  }
+
+  private Violations.Proof proof(String name, Reader reader, Placement ahead) {
     String because =
-        "%s was acknowledged, but the polls on %s that had not reached it were empty from %s until %s"
+        "%s was acknowledged, but %s did not reach it, and returned nothing new from %s until %s"
             .formatted(
                 ahead,
-                node,
-                Notation.moment(history.time(silence.first)),
-                finals.when(history.get(history.partner(silence.last))));
+                name,
+                Notation.moment(history.time(reader.idleSince)),
+                finals.when(history.get(history.partner(reader.last))));
     return new Violations.Proof(
         because,
         ahead.record.log.key,
         List.of(),
-        List.of(silence.last, silence.first, ahead.record.sent));
+        List.of(reader.last, reader.idleSince, ahead.record.sent));
+  }
+
+  /**
+   * Returns the inconclusive verdict if a key accepted no send of the final phase, or if a scan or
+   * the group did not get to the first such record.
+   */
+  Optional<Verdict> unfinished(GroupCheck group) {
+    int heal = window.map(FinalWindow::heal).orElse(history.size());
+    var markers = new HashMap<KeyLog, Integer>();
+    var late = index.records.stream().filter(one -> one.sent > heal).toList();
+    late.stream()
+        .filter(index::isAcknowledged)
+        .forEach(one -> markers.putIfAbsent(one.log, one.sent));
+    for (SentRecord one : late) {
+      if (!markers.containsKey(one.log)) {
+        return Optional.of(
+            finals.undecided(
+                "whether key %s has recovered".formatted(one.log.key), "send to it succeeded"));
+      }
+    }
+    var positions = new LinkedHashMap<String, Map<String, Long>>();
+    readers.forEach(
+        (name, reader) -> positions.put(name, reader.role == Role.SCAN ? reader.passed : Map.of()));
+    if (isOfTrial() && mustCatchUp(Role.GROUP) && group.hasMembers()) {
+      positions.put(GROUP, group.passed());
+    }
+    return positions.entrySet().stream()
+        .flatMap(
+            reader ->
+                ahead(reader.getValue())
+                    .filter(one -> one.record.sent <= markers.getOrDefault(one.record.log, heal))
+                    .map(
+                        one ->
+                            finals.undecided(
+                                "whether %s reach %s".formatted(reader.getKey(), one),
+                                "such poll returned it")))
+        .findFirst();
   }
 }

@@ -45,11 +45,20 @@ record Consuming(List<String> keys, boolean hasGroups, Map<Integer, State> consu
     }
   }
 
-  static Generator of(List<String> keys, boolean hasGroups) {
+  static Consuming of(List<String> keys, boolean hasGroups) {
     return new Consuming(keys, hasGroups, Map.of(), 0);
   }
 
-  private State state(int client) {
+  /** Returns the number of the first consumer. A single client both sends and polls. */
+  static int first(int clients) {
+    return Math.min(clients - 1, LogLoad.producers(clients));
+  }
+
+  boolean isMember(int client, int clients) {
+    return hasGroups && client >= first(clients) && (client - first(clients)) % 2 == 0;
+  }
+
+  State state(int client) {
     State known = consumers.get(client);
     return known != null
         ? known
@@ -65,9 +74,7 @@ record Consuming(List<String> keys, boolean hasGroups, Map<Integer, State> consu
   @Override
   public Next next(Context context) {
     int clients = context.processes().concurrency();
-    // A single client both sends and polls.
-    int first = Math.min(clients - 1, LogLoad.producers(clients));
-    var free = context.free().clients().slots(first, clients);
+    var free = context.free().clients().slots(first(clients), clients);
     if (free.isEmpty()) {
       return new Pending(Long.MAX_VALUE, this);
     }
@@ -75,8 +82,7 @@ record Consuming(List<String> keys, boolean hasGroups, Map<Integer, State> consu
     int process = free.pick(random.nextLong());
     int client = process % clients;
     State state = state(client);
-    boolean isMember = hasGroups && (client - first) % 2 == 0;
-    Op op = isMember ? ofMember(state, random) : ofSeeker(state, random);
+    Op op = isMember(client, clients) ? ofMember(state, random) : ofSeeker(state, random);
     if (op.f().equals("seek") && state.attached == Attached.BY_SEEK) {
       state = new State(state.attached, state.next, state.next, Map.of());
     }
@@ -105,10 +111,14 @@ record Consuming(List<String> keys, boolean hasGroups, Map<Integer, State> consu
 
   @Override
   public Generator update(Context context, Op event) {
+    return after(event, context.processes().concurrency());
+  }
+
+  Consuming after(Op event, int clients) {
     if (event.isNemesis() || !event.type().completes()) {
       return this;
     }
-    int client = event.process() % context.processes().concurrency();
+    int client = event.process() % clients;
     State state = state(client);
     if (event.type() != Op.Type.OK) {
       return with(client, state.with(Attached.NOT), count);

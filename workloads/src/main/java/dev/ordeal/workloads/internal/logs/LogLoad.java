@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.internal.logs;
 
+import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -55,7 +56,7 @@ public final class LogLoad {
         steps.add(List.of("send", keys.get(random.nextInt(keys.size())), number + i));
       }
       if (isTransaction && random.nextInt(ABORTS_ONE_IN) == 0) {
-        steps.add(LogOps.ABORT);
+        steps.add(LogSteps.ABORT);
       }
       Op op = Op.invoke(isTransaction ? "txn" : "send", steps);
       return new Emit(

@@ -8,9 +8,6 @@ import java.util.TreeMap;
 
 /** Builds operations on logs with offsets, and reads their results. */
 public final class LogOps {
-  /** The last step of a transaction that the client is to abort. */
-  public static final List<String> ABORT = List.of("abort");
-
   static final Op POLL = Op.invoke("poll", List.of(List.of("poll")));
 
   private LogOps() {}

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The goal of the final phase of logs with offsets. It sends a marker to each key, and one client
  * of each node polls until it has passed the markers. A record that is missing on that way is lost,
- * so no wait is needed to tell a loss from a slow consumer.
+ * so no wait is needed to tell a loss from a slow consumer. The {@link Followers} must receive the
+ * markers too.
  *
  * @param chores what must be done besides polling: the markers, and the reads of the committed
  *     offsets
@@ -37,6 +38,7 @@ public record LogScan(
     List<Chore> chores,
     Map<String, Long> ends,
     List<Reader> readers,
+    Followers followers,
     long number,
     ProgressRate progress)
     implements Goal {
@@ -122,11 +124,17 @@ public record LogScan(
             readsCommits ? new Commits(history, Long.MAX_VALUE) : null,
             !allowed.contains(LogAnomaly.REORDERED_RECORD)
                 || allowed.contains(LogAnomaly.LOST_RECORD));
+    var consumers = Consuming.of(keys, hasGroups);
+    boolean mayMissMarkers =
+        allowed.contains(LogAnomaly.LOST_RECORD) || allowed.contains(LogAnomaly.SKIPPED_RECORD);
     return new LogScan(
         setup,
         chores,
         acknowledged(starts, history, since, history.size()),
         Collections.nCopies(schedule.nodes(), new Reader(NO_PROCESS, starts, false, Turn.CHORE, 0)),
+        mayMissMarkers
+            ? Followers.none(consumers, schedule.clients())
+            : Followers.after(history, consumers, schedule.clients()),
         // Each marker adds ops to the history, so the next phase begins above this one's.
         FIRST_MARKER + history.size(),
         ProgressRate.since(schedule.window().start()));
@@ -155,13 +163,37 @@ public record LogScan(
 
   @Override
   public boolean isReached(Context context, Schedule schedule) {
-    return chores.isEmpty()
-        && readers.stream().noneMatch(reader -> reader.turn == Turn.WAIT || isBehind(reader));
+    return context.processes().clients().stream().noneMatch(process -> hasWork(process, schedule));
+  }
+
+  private boolean hasWork(int process, Schedule schedule) {
+    int node = schedule.node(process);
+    return chores.stream().anyMatch(one -> one.isFor(node))
+        || readers.get(node).turn == Turn.WAIT
+        || isBehind(readers.get(node))
+        || followers.isBusy(schedule.client(process))
+        || followers.isBehind(schedule.client(process));
   }
 
   @Override
   public Optional<Step> due(Context context, Schedule schedule) {
     for (int process : context.free().stream().toArray()) {
+      int client = schedule.client(process);
+      var poll = followers.due(client, context.time());
+      if (poll.isPresent()) {
+        return Optional.of(new Step(poll.get(), process, with(followers.begin(client), progress)));
+      }
+    }
+    return scan(context, schedule);
+  }
+
+  private LogScan with(Followers changed, ProgressRate progressed) {
+    return new LogScan(setup, chores, ends, readers, changed, number, progressed);
+  }
+
+  private Optional<Step> scan(Context context, Schedule schedule) {
+    for (int process : context.free().stream().toArray()) {
+      boolean follows = followers.isBehind(schedule.client(process));
       int node = schedule.node(process);
       Reader reader = readers.get(node);
       if (reader.turn == Turn.WAIT
@@ -172,16 +204,20 @@ public record LogScan(
       var busy = with(node, reader.after(reader.process, Turn.WAIT, 0));
       // A node that cannot do a chore, such as a standby, must still get to poll.
       Chore chore = chores.stream().filter(one -> one.isFor(node)).findFirst().orElse(null);
-      if (chore != null && (reader.turn == Turn.CHORE || !isBehind(reader))) {
+      if (chore != null && (reader.turn == Turn.CHORE || follows || !isBehind(reader))) {
         String key = chore.key;
         Op op = key == null ? Op.invoke("committed", setup.keys) : LogOps.send(key, number);
         var rest = chores.stream().filter(one -> !one.equals(chore)).toList();
         return Optional.of(
-            new Step(op, process, new LogScan(setup, rest, ends, busy, number + 1, progress)));
-      } else if (isBehind(reader)) {
+            new Step(
+                op,
+                process,
+                new LogScan(setup, rest, ends, busy, followers, number + 1, progress)));
+      } else if (isBehind(reader) && !follows) {
         Op op = reader.process == NO_PROCESS ? Op.invoke("seek", reader.next) : LogOps.POLL;
         return Optional.of(
-            new Step(op, process, new LogScan(setup, chores, ends, busy, number, progress)));
+            new Step(
+                op, process, new LogScan(setup, chores, ends, busy, followers, number, progress)));
       }
     }
     return Optional.empty();
@@ -195,9 +231,18 @@ public record LogScan(
 
   @Override
   public Goal after(Op invocation, Op completion, Schedule schedule) {
-    int node = schedule.node(completion.process());
-    Reader reader = readers.get(node);
     long later = schedule.nextPoll(completion.time());
+    Followers updated = followers.after(completion, later);
+    if (followers.isBusy(schedule.client(completion.process()))) {
+      return with(
+          updated, followers.advances(completion) ? progress.at(completion.time()) : progress);
+    }
+    return with(updated, progress)
+        .afterScan(invocation, completion, schedule.node(completion.process()), later);
+  }
+
+  private Goal afterScan(Op invocation, Op completion, int node, long later) {
+    Reader reader = readers.get(node);
     if (invocation.f().equals("send") || invocation.f().equals("committed")) {
       return afterChore(invocation, completion, node, later);
     }
@@ -212,7 +257,7 @@ public record LogScan(
       progressed = isEmpty ? progress : progress.at(completion.time());
       reader = new Reader(reader.process, next, true, Turn.CHORE, isEmpty ? later : 0);
     }
-    return new LogScan(setup, chores, ends, with(node, reader), number, progressed);
+    return new LogScan(setup, chores, ends, with(node, reader), followers, number, progressed);
   }
 
   private Goal afterChore(Op invocation, Op completion, int node, long later) {
@@ -223,7 +268,7 @@ public record LogScan(
       var again = new ArrayList<>(chores);
       again.add(markers.isEmpty() ? new Chore(null, node) : Chore.marker(markers.get(0).key()));
       var failed = reader.after(isOk ? reader.process : NO_PROCESS, Turn.POLL, later);
-      return new LogScan(setup, again, ends, with(node, failed), number, progress);
+      return new LogScan(setup, again, ends, with(node, failed), followers, number, progress);
     }
     var newEnds = new TreeMap<>(ends);
     for (LogSteps.Send marker : markers) {
@@ -232,7 +277,8 @@ public record LogScan(
           marker.key(), marker.offset() + 1, (old, end) -> isLast ? end : Math.max(old, end));
     }
     var free = with(node, reader.after(reader.process, Turn.CHORE, 0));
-    return new LogScan(setup, chores, newEnds, free, number, progress.at(completion.time()));
+    return new LogScan(
+        setup, chores, newEnds, free, followers, number, progress.at(completion.time()));
   }
 
   private boolean lacksCommit(Op invocation, Op completion) {
@@ -244,7 +290,7 @@ public record LogScan(
 
   @Override
   public LongStream alarms() {
-    return readers.stream().mapToLong(Reader::notBefore);
+    return LongStream.concat(readers.stream().mapToLong(Reader::notBefore), followers.alarms());
   }
 
   /** Empty polls may wait for a timeout, such as that of a crashed producer's transaction. */
@@ -252,6 +298,7 @@ public record LogScan(
   public long stuckAt(FinalWindow window) {
     long stuck = progress.stuckAt(window.recovery() / 2);
     return readers.stream().anyMatch(reader -> reader.hasPolled && isBehind(reader))
+            || followers.awaitMarkers()
         ? Math.max(stuck, window.start() + window.allowance())
         : stuck;
   }

@@ -18,6 +18,9 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
   /** The offset of a send that has none, and the position before the first record. */
   public static final long NO_OFFSET = -1;
 
+  /** The last step of a transaction that the client is to abort. */
+  public static final List<String> ABORT = List.of("abort");
+
   /** A step {@code [send key value]} or {@code [send key [offset value]]}. */
   public record Send(String key, long offset, Object value) {}
 
@@ -39,6 +42,11 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
   /** Returns whether the operations of a function consist of steps. */
   public static boolean areIn(String f) {
     return f.equals("send") || f.equals("poll") || f.equals("txn");
+  }
+
+  /** Returns whether an input is that of a transaction that never requests its commit. */
+  public static boolean aborts(@Nullable Object input) {
+    return items(input).contains(ABORT);
   }
 
   /** Parses an input or a result. */

@@ -416,6 +416,7 @@ public final class FieldMapping {
         names(
             fields.values().stream()
                 .filter(field -> !field.isUsed && !isInsideUnused(field.name))
+                .filter(field -> !known.contains(field.name))
                 .map(field -> field.name + (field.isReason ? " (except as an error)" : "")));
     String absent =
         names(

@@ -1,0 +1,184 @@
+package dev.ordeal.systems.experiments;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.logs.LogAnomaly;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Outcomes;
+import dev.ordeal.results.RunStore;
+import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Systems;
+import dev.ordeal.workloads.Clients;
+import dev.ordeal.workloads.LogClient;
+import dev.ordeal.workloads.OffsetLogs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the final phase of logs with offsets covers every key, consumer and the group. */
+@Tag("ci")
+class OffsetLogFinalPhaseTest {
+  /** The number of records after which the late bugs begin. */
+  private static final int EARLY = 50;
+
+  private static final long FIRST_MARKER = 1_000_000_000;
+
+  enum Bug {
+    NONE,
+    KEY_STAYS_DOWN,
+    WATCH_DOES_NOT_RESUME,
+    GROUP_STALLS,
+    GROUP_FAILS,
+    GROUP_LACKS_A_KEY,
+    GROUP_STARTS_LATE,
+    NODE_REPEATS_A_RECORD,
+    KEEPS_ONLY_MARKERS
+  }
+
+  @TempDir private Path folder;
+  private final Map<String, List<Long>> logs = new TreeMap<>();
+  private final Map<String, Long> committed = new HashMap<>();
+  private int sent;
+
+  /** Every member of the group reads every key. */
+  private final class Session implements LogClient {
+    private final Bug bug;
+    private final String node;
+    private final Map<String, Long> positions = new TreeMap<>();
+    private boolean isMember;
+    private int sentAtSeek;
+
+    Session(Bug bug, String node) {
+      this.bug = bug;
+      this.node = node;
+    }
+
+    private List<Long> log(String key) {
+      return logs.computeIfAbsent(key, any -> new ArrayList<>());
+    }
+
+    @Override
+    public long send(String key, long value) throws IOException {
+      if (bug == Bug.KEY_STAYS_DOWN && sent > EARLY && key.equals("k1")) {
+        throw new IOException("no leader");
+      }
+      sent++;
+      log(key).add(value);
+      return log(key).size() - 1L;
+    }
+
+    @Override
+    public void seek(Map<String, Long> offsets) {
+      isMember = false;
+      sentAtSeek = sent;
+      positions.putAll(offsets);
+    }
+
+    @Override
+    public void subscribe(List<String> keys) {
+      isMember = true;
+      long first = bug == Bug.GROUP_STARTS_LATE ? 5 : 0;
+      keys.forEach(key -> positions.put(key, committed.getOrDefault(key, first)));
+      if (bug == Bug.GROUP_LACKS_A_KEY) {
+        positions.remove("k1");
+      }
+    }
+
+    @Override
+    public List<Entry> poll() throws IOException {
+      if (bug == Bug.GROUP_FAILS && isMember && sent > EARLY) {
+        throw new IOException("no coordinator");
+      } else if ((bug == Bug.GROUP_STALLS && isMember && sent > EARLY)
+          || (bug == Bug.WATCH_DOES_NOT_RESUME && !isMember && sentAtSeek / 10 < sent / 10)) {
+        return List.of();
+      } else if (bug == Bug.NODE_REPEATS_A_RECORD && node.equals("n1") && sent > EARLY) {
+        return List.of(new Entry("k0", 0, log("k0").get(0)));
+      }
+      var entries = new ArrayList<Entry>();
+      for (var position : positions.entrySet()) {
+        List<Long> log = log(position.getKey());
+        for (int at = position.getValue().intValue(); at < log.size(); at++) {
+          if (bug != Bug.KEEPS_ONLY_MARKERS || log.get(at) >= FIRST_MARKER) {
+            entries.add(new Entry(position.getKey(), at, log.get(at)));
+          }
+          position.setValue(at + 1L);
+        }
+      }
+      return entries;
+    }
+
+    @Override
+    public boolean commit(Map<String, Long> offsets) {
+      committed.putAll(offsets);
+      return true;
+    }
+
+    @Override
+    public Map<String, Long> committed(List<String> keys) {
+      return committed;
+    }
+  }
+
+  private Verdict verdict(Bug bug, int clients, LogAnomaly... allowed) {
+    var connector =
+        Outcomes.standard()
+            .reads("poll", "seek")
+            .connector(node -> Clients.offsetLog(new Session(bug, node.name())));
+    return Trial.named("logs")
+        .seed(1)
+        .store(RunStore.at(folder).withoutReports())
+        .quiet()
+        .on(Clusters.simulated(3, Systems.named("raft", Map.of())))
+        .workload(OffsetLogs.of(connector).groups().allowing(allowed))
+        .concurrency(clients)
+        .time(ofSeconds(2))
+        .recovery(ofSeconds(6))
+        .run()
+        .verdict();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 6})
+  void a_correct_broker_passes_with_any_number_of_clients(int clients) {
+    Verdict verdict = verdict(Bug.NONE, clients);
+
+    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WATCH_DOES_NOT_RESUME, stalled-poll",
+    "GROUP_STALLS, stalled-poll",
+    "GROUP_LACKS_A_KEY, stalled-poll",
+    "GROUP_STARTS_LATE, skipped-record",
+    "NODE_REPEATS_A_RECORD, stalled-poll"
+  })
+  void a_consumer_that_misses_records_is_a_violation(Bug bug, String anomaly) {
+    assertThat(verdict(bug, 6, LogAnomaly.REWOUND_POLL).counts()).containsOnlyKeys(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KEY_STAYS_DOWN, ABORTED_READ, whether key k1 has recovered",
+    "GROUP_FAILS, ABORTED_READ, whether the polls of the group reach",
+    "KEEPS_ONLY_MARKERS, LOST_RECORD, no poll returned an acknowledged record of the load"
+  })
+  void a_part_that_was_not_shown_is_inconclusive(Bug bug, LogAnomaly allowed, String reason) {
+    Verdict verdict = verdict(bug, 6, allowed);
+
+    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.reason()).contains(reason);
+  }
+}
