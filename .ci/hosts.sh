@@ -6,7 +6,7 @@
 #   .ci/hosts.sh down    ends them, with all that they hold
 #
 # Each has the user `tester`, no JVM, and none of this machine's home folders. They differ as users' hosts do:
-#   ordeal-h1   sudo allows only iptables
+#   ordeal-h1   sudo allows only iptables and ip6tables
 #   ordeal-h2   sudo allows only nft; the login shell is sh, and prints a greeting; it has a second address
 #   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both
 # The user `guest` of each may not use sudo.
@@ -88,7 +88,7 @@ up() {
   down
   mkdir -m 755 "$home"
   ssh-keygen -q -t ed25519 -N '' -C '' -f "$home/user"
-  configure h1 "$net.1" /bin/bash "$(command -v iptables)"
+  configure h1 "$net.1" /bin/bash "$(command -v iptables), $(command -v ip6tables)"
   configure h2 "$net.2" /bin/sh "$(command -v nft)"
   configure h3 "$net.3" /bin/bash "$(command -v iptables), $(command -v nft)"
   # shellcheck disable=SC2016 # The host's shell expands it.

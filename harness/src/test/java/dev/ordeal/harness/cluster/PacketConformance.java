@@ -168,7 +168,7 @@ public abstract class PacketConformance {
   void unsupported_link_faults_are_reported() {
     assertThat(network().objection(new Disturbance.Severed(Cut.REFUSE))).isEmpty();
     assertThat(network().objection(new Disturbance.Slowed(Duration.ofMillis(1), Duration.ZERO)))
-        .hasValueSatisfying(why -> assertThat(why).contains("packet filter", "remove packets()"));
+        .hasValueSatisfying(why -> assertThat(why).contains("packet filter", "without packets()"));
   }
 
   @Test

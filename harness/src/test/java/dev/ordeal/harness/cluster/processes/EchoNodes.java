@@ -75,7 +75,7 @@ final class EchoNodes {
 
   /** Opens three nodes, partitions them, prints their tokens, and waits to be killed. */
   public static void main(String[] arguments) throws IOException {
-    var cluster = open(after(3, "setsid sleep 600 &"), Path.of(arguments[0]));
+    var cluster = open(after(3, "(env -i setsid sleep 600 &)"), Path.of(arguments[0]));
     isolateFirst(cluster);
     cluster.capability(Processes.class).orElseThrow().pause(cluster.nodes().get(1));
     cluster.nodes().forEach(node -> System.out.println("token " + token(node)));

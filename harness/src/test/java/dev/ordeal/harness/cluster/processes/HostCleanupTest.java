@@ -51,7 +51,7 @@ class HostCleanupTest {
             .toList();
     for (int i = 0; i < HOSTS.size(); i++) {
       assertThat(String.join("\n", TestHosts.remains(HOSTS.get(i), tokens.get(i))))
-          .containsPattern("table ip ordeal_|cut0 .* DROP")
+          .containsPattern("table inet ordeal_|cut0 .* DROP")
           .contains("ORDEAL_PROCESS", "/library", "ordeal-ports-", "drwx");
     }
     return tokens;

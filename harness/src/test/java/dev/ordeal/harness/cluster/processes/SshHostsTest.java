@@ -225,7 +225,44 @@ class SshHostsTest {
 
       assertThatThrownBy(
               () -> cluster.capability(Network.class).orElseThrow().impose(Set.of(link), CUT))
-          .hasMessageStartingWith("n2 connects to a peer from 10.98.0.102 to 10.98.0.1");
+          .hasMessageStartingWith("n2 connects to a peer ");
+    }
+  }
+
+  /** The first host has iptables, and the second has nft. */
+  @ParameterizedTest
+  @CsvSource({"n1,n2", "n2,n1"})
+  void a_datagram_over_ipv6_rules_out_partitions(String from, String to) throws Exception {
+    try (var cluster = open(EchoNodes.of(2))) {
+      var network = cluster.capability(Network.class).orElseThrow();
+      var links = Set.of(new Link(from, to));
+      network.impose(links, CUT);
+      String port = cluster.nodes().get(0).fill("${" + to + ".port}");
+
+      TestHosts.run(from.equals("n1") ? H1 : H2, "echo >/dev/udp/fe80::1%eth0/" + port);
+
+      assertThatThrownBy(() -> network.impose(Set.of(new Link(to, from)), CUT))
+          .hasMessageStartingWith(from + " connects to a peer over IPv6");
+    }
+  }
+
+  @Test
+  void a_stalled_tunnel_loses_its_host() throws Exception {
+    try (var cluster = open(EchoNodes.of(1).on(only(H3)))) {
+      String token = EchoNodes.token(cluster.nodes().get(0));
+      var tunnel =
+          ProcessHandle.current()
+              .children()
+              .filter(one -> one.info().commandLine().orElse("").matches(".* -L .*" + token + ".*"))
+              .findFirst()
+              .orElseThrow();
+      var machines = cluster.capability(Machines.class).orElseThrow();
+
+      assertThat(new ProcessBuilder("kill", "-STOP", "" + tunnel.pid()).start().waitFor()).isZero();
+      long stopped = System.nanoTime();
+
+      new ClusterDriver(cluster).eventually("it is lost", () -> machines.lost().isPresent());
+      assertThat(machines.lost().orElseThrow().heard()).isLessThan(stopped);
     }
   }
 
@@ -267,7 +304,8 @@ class SshHostsTest {
   @Test
   void an_exit_is_reported_with_the_last_words_and_a_kill_reaches_detached_processes()
       throws Exception {
-    String script = "(setsid sleep 600 &); (env -i sleep 600 &); printf unfinished; echo $$ >pid";
+    String script =
+        "(setsid sleep 600 &); (env -i setsid sleep 600 &); printf unfinished; echo $$ >pid";
     try (var cluster = open(EchoNodes.after(1, script).on(only(H1)))) {
       Node node = cluster.nodes().get(0);
       var processes = cluster.capability(Processes.class).orElseThrow();

@@ -82,7 +82,7 @@ public record StackExperiments(
     var leaderless = catalogue.withoutLeader();
     if (!leaderless.isEmpty()) {
       leftOut.accept(
-          ("Faults at the leader of %s were left out, and each node is isolated for over a minute"
+          ("Faults at the leader of %s were left out, and each node gets the long faults"
                   + " instead. If it has a leader, .leaderWhen(...) saves that time.")
               .formatted(String.join(", ", leaderless)));
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,27 @@ final class HostConnection implements AutoCloseable {
     }
   }
 
+  /**
+   * Loses the host as soon as another of its connections is silent.
+   *
+   * @param echo sends something that returns through that connection
+   */
+  void keepChecking(String what, Supplier<CompletableFuture<?>> echo) {
+    long heard = System.nanoTime();
+    try {
+      while (!Waiting.uninterruptibly(BEAT.toNanos(), closing::await)) {
+        long began = System.nanoTime();
+        if (!await(echo.get(), SILENCE)) {
+          break;
+        }
+        heard = began;
+      }
+    } catch (IllegalStateException failure) {
+      // The host is lost, or closed.
+    }
+    lose(what + " has not responded for " + SILENCE.toSeconds() + " s", heard);
+  }
+
   private void beat() {
     long began = System.nanoTime();
     var sent = Instant.now();
@@ -157,7 +179,11 @@ final class HostConnection implements AutoCloseable {
 
   /** Gives the host up, unless the run is over. All calls then fail at once. */
   void lose(String why) {
-    if (closing.getCount() > 0 && lost.complete(new Machines.Lost(name, lastContact, why))) {
+    lose(why, lastContact);
+  }
+
+  private void lose(String why, long heard) {
+    if (closing.getCount() > 0 && lost.complete(new Machines.Lost(name, heard, why))) {
       client.close();
     }
   }

@@ -38,8 +38,8 @@ final class HostFilter implements PacketFilter {
   private volatile Set<Port> ports;
   private volatile boolean hasHiddenPorts;
 
-  /** A connection of the node to a peer that no rule matches, if it has ever had one. */
-  private volatile Optional<TcpSocket> stray = Optional.empty();
+  /** How the node has reached a peer in a way that no rule matches, if it ever has. */
+  private volatile Optional<String> stray = Optional.empty();
 
   private volatile Map<PacketFilter, Cut> cuts = Map.of();
   private List<Rule> cutRules = List.of();
@@ -91,11 +91,23 @@ final class HostFilter implements PacketFilter {
         .or(() -> stray.map(this::describe));
   }
 
-  private String describe(TcpSocket socket) {
-    return ("%s connects to a peer from %s to %s, which are not both the addresses of their hosts,"
-            + " so no partition would cut that; let the nodes use ${host}, or declare these"
-            + " addresses with SshHosts.address")
-        .formatted(node, ip(socket.local()), ip(socket.remote()));
+  private String describe(String way) {
+    return ("%s connects to a peer %s, so no partition would cut that; let the nodes use ${host},"
+            + " or declare their addresses with SshHosts.address")
+        .formatted(node, way);
+  }
+
+  /** The counters see short connections and datagrams, but only those to declared ports. */
+  private Optional<String> stray(NodePorts now) {
+    String uncounted = "over IPv6, or from or to another address than those of the hosts";
+    return now.outgoing().stream()
+        .filter(this::isStray)
+        .map(
+            socket ->
+                "from %s to %s, which are not both the addresses of their hosts"
+                    .formatted(ip(socket.local()), ip(socket.remote())))
+        .findFirst()
+        .or(() -> Optional.of(uncounted).filter(any -> now.hasStrays()));
   }
 
   private static String ip(InetSocketAddress address) {
@@ -141,7 +153,7 @@ final class HostFilter implements PacketFilter {
       var found = new HashSet<>(forgets ? declared : ports);
       found.addAll(now.listening());
       hasHiddenPorts = now.isPartial();
-      stray = stray.or(() -> now.outgoing().stream().filter(this::isStray).findFirst());
+      stray = stray.or(() -> stray(now));
       hasChanged = !found.equals(ports);
       ports = found;
     }

@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The hosts of one cluster, and the place of each node on them. */
 final class HostGroup implements Machines, AutoCloseable {
@@ -168,6 +169,14 @@ final class HostGroup implements Machines, AutoCloseable {
             && isOfThisMachine(connection.facts().client())
             && refuses(address, firstPort);
     var firewall = Firewall.of(connection, isOfThisMachine(address));
+    connection.require(
+        "change the firewall",
+        "watch_strays %d %d %s %s"
+            .formatted(
+                firstPort,
+                firstPort + BLOCK - 1,
+                address,
+                connections.stream().map(this::address).collect(Collectors.joining(" "))));
     var host = new Host(connection, address, firstPort, isDirect, programs, firewall);
     nodes.forEach(node -> byNode.put(node, host));
   }

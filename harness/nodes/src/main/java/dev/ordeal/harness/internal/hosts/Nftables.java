@@ -9,7 +9,7 @@ record Nftables(HostConnection host) implements Firewall {
   private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
 
   private String name(String chain) {
-    return "ip ordeal_" + host.token() + " " + chain;
+    return "inet ordeal_" + host.token() + " " + chain;
   }
 
   @Override

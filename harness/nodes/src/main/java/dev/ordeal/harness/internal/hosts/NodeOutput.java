@@ -53,6 +53,11 @@ final class NodeOutput {
   void open(List<String> forwards) {
     var channel = host.channel("cat 0<>" + fifo(), forwards);
     Daemons.start("ordeal-output-" + node, () -> read(channel));
+    if (!forwards.isEmpty()) {
+      // A tunnel that stalls must not pass for a node that does not serve its clients.
+      Daemons.start(
+          "ordeal-tunnel-" + node, () -> host.keepChecking("the tunnel to " + node, this::echo));
+    }
   }
 
   /** Returns the value of an event, such as {@code exited 2}, which has not been sent yet. */
@@ -62,15 +67,20 @@ final class NodeOutput {
 
   /** Waits until the log has all that the node has printed so far, or else marks the loss. */
   void flush() {
-    int number = flushes.incrementAndGet();
-    var flushed = expect("flushed", number);
     try {
-      host.require("read the log of " + node, "event 'flushed %d' >%s".formatted(number, fifo()));
-      require(flushed);
+      require(echo());
     } catch (IllegalStateException lost) {
       write(isAtLineStart ? "" : "\n");
       log.mark(WholeLogs.LOSS + "the rest of the log did not arrive from " + host.name());
     }
+  }
+
+  /** Sends an event after the node's output so far. */
+  private CompletableFuture<?> echo() {
+    int number = flushes.incrementAndGet();
+    var flushed = expect("flushed", number);
+    host.require("read the log of " + node, "event 'flushed %d' >%s".formatted(number, fifo()));
+    return flushed;
   }
 
   /** Waits for an event that the host has sent. */

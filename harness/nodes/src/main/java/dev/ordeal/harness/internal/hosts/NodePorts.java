@@ -11,8 +11,10 @@ import java.util.stream.Collectors;
  *
  * @param outgoing the TCP connections that the node has made to other machines
  * @param isPartial whether the sockets of one of its processes cannot be read
+ * @param hasStrays whether its host has ever sent a packet to a node's port that no rule matches
  */
-record NodePorts(Set<Port> listening, List<TcpSocket> outgoing, boolean isPartial) {
+record NodePorts(
+    Set<Port> listening, List<TcpSocket> outgoing, boolean isPartial, boolean hasStrays) {
   /** A port of {@code tcp} or {@code udp}. */
   record Port(String protocol, int number) {}
 
@@ -28,6 +30,6 @@ record NodePorts(Set<Port> listening, List<TcpSocket> outgoing, boolean isPartia
             .filter(one -> !one.remote().getAddress().isLoopbackAddress())
             .filter(one -> !one.remote().getAddress().equals(one.local().getAddress()))
             .toList();
-    return new NodePorts(listening, outgoing, lines.contains("hidden"));
+    return new NodePorts(listening, outgoing, lines.contains("hidden"), lines.contains("stray"));
   }
 }

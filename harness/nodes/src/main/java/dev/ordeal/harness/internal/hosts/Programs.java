@@ -76,6 +76,7 @@ final class Programs {
             .run(
                 """
                 cd -- "$root/programs" && (umask 077; printf %%s %s >../install) || exit
+                mark "$token/"
                 PATH=$PWD:$PATH "$BASH" --norc -e ../install >../install.log 2>&1 9>&-
                 status=$?; tail -n %d ../install.log; exit $status
                 """

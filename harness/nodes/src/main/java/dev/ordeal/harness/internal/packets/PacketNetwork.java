@@ -57,7 +57,7 @@ public final class PacketNetwork implements Network {
         ? Optional.empty()
         : Optional.of(
             "the packet filter between nodes supports only partitions; target only the clients'"
-                + " links, or run the nodes on this machine and remove packets()");
+                + " links, or use local nodes without packets()");
   }
 
   @Override

@@ -2,7 +2,8 @@
 # The functions that Ordeal runs on a host, in bash 4.2 or later.
 #
 # A run has a token and a folder. Each of its processes has ORDEAL_PROCESS=TOKEN/ in its environment, and those of a node
-# have TOKEN/NODE/. No process id is ever stored for a later signal, because the host may have reused it.
+# have TOKEN/NODE/. The user's programs also inherit a `mark`.
+# No process id is ever stored for a later signal, because the host may have reused it.
 # A guardian process removes the run when the control shell ends, or when its heartbeats stop.
 
 # `open_run TOKEN FOLDER NODES LEASE` runs in the control shell, so that no clean-up can overtake it.
@@ -16,7 +17,7 @@ open_run() {
   for program in setsid grep find dd stat base64 cksum; do
     type -P "$program" >/dev/null || { echo "it lacks the program $program"; exit 1; }
   done
-  base=$(cd -- "$2" && pwd -P) || exit 1
+  base=$(cd -- "$2" 2>/dev/null && pwd -P) || { echo "the folder $2 cannot be entered; create it, or see SshHosts.folder"; exit 1; }
   sweep "$base"
   root=$base/ordeal-$token
   # Only root can start a node as another user, who then needs access.
@@ -73,6 +74,19 @@ sweep() {
 
 # Processes
 
+# Prints a number for each part of a marker, in nine digits.
+digits() {
+  local part sum
+  for part in ${1//\// }; do
+    sum=$(cksum <<<"$part")
+    printf %09d $((${sum%% *} % 1000000000))
+  done
+}
+
+# `mark MARKER` marks this shell and its descendants, even daemons that overwrite their environment. Linux inherits the
+# limit of file locks, but no longer enforces it.
+mark() { ulimit -S -x "1$(digits "$1")" 2>/dev/null || :; }
+
 # `family PREFIX [SPARED]` sets `found` to the live processes whose marker has the prefix, to those in a session that one
 # of them leads, and to the descendants of all these. Servers overwrite their environment, and leave sessions.
 family() {
@@ -80,7 +94,7 @@ family() {
   local -A member=() parents=() sessions=()
   while read -r file; do
     member[${file//[^0-9]/}]=yes
-  done < <(grep -lsaF -- "ORDEAL_PROCESS=$1" /proc/[0-9]*/environ)
+  done < <(grep -lsaF -- "ORDEAL_PROCESS=$1" /proc/[0-9]*/environ; grep -lsE "^Max file locks +1$(digits "$1")" /proc/[0-9]*/limits)
   for file in /proc/[0-9]*/stat; do
     line=
     IFS= read -r -d '' line 2>/dev/null <"$file"
@@ -140,6 +154,7 @@ launch() {
   (umask 077; declare -p node start variables words >"$root/nodes/$node/launch") || return
   (
     trap - INT QUIT
+    mark "$token/$node/"
     # shellcheck disable=SC2016 # The new shell expands it.
     exec setsid env "ORDEAL_PROCESS=$token/$node/" "$BASH" --norc -c 'source "$0" && source "$1" && keep' \
       "$root/library" "$root/nodes/$node/launch"
@@ -203,10 +218,11 @@ listeners() {
 }
 
 # Prints the protocol and port of a node's listeners, the kernel's line for each TCP connection that the node has made,
-# and `hidden` for a process whose files cannot be read.
+# `hidden` for a process whose files cannot be read, and `stray` if the host has sent packets that `watch_strays` counts.
 sockets() {
   local pid link protocol port inode line address
   local -A own=() listens=()
+  if has_strays 2>/dev/null; then echo stray; fi
   of_node family "$1"
   for pid in "${found[@]}"; do
     # A process that is exiting is unreadable too.
@@ -248,12 +264,20 @@ is_bound() {
   done
 }
 
-# The firewall. Each node has a chain that counts packets, and then one that drops them.
+# The firewall. Each node has a chain that counts packets, and then one that drops them. The chain `out` counts strays.
+
+privileged() { if ((EUID == 0)); then "$@"; else sudo -n "$@"; fi; }
 
 firewall() {
   local program
-  read -r program <"$root/firewall" || return
-  if ((EUID == 0)); then "$program" "$@"; else sudo -n "$program" "$@"; fi
+  read -r program <"$root/firewall" && privileged "$program" "$@"
+}
+
+# Runs ip6tables, unless the host has no IPv6 address but those of its loopback.
+firewall6() {
+  local program
+  grep -qsv ' lo$' /proc/net/if_inet6 || return 0
+  read -r program <"$root/firewall" && privileged "${program%iptables}ip6tables" "$@"
 }
 
 open_firewall() {
@@ -273,20 +297,50 @@ open_firewall() {
 open_nft() {
   local chain chains='' jumps=''
   for chain in $(chain_names); do chains+="chain $chain { }; " jumps+="jump $chain; "; done
-  firewall -f - <<<"table ip ordeal_$token { $chains
+  firewall -f - <<<"table inet ordeal_$token { $chains
     chain input { type filter hook input priority -10; $jumps }
+    chain out { type filter hook output priority -10; }
     chain check { tcp dport { 1, 2 } counter reject with tcp reset; udp dport 1 reject; }
   }"
 }
 
 open_iptables() {
-  local chain first=ORDEAL-$token-cut0
+  local chain tables first=ORDEAL-$token-cut0
   firewall -w -N "ORDEAL-$token" || return
   for chain in $(chain_names); do
     firewall -w -N "ORDEAL-$token-$chain" && firewall -w -A "ORDEAL-$token" -j "ORDEAL-$token-$chain" || return
   done
+  for tables in firewall firewall6; do
+    "$tables" -w -N "ORDEAL-$token-out" && "$tables" -w -I OUTPUT -j "ORDEAL-$token-out" || return
+  done
   firewall -w -A "$first" -p tcp -m multiport --dports 1,2 -j REJECT --reject-with tcp-reset &&
     firewall -w -F "$first" && firewall -w -I INPUT -j "ORDEAL-$token"
+}
+
+# `watch_strays FIRST LAST ADDRESS PEER...` counts the packets to a range of ports that no partition would drop: those
+# that do not go from this host's address to that of a peer.
+watch_strays() {
+  local peer protocol tables rules='oifname lo return; ' chain=ORDEAL-$token-out
+  case $(<"$root/firewall") in
+    */nft)
+      for peer in "${@:4}"; do rules+="ip saddr $3 ip daddr $peer return; "; done
+      for protocol in tcp udp; do rules+="$protocol dport $1-$2 counter; "; done
+      firewall -f - <<<"table inet ordeal_$token { chain out { $rules }; }"
+      ;;
+    */iptables)
+      for peer in "${@:4}"; do firewall -w -A "$chain" -s "$3" -d "$peer" -j RETURN || return; done
+      for tables in firewall firewall6; do
+        for protocol in tcp udp; do "$tables" -w -A "$chain" ! -o lo -p "$protocol" --dport "$1:$2" || return; done
+      done
+      ;;
+  esac
+}
+
+has_strays() {
+  case $(<"$root/firewall") in
+    */nft) firewall list chain inet "ordeal_$token" out ;;
+    */iptables) firewall -w -nvxL "ORDEAL-$token-out"; firewall6 -w -nvxL "ORDEAL-$token-out" ;;
+  esac | grep -qE 'counter packets [1-9]|^ *[1-9].* dpts?:'
 }
 
 chain_names() {
@@ -297,11 +351,16 @@ chain_names() {
 }
 
 remove_firewall() {
-  local chain status=0
+  local chain tables status=0
   case $(cat -- "$root/firewall") in
-    */nft) ! firewall list table ip "ordeal_$token" >/dev/null || firewall delete table ip "ordeal_$token" ;;
+    */nft) ! firewall list table inet "ordeal_$token" >/dev/null || firewall delete table inet "ordeal_$token" ;;
     */iptables)
       firewall -w -n -L "ORDEAL-$token" >/dev/null || return 0
+      for tables in firewall firewall6; do
+        "$tables" -w -n -L "ORDEAL-$token-out" >/dev/null || continue
+        "$tables" -w -D OUTPUT -j "ORDEAL-$token-out"
+        "$tables" -w -F "ORDEAL-$token-out" && "$tables" -w -X "ORDEAL-$token-out" || status=1
+      done
       firewall -w -D INPUT -j "ORDEAL-$token"
       for chain in '' $(chain_names); do
         chain=ORDEAL-$token${chain:+-$chain}
