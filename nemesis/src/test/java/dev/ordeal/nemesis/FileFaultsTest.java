@@ -14,7 +14,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.results.run.Outcome;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,6 +190,26 @@ class FileFaultsTest {
         .filteredOn(one -> one.status() == Status.FAILED)
         .map(ExperimentResult::name)
         .containsExactly("cluster: damage meta by deletion");
+  }
+
+  @Test
+  void an_experiment_has_no_result_before_its_final_phase() {
+    replicas.atDamage = host -> replicas.down.addAll(host.nodes());
+    System.setProperty(SELECTION, "cluster: damage meta by deletion");
+    var backend = replicas.backend().toleratesFileDamage();
+    var console = new ByteArrayOutputStream();
+    PrintStream former = System.out;
+    System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
+    try {
+      Replicas.printing(store, replicas.down).on(backend).allExperiments().run();
+    } finally {
+      System.setOut(former);
+    }
+
+    assertThat(console.toString(StandardCharsets.UTF_8).lines())
+        .filteredOn(line -> line.contains(" s  cluster: damage meta"))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("FAILED"));
   }
 
   @Test

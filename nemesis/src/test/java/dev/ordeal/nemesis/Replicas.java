@@ -37,6 +37,10 @@ final class Replicas {
 
   /** Returns a trial whose clients need only a response from their node. */
   static Trial asking(Path store, Set<String> down) {
+    return printing(store, down).quiet();
+  }
+
+  static Trial printing(Path store, Set<String> down) {
     var workload =
         new Workload(
             "asking",
@@ -53,7 +57,6 @@ final class Replicas {
             new Progress("ask", "a response"));
     return Trial.named("replicas")
         .store(RunStore.at(store))
-        .quiet()
         .seed(7)
         .workload(workload)
         .concurrency(3)

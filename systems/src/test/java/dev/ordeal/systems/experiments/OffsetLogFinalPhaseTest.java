@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
 import dev.ordeal.checkers.logs.LogAnomaly;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Outcomes;

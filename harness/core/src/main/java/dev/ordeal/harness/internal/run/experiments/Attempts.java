@@ -39,14 +39,30 @@ final class Attempts {
     begin(first, 0);
   }
 
-  /** Returns the attempts. That of a guest precedes that of its host, and differs only in name. */
-  List<Attempt> all() {
+  /**
+   * Returns the attempts. That of a guest precedes that of its host, and differs only in name.
+   *
+   * @param isLastOpen whether the last one is unfinished even if its steps have ended
+   */
+  List<Attempt> all(boolean isLastOpen) {
     var expanded = new ArrayList<Attempt>();
-    for (Attempt host : all) {
+    for (Attempt one : all) {
+      Attempt host = isLastOpen && one.equals(last()) ? unfinished(one) : one;
       guests.getOrDefault(host.position(), List.of()).forEach(name -> expanded.add(as(name, host)));
       expanded.add(host);
     }
     return expanded;
+  }
+
+  private static Attempt unfinished(Attempt one) {
+    return new Attempt(
+        one.experiment(),
+        one.position(),
+        one.start(),
+        one.duration(),
+        Ending.UNFINISHED,
+        "",
+        one.notes());
   }
 
   private static Attempt as(String name, Attempt other) {

@@ -9,6 +9,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
+import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
@@ -127,8 +128,14 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
                     shared.settings.faults(), one.execution(), one.verdict(), one.report()));
   }
 
+  /** The check of an experiment that leaves damage is the final phase, and so needs the verdict. */
+  private List<Attempt> attempts() {
+    return attempts.all(
+        /* isLastOpen= */ result.isEmpty() && taken.stream().anyMatch(Experiment::leavesDamage));
+  }
+
   private void show(String phase) {
-    shared.board.update(number, attempts.all(), phase);
+    shared.board.update(number, attempts(), phase);
   }
 
   @Override
@@ -434,7 +441,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   ExperimentLog.Session facts(Optional<String> failedControl) {
     return new ExperimentLog.Session(
         number,
-        attempts.all(),
+        attempts(),
         error
             .map(one -> String.valueOf(one.getMessage()).lines().findFirst().orElse(""))
             .orElse(""),
