@@ -128,6 +128,23 @@ class FileFaultsTest {
   }
 
   @Test
+  void nor_does_the_damage_of_another_target() {
+    replicas.atStart =
+        host -> {
+          if (host.name().equals("n1")) {
+            host.disk().write("extra", Map.of("id", 1L));
+          } else if (host.name().equals("n2") && host.now() > 0) {
+            replicas.refuse(host);
+          }
+        };
+
+    Run run = run(Fault.deleteFile(Targets.all(), "extra"));
+
+    run.assertAnomaly("failed-restart");
+    assertThat(probes(run)).contains("n1: deleted extra", "the files of n2 are intact");
+  }
+
+  @Test
   void a_damaged_node_may_refuse_to_start_and_is_then_not_polled() {
     replicas.atDamage = replicas::refuse;
 

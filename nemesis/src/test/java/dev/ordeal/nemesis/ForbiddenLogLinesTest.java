@@ -81,6 +81,15 @@ class ForbiddenLogLinesTest {
   }
 
   @Test
+  void colour_codes_and_the_marks_of_the_harness_are_not_searched() {
+    replicas.atStart = host -> host.log("\033[1;31mpanic:\033[0m " + host.name());
+    assertThat(reasons(timed().forbidLogLine("^panic: n1$").run())).hasSize(1);
+
+    Fault stall = Fault.stall(Targets.named("n1"), ofMillis(100));
+    assertThat(reasons(timed().faults(once(stall)).forbidLogLine("stall").run())).isEmpty();
+  }
+
+  @Test
   void only_a_fault_before_the_line_is_a_suspect() {
     Trial killed = timed().faults(once(Fault.kill(Targets.named("n1")))).forbidLogLine("^at ");
 

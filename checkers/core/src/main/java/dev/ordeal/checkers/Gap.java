@@ -204,7 +204,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     LOG_INCOMPLETE(
         Category.UNDECIDED,
         Kind.CHECK,
-        "let Ordeal start the node, or name the other nodes in Trial.forbidLogLine");
+        "let the node only append to its output, or name the other nodes in Trial.forbidLogLine");
 
     private final Category category;
     private final Kind obligation;

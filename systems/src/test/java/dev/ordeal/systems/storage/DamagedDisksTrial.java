@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Targets;
@@ -110,5 +114,17 @@ class DamagedDisksTrial {
     assertThat(damage(run.assertAnomaly(WRONG_DATA), Status.FAILED))
         .containsExactlyInAnyOrder(
             "cluster: damage block/N by deletion", "cluster: damage block/N by an older version");
+    var whileTheQuorumNeedsIt =
+        run.history().stream()
+            .dropWhile(op -> !isReadsWatch(op, RunEvent.Watch.class))
+            .takeWhile(op -> !isReadsWatch(op, RunEvent.Unwatch.class))
+            .filter(op -> !op.isNemesis() && op.type() == Op.Type.INVOKE);
+    assertThat(whileTheQuorumNeedsIt).isNotEmpty().allMatch(op -> op.f().equals("read"));
+  }
+
+  private static boolean isReadsWatch(Op op, Class<? extends RunEvent.Request> event) {
+    return op.type().completes()
+        && EventCodec.is(op, event)
+        && EventCodec.id(op).text().equals(InjectionId.READS_WATCH);
   }
 }

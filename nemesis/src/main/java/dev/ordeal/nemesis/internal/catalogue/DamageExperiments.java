@@ -142,7 +142,7 @@ record DamageExperiments(ClusterExperiments peers, Cluster cluster) {
         down.support(cut)
             .heal(lag())
             .heal(outage)
-            .then(new AwaitClients(Goal.SUCCESS_IF_TOLERATED, MEDIUM))
+            .then(new AwaitClients(Goal.SUCCESS_IF_TOLERATED, MEDIUM), new Instruction.Reread())
             .underLoad(MOMENT, Procedure.FEW);
     return ClusterExperiments.served(needed.heal(cut)).lasting(MOMENT);
   }

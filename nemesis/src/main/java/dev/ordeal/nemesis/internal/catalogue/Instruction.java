@@ -93,6 +93,9 @@ public sealed interface Instruction {
    */
   record Await(Duration timeout, int operations, boolean isRequired) implements Instruction {}
 
+  /** Makes the clients read what they have written, although faults are active. */
+  record Reread() implements Instruction {}
+
   /** Lets the load run for some time, and until the clients have completed some operations. */
   record Wait(Duration time, int operations) implements Instruction {}
 

@@ -191,8 +191,8 @@ final class FileDamage {
       return new ProbeResult(
           false, node.name() + " has no files: does the node write to place.data()?");
     }
-    ProbeReason why = matching(present).isEmpty() ? ProbeReason.NO_FILE : ProbeReason.NO_DATA;
-    return new ProbeResult(false, why.text());
+    String none = ProbeReason.NO_FILE.text() + "; it has " + some(List.copyOf(present.keySet()));
+    return new ProbeResult(false, matching(present).isEmpty() ? none : ProbeReason.NO_DATA.text());
   }
 
   private static String some(List<String> all) {

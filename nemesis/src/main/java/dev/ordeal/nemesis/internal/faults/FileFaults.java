@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.checkers.internal.events.ProbeReason;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
@@ -57,8 +58,19 @@ public final class FileFaults {
         strike -> {
           strike.processes().killTogether(strike.nodes());
           var damaged = FileDamage.of(strike.chosen(), strike.cluster()).stream().map(damage);
-          return ProbeResult.any(damaged.toList());
+          return combined(strike.chosen(), damaged.toList());
         });
+  }
+
+  /** Names the targets that were not damaged, if others were, so that nothing is excused there. */
+  private static ProbeResult combined(ChosenNodes chosen, List<ProbeResult> results) {
+    var named = new ArrayList<>(results);
+    for (int i = 0; i < named.size() && ProbeResult.any(results).confirmed(); i++) {
+      if (!results.get(i).confirmed()) {
+        named.set(i, new ProbeResult(false, AppliedFault.intact(chosen.nodes().get(i).name())));
+      }
+    }
+    return ProbeResult.any(named);
   }
 
   /** The nodes keep running until the heal, so that their files change. */
@@ -98,7 +110,7 @@ public final class FileFaults {
           () -> {
             outage.hold(chosen.nodes());
             chosen.processes().killTogether(chosen.nodes());
-            result.set(ProbeResult.any(reversions.stream().map(Supplier::get).toList()));
+            result.set(combined(chosen, reversions.stream().map(Supplier::get).toList()));
           },
           result::get);
       return new Effect(chosen.done(), result.get());

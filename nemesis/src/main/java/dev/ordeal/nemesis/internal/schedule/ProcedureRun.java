@@ -264,6 +264,10 @@ final class ProcedureRun implements Generator {
           elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
       plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
       election = elect;
+    } else if (next instanceof Instruction.Reread) {
+      watch(InjectionId.READS_WATCH, "the clients have read their data");
+      plan.events().expectNothing(watch);
+      todo.addFirst(new Await(Duration.ZERO, 0, false));
     } else if (next instanceof Await await && !watch.isEmpty()) {
       offer(new Unwatch(watch).op(), true);
       watch = InjectionId.NONE;

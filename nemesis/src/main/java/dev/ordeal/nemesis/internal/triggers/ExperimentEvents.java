@@ -90,6 +90,11 @@ public final class ExperimentEvents {
         });
   }
 
+  /** Registers a watch that has no event, and only marks a period. */
+  public void expectNothing(InjectionId id) {
+    byId.put(id, (cluster, watch) -> {});
+  }
+
   /** Registers the event that one of some nodes of a service claims to lead it. */
   public void expectLeader(InjectionId id, List<String> service, List<String> candidates) {
     byId.put(

@@ -20,6 +20,9 @@ public record InjectionId(String name) {
   /** The text of a watch for a new leader, after a fault that the old one cannot survive. */
   public static final String FAILOVER_WATCH = "failover";
 
+  /** The text of a watch during which the clients read their data instead of running the load. */
+  public static final String READS_WATCH = "reads";
+
   /** The text of a watch until whose end the clients begin only one operation. */
   public static final String SPARSE_WATCH = "event of one operation";
 

@@ -33,7 +33,13 @@ public enum ProbeReason {
 
   /** Returns the reason that an observation stands for. */
   public static ProbeReason of(String observation) {
-    return Stream.of(values()).filter(one -> one.text.equals(observation)).findAny().orElse(OTHER);
+    return Stream.of(values())
+        .filter(
+            one ->
+                one.text.equals(observation)
+                    || (one == NO_FILE && observation.startsWith(one.text)))
+        .findAny()
+        .orElse(OTHER);
   }
 
   /** Returns whether the system gave the fault nothing to affect. */

@@ -113,7 +113,7 @@ public final class FailedRestarts {
       return Optional.of("as the trial expects");
     }
     return faultsOn(start.node())
-        .filter(fault -> !fault.leftFilesIntact())
+        .filter(fault -> !fault.leftFilesIntact(start.node()))
         .filter(fault -> EXCUSES.stream().anyMatch(fault::has) && !isOvercome(fault, start.node()))
         .findFirst()
         .map(fault -> "which is allowed after " + describe(fault));

@@ -84,9 +84,15 @@ public record AppliedFault(
     return isIneffective() && probe.reason() == ProbeReason.ONLY_READS;
   }
 
-  /** Returns whether it was to damage files, and a probe has found them unchanged. */
-  public boolean leftFilesIntact() {
-    return has(FaultTrait.LEAVES_DAMAGE) && isIneffective();
+  /** Returns whether it was to damage files, and a probe has found those of a node unchanged. */
+  public boolean leftFilesIntact(String node) {
+    return has(FaultTrait.LEAVES_DAMAGE)
+        && (isIneffective() || probe.observation().contains(intact(node)));
+  }
+
+  /** Returns how a probe's observation names a target whose files are unchanged. */
+  public static String intact(String node) {
+    return "the files of " + node + " are intact";
   }
 
   /** Returns whether a heal succeeded. */

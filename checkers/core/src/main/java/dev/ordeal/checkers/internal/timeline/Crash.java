@@ -34,6 +34,7 @@ public record Crash(NodeCrash report, long time, Optional<AppliedFault> cause) {
     var cause =
         timeline.faults().stream()
             .filter(fault -> fault.targets().mayAffect(report.node()) && explains(fault, time))
+            .filter(fault -> !fault.leftFilesIntact(report.node()))
             .reduce((earlier, later) -> later);
     return new Crash(report, time, cause);
   }
@@ -41,7 +42,7 @@ public record Crash(NodeCrash report, long time, Optional<AppliedFault> cause) {
   /** A node may detect damage late, or find at any later time that it is not a member. */
   private static boolean explains(AppliedFault fault, long time) {
     return fault.has(FaultTrait.DAMAGES_DATA) || fault.has(FaultTrait.ADDS_MEMBER)
-        ? fault.began().time() <= time && !fault.leftFilesIntact()
+        ? fault.began().time() <= time
         : fault.has(FaultTrait.MAY_CRASH_NODE)
             && fault.overlaps(time - Thresholds.CRASH_GRACE.toNanos(), time);
   }

@@ -20,10 +20,7 @@ public final class DamagedNodes {
 
   private DamagedNodes(History history, List<AppliedFault> all) {
     this.history = history;
-    this.faults =
-        all.stream()
-            .filter(fault -> fault.has(FaultTrait.LEAVES_DAMAGE) && !fault.isIneffective())
-            .toList();
+    this.faults = all.stream().filter(fault -> fault.has(FaultTrait.LEAVES_DAMAGE)).toList();
   }
 
   /** Returns those of a run. */
@@ -41,15 +38,17 @@ public final class DamagedNodes {
 
   /** Returns the first fault that damaged a node. */
   public Optional<AppliedFault> cause(String node) {
-    return faults.stream().filter(fault -> fault.targets().nodes().contains(node)).findFirst();
+    return faults.stream().filter(fault -> hasDamaged(fault, node)).findFirst();
   }
 
-  /** Returns the first fault that may have damaged a node by a time, in nanoseconds. */
+  private static boolean hasDamaged(AppliedFault fault, String node) {
+    return fault.targets().nodes().contains(node) && !fault.leftFilesIntact(node);
+  }
+
+  /** Returns the first fault whose damage a node may have met by a time, in nanoseconds. */
   public Optional<AppliedFault> causeBefore(String node, long time) {
     return faults.stream()
-        .filter(fault -> fault.targets().nodes().contains(node))
-        .filter(
-            one -> (one.has(FaultTrait.KEEPS_DOWN) ? one.began() : one.healing()).time() <= time)
+        .filter(fault -> hasDamaged(fault, node) && fault.healing().time() <= time)
         .findFirst();
   }
 

@@ -33,7 +33,7 @@ final class NodeOutput {
   private final Map<String, CompletableFuture<String>> awaited = new ConcurrentHashMap<>();
   private final AtomicInteger flushes = new AtomicInteger();
   private long loggedOffset;
-  private volatile boolean isAtLineStart = true;
+  private boolean isAtLineStart = true;
 
   NodeOutput(String node, HostConnection host, NodeLog log) {
     this.node = node;
@@ -70,7 +70,6 @@ final class NodeOutput {
     try {
       require(echo());
     } catch (IllegalStateException lost) {
-      write(isAtLineStart ? "" : "\n");
       log.mark(WholeLogs.LOSS + "the rest of the log did not arrive from " + host.name());
     }
   }
@@ -127,7 +126,7 @@ final class NodeOutput {
     pending.delete(0, complete);
   }
 
-  private synchronized void write(String bytes) {
+  private void write(String bytes) {
     if (bytes.isEmpty()) {
       return;
     }

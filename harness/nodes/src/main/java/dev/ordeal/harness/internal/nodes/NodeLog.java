@@ -40,7 +40,16 @@ public final class NodeLog {
   /** Appends a marker line such as {@code --- 2026-11-21T10:22:31.123Z started ...}. */
   public void mark(String what) {
     var line = "--- " + Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + what + "\n";
-    append(line.getBytes(StandardCharsets.UTF_8));
+    append(((endsWithinLine() ? "\n" : "") + line).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private boolean endsWithinLine() {
+    try (var log = new RandomAccessFile(file.toFile(), "r")) {
+      log.seek(log.length() - 1);
+      return log.read() != '\n';
+    } catch (IOException missingOrEmpty) {
+      return false;
+    }
   }
 
   /** Appends output of the node. */

@@ -1,7 +1,9 @@
 package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.Jvms;
+import dev.ordeal.harness.cluster.Jvms.Heap;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Processes.Deed;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -33,12 +35,12 @@ final class SimulatedStalls implements Jvms {
       throw new IllegalStateException(
           node.name() + " cannot be stalled: it is not running; start it first");
     }
-    member.log("-- stall");
+    member.mark("-- stall");
     var release = incarnation.stall();
     var isReleased = new AtomicBoolean();
     return () -> {
       if (isReleased.compareAndSet(false, true)) {
-        member.log("-- stall ends");
+        member.mark("-- stall ends");
         release.run();
       }
       return "";

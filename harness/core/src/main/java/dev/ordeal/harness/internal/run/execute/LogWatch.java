@@ -28,6 +28,8 @@ final class LogWatch implements AutoCloseable {
 
   private static final int LEAD = 150;
 
+  private static final Pattern CONTROL_SEQUENCE = Pattern.compile("\\e\\[[0-?]*[ -/]*[@-~]");
+
   private final TrialSettings settings;
   private final Cluster cluster;
   private final LongSupplier clock;
@@ -133,8 +135,13 @@ final class LogWatch implements AutoCloseable {
                   : source.follow(node, this::search));
     }
 
-    private synchronized void search(String line) {
+    /** Searches what a terminal would show: no colour codes, and a line after each return. */
+    private synchronized void search(String printed) {
       lines++;
+      CONTROL_SEQUENCE.matcher(printed).replaceAll("").lines().forEach(this::match);
+    }
+
+    private void match(String line) {
       for (Pattern pattern : patterns) {
         try {
           var match = pattern.matcher(line);

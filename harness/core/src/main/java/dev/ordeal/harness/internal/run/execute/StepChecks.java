@@ -107,6 +107,13 @@ final class StepChecks {
         && phase.consumes();
   }
 
+  /** Returns those reads for a system under a fault, unless they would consume its data. */
+  Optional<ReadsUnderFault> readsUnderFault(long now) {
+    return settings.workload().finalGenerator() instanceof Rereadable phase && !phase.consumes()
+        ? Optional.of(new ReadsUnderFault(phase.reads(), history.build(), now, heal.recovery()))
+        : Optional.empty();
+  }
+
   /** Returns the event that begins a check of a step, with or without load. */
   RunEvent.RecoveryCheck request(InjectionId step, boolean isPaused) {
     return new RunEvent.RecoveryCheck(step, Optional.of(heal).filter(any -> isPaused));

@@ -64,6 +64,7 @@ final class StepGate implements Generator {
   /** Whether the check under load has passed, and the final reads follow. */
   private boolean isRereading;
 
+  private Optional<ReadsUnderFault> underFault = Optional.empty();
   private long begun;
   private long nextSearch;
 
@@ -104,6 +105,10 @@ final class StepGate implements Generator {
   }
 
   private Next open(Context context) {
+    return underFault.flatMap(reads -> reads.next(context, this)).orElseGet(() -> work(context));
+  }
+
+  private Next work(Context context) {
     Next next = poll(context);
     if (next instanceof Emit emit
         && EventCodec.decode(emit.op()) instanceof Recovered recovered
@@ -258,6 +263,9 @@ final class StepGate implements Generator {
 
   @Override
   public Generator update(Context context, Op event) {
+    if (underFault.filter(reads -> reads.record(context, event)).isPresent()) {
+      return this;
+    }
     Context seen = check == null ? context : check.check().update(context, event);
     if (!isRereading || check == null) {
       work = work.update(seen, event);
@@ -276,6 +284,9 @@ final class StepGate implements Generator {
       calls = calls == null ? releases.watch(checks.timeout(), context.time()) : calls;
       check = new WatchedCheck(checks.begin(context.time(), isRereading), calls, true);
       stage = Stage.CHECKING;
+    } else if (decoded instanceof RunEvent.Watch
+        && EventCodec.id(event).text().equals(InjectionId.READS_WATCH)) {
+      underFault = checks.readsUnderFault(context.time());
     } else if (decoded instanceof Released) {
       check = null;
       timeout = context.time() + checks.timeout().toNanos();
