@@ -96,8 +96,10 @@ class OffsetLogTest {
           skipped-record     | | send a 0; send b 1; send c 2; poll 0a; poll 2c; 2:poll 1b
           skipped-record     | | send a 0; send b 1; 2:poll 0a; seek 0; poll 1b
           skipped-record     | lost-record | send a 0; send b 1; seek 0; poll 1b; 2:poll 0a
-          skipped-record     | | send a 0; send b 1; send c 2; subscribe; poll 0a; 2:subscribe; 2:poll 2c
-          skipped-record     | | send a 0; send b 1; send c 2; subscribe; poll 0a; commit 1; poll no; poll 2c
+          skipped-record     | | send a 0; send b 1; send c 2; subscribe; poll 0a; 2:subscribe; \
+          2:poll 2c
+          skipped-record     | | send a 0; send b 1; send c 2; subscribe; poll 0a; commit 1; \
+          poll no; poll 2c
           rewound-poll       | | send a 0; poll 0a; poll 0a
           rewound-poll       | | send a 0; seek 1; poll 0a
           rewound-poll       | | send a 0; subscribe; poll 0a 0a
@@ -140,7 +142,8 @@ class OffsetLogTest {
           lost-record        | send a 0; send b 1; poll 0a; 2:seek 0; 2:poll 1b
           duplicate-record   | send a 1; poll 0a 1a
           reordered-record   | send a 1; send b 0; poll 0b 1a
-          lost-record,conflicting-offset,reordered-record | send a 0; send b 2; poll 0a 2b; send c 1; 2:seek 0; 2:poll 0a 1c
+          lost-record,conflicting-offset,reordered-record | send a 0; send b 2; poll 0a 2b; \
+          send c 1; 2:seek 0; 2:poll 0a 1c
           conflicting-offset,rewound-poll | send a 0; send b 0; poll 0a; poll 0b
           skipped-record     | send a 0; send b 1; seek 0; poll 1b; 2:poll 0a
           rewound-poll       | send a 0; send b 1; send c 2; poll 0a 1b; poll 0a; poll 2c
@@ -224,16 +227,20 @@ class OffsetLogTest {
   /** Has the kinds of ops and fields that Jepsen's workload records, with numbers as keys. */
   private static final String JEPSEN =
       """
-      {:type :invoke, :f :subscribe, :value [7 8], :process 1, :time 1, :unseen {7 {:polled -1, :sent 0}}}
-      {:type :ok, :f :subscribe, :value [7 8], :process 1, :time 2, :unseen {7 {:polled -1, :sent 0}}}
+      {:type :invoke, :f :subscribe, :value [7 8], :process 1, :time 1, :unseen {7 {:polled -1, \
+      :sent 0}}}
+      {:type :ok, :f :subscribe, :value [7 8], :process 1, :time 2, :unseen {7 {:polled -1, \
+      :sent 0}}}
       {:type :invoke, :f :send, :value [[:send 7 1] [:send 8 1]], :process 0, :time 3}
       {:type :ok, :f :send, :value [[:send 7 [0 1]] [:send 8 [nil 1]]], :process 0, :time 4}
       {:type :invoke, :f :txn, :value [[:poll] [:send 7 2]], :process 1, :time 5}
-      {:type :ok, :f :txn, :value [[:poll {7 [[0 1]]}] [:send 7 [2 2]]], :process 1, :time 6, :rebalance-log [{:type :assigned, :keys [7 8]}]}
+      {:type :ok, :f :txn, :value [[:poll {7 [[0 1]]}] [:send 7 [2 2]]], :process 1, :time 6, \
+      :rebalance-log [{:type :assigned, :keys [7 8]}]}
       {:type :invoke, :f :txn, :value [[:send 7 3] [:poll]], :process 0, :time 7}
       {:type :info, :f :txn, :value [[:send 7 [4 3]] [:poll]], :process 0, :time 8, :error :timeout}
       {:type :invoke, :f :poll, :value [[:poll]], :process 1, :time 9}
-      {:type :fail, :f :poll, :value [[:poll {7 [[2 2]]}]], :process 1, :time 10, :error :rebalance-in-progress}
+      {:type :fail, :f :poll, :value [[:poll {7 [[2 2]]}]], :process 1, :time 10, \
+      :error :rebalance-in-progress}
       {:type :info, :f :kill, :value :one, :process :nemesis, :time 11}
       {:type :info, :f :kill, :value {"n1" :killed}, :process :nemesis, :time 12}
       {:type :info, :f :start, :value :all, :process :nemesis, :time 13}
@@ -241,11 +248,13 @@ class OffsetLogTest {
       {:type :invoke, :f :crash, :process 1, :time 15}
       {:type :info, :f :crash, :process 1, :time 16}
       {:type :invoke, :f :debug-topic-partitions, :value (7 8), :process 3, :time 17}
-      {:type :ok, :f :debug-topic-partitions, :value {:node "n1", :partitions {7 {:leader 1}}}, :process 3, :time 18}
+      {:type :ok, :f :debug-topic-partitions, :value {:node "n1", :partitions {7 {:leader 1}}}, \
+      :process 3, :time 18}
       {:type :invoke, :f :assign, :value (7 8), :seek-to-beginning? true, :process 3, :time 19}
       {:type :ok, :f :assign, :value (7 8), :seek-to-beginning? true, :process 3, :time 20}
       {:type :invoke, :f :poll, :value [[:poll]], :poll-ms 1000, :process 3, :time 21}
-      {:type :ok, :f :poll, :value [[:poll {7 [[0 1] [2 2]], 8 [[0 1]]}]], :poll-ms 1000, :process 3, :time 22}
+      {:type :ok, :f :poll, :value [[:poll {7 [[0 1] [2 2]], 8 [[0 1]]}]], :poll-ms 1000, \
+      :process 3, :time 22}
       """;
 
   /** Maelstrom's keys are strings, and its client commits within a poll. */
@@ -288,7 +297,8 @@ class OffsetLogTest {
         {:type :invoke, :f :send, :value [[:send %1$d %2$d]], :process 0}
         {:type :ok, :f :send, :value [[:send %1$d [%2$d %2$d]]], :process 0, :end-process? %3$b}
         {:type :invoke, :f :poll, :value [[:poll]], :process 1, :poll-ms %1$d}
-        {:type :ok, :f :poll, :value [[:poll {%1$d [[%2$d %2$d]]}]], :process 1, :poll-ms %1$d, :error [:consumer-commit "failed"]}
+        {:type :ok, :f :poll, :value [[:poll {%1$d [[%2$d %2$d]]}]], :process 1, :poll-ms %1$d, \
+        :error [:consumer-commit "failed"]}
         """;
     var rounds = IntStream.range(0, 50).mapToObj(i -> round.formatted(i % 3, i, i == 49));
 

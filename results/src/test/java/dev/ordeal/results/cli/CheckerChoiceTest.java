@@ -83,10 +83,10 @@ class CheckerChoiceTest {
           bank     | --checker bank                                   | 1 | INVALID
           bank     | --checker bank --isolation si                    | 2 | no final heal
           bank     | --checker bank --isolation read-committed        | 3 | allows lost updates
-          offsets  | --checker log-durable                            | 2 | --checker offset-log reads
+          offsets  | --checker log-durable | 2 | --checker offset-log reads
           offsets  | --checker offset-log                             | 1 | rewound-poll
           offsets  | --checker offset-log-allowing-rewound-poll       | 0 | VALID
-          offsets  | --checker offset-log-allowing-gaps               | 3 | must be one of lost-record
+          offsets  | --checker offset-log-allowing-gaps | 3 | must be one of lost-record
           bank     | --checker bank --initial 0                       | 3 | --initial
           register | --checker linearizable-register --initial 0 --rename get=read | 0 | VALID
           register | --model register --initial 0 --rename get=read --rename a=b | 0 | --rename a=b

@@ -25,7 +25,8 @@ public final class TestHosts {
   /** Prints each rule, process, folder and reservation of all runs on a host. */
   private static final String INVENTORY =
       """
-      sudo -n /usr/sbin/nft list ruleset 2>/dev/null || for v in "" 6; do sudo -n /usr/sbin/ip${v}tables -w -S; done
+      sudo -n /usr/sbin/nft list ruleset 2>/dev/null ||
+        for v in "" 6; do sudo -n /usr/sbin/ip${v}tables -w -S; done
       grep -hsaoE 'ORDEAL_PROCESS=[[:alnum:]/-]*' /proc/[0-9]*/environ
       grep -hsaoE 'ordeal-[[:alnum:]]*/library' /proc/[0-9]*/cmdline
       ls -l /tmp /var/tmp

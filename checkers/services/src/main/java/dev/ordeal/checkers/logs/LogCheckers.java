@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  *     <td>the steps with their results</td></tr>
  * <tr><td>{@code seek}</td><td>{@code {key offset}}, or {@code [key ...]} for their beginnings</td>
  *     <td></td></tr>
- * <tr><td>{@code assign}</td><td>{@code [key ...]}, to be read from unknown offsets</td><td></td></tr>
+ * <tr><td>{@code assign}</td><td>{@code [key ...]}, to be read from unknown offsets</td>
+ *     <td></td></tr>
  * <tr><td>{@code subscribe}</td><td>{@code [key ...]}, to be read as a member of the group</td>
  *     <td></td></tr>
  * <tr><td>{@code commit}</td><td>{@code {key offset}}, the next offsets to read</td><td></td></tr>

@@ -104,7 +104,8 @@ public final class FileFaults {
       List<Supplier<ProbeResult>> reversions = new ArrayList<>();
       FileDamage.of(chosen, cluster).forEach(files -> reversions.add(files.save()));
       var outage = undo.outage(chosen.processes());
-      var result = new AtomicReference<>(new ProbeResult(false, ProbeReason.AT_HEAL.text()));
+      var pending = new ProbeResult(false, ProbeReason.AT_HEAL.text());
+      var result = new AtomicReference<>(pending);
       undo.add(() -> outage.end(chosen.nodes()));
       undo.probeAtHeal(
           () -> {
@@ -113,7 +114,7 @@ public final class FileFaults {
             result.set(combined(chosen, reversions.stream().map(Supplier::get).toList()));
           },
           result::get);
-      return new Effect(chosen.done(), result.get());
+      return new Effect(chosen.done(), pending);
     }
 
     private synchronized boolean reserve(List<String> nodes) {

@@ -140,7 +140,7 @@ final class HostGroup implements Machines, AutoCloseable {
       Predicate<HostConnection> claims =
           one -> {
             var result = one.shell().run("claim %s %d %d".formatted(address(one), first, BLOCK));
-            errors.set(one.name() + " " + result.output());
+            errors.set((one.name() + " " + result.output()).strip());
             return result.code() == 0;
           };
       if (connections.stream().allMatch(claims)) {
@@ -149,7 +149,7 @@ final class HostGroup implements Machines, AutoCloseable {
     }
     throw new SetupFailure(
         "no %d consecutive ports from %d to %d are free on all hosts; the last attempt failed on %s"
-            .formatted(BLOCK, FIRST_PORT, FIRST_PORT + BLOCKS * BLOCK - 1, errors.get().strip()));
+            .formatted(BLOCK, FIRST_PORT, FIRST_PORT + BLOCKS * BLOCK - 1, errors.get()));
   }
 
   private void prepare(HostConnection connection, int firstPort) {

@@ -1,9 +1,7 @@
 package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.Jvms;
-import dev.ordeal.harness.cluster.Jvms.Heap;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.Processes.Deed;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
