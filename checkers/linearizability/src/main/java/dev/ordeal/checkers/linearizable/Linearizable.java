@@ -271,9 +271,11 @@ public final class Linearizable<S> implements Checker {
 
   /** Returns whether the model is a custom one that does not assign a key to every call. */
   private boolean mayLackKey(Problem problem) {
-    return isCustom(model)
-        && model.structure() instanceof Structure.None
-        && Keys.of(problem, model).isEmpty();
+    return isOpaque() && Keys.of(problem, model).isEmpty();
+  }
+
+  private boolean isOpaque() {
+    return isCustom(model) && model.structure() instanceof Structure.None;
   }
 
   private static boolean isCustom(Model<?> model) {
@@ -294,7 +296,7 @@ public final class Linearizable<S> implements Checker {
       stats.put("refuted-keys", (long) refuted.size());
       stats.put("undecided-keys", undecided);
     }
-    var violations = new Violations(history, model, deadline, stats);
+    var violations = new Violations(history, model, isOpaque(), deadline, stats);
     return isExplained
         ? violations.explained(
             refuted, part -> stages().search(part.key(), part.problem(), budgetSteps))

@@ -17,6 +17,7 @@ import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
+import dev.ordeal.checkers.linearizable.internal.witness.GroundedWitness;
 import dev.ordeal.checkers.linearizable.internal.witness.IllegalSource;
 import dev.ordeal.checkers.linearizable.internal.witness.OtherSuspects;
 import dev.ordeal.checkers.linearizable.internal.witness.ProvenWitness;
@@ -39,14 +40,25 @@ final class Violations {
 
   private final History history;
   private final Model<?> model;
+  private final boolean isOpaque;
   private final Deadline deadline;
   private final Map<String, @Nullable Object> stats;
 
   /** A non-linearizable object with its minimal witness. */
   private record Minimised(ObjectDecision part, Problem problem, Decision small) {}
 
+  /**
+   * Creates the explainer of one history.
+   *
+   * @param isOpaque whether only its step function tells what the model's calls mean
+   */
   Violations(
-      History history, Model<?> model, Deadline deadline, Map<String, @Nullable Object> stats) {
+      History history,
+      Model<?> model,
+      boolean isOpaque,
+      Deadline deadline,
+      Map<String, @Nullable Object> stats) {
+    this.isOpaque = isOpaque;
     this.history = history;
     this.model = model;
     this.deadline = deadline;
@@ -114,11 +126,25 @@ final class Violations {
 
   private Anomaly anomaly(Minimised one, Refuted witness) {
     Anomaly found = Witnesses.explained(history, model, one.part(), one.problem(), witness);
-    Anomaly cause = argued(Diagnosis.of(history, model, found), one.problem());
+    Anomaly cause =
+        argued(
+            Diagnosis.of(history, model, isOpaque ? grounded(found, one) : found), one.problem());
     return Budget.search(
         Budget.UNLIMITED,
-        () -> OtherSuspects.addTo(cause, one.problem(), model, witness, deadline),
+        () -> OtherSuspects.addTo(cause, one.problem(), model, witness, isOpaque, deadline),
         limit -> cause);
+  }
+
+  private Anomaly grounded(Anomaly found, Minimised one) {
+    var whole = (Refuted) one.part().decision();
+    String key = Witnesses.keyPrefix(one.part());
+    return Budget.search(
+        Budget.UNLIMITED,
+        () ->
+            GroundedWitness.replacing(
+                    found, key, one.part().problem().get(), model, whole, deadline)
+                .orElse(found),
+        limit -> found);
   }
 
   /** Gives an argument to a witness that the diagnosis has reduced to one impossible update. */

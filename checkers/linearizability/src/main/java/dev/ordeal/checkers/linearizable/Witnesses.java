@@ -66,7 +66,11 @@ final class Witnesses {
   }
 
   private static String because(ObjectDecision part, Refuted found) {
-    return (part.key() == null ? "" : "key " + part.key() + ": ") + found.because();
+    return keyPrefix(part) + found.because();
+  }
+
+  static String keyPrefix(ObjectDecision part) {
+    return part.key() == null ? "" : "key " + part.key() + ": ";
   }
 
   private static List<Op> ops(History history, Problem problem, Refuted found) {

@@ -2,13 +2,17 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reduces a non-linearizable history to a few operations around the one that causes the violation.
@@ -34,6 +38,9 @@ final class Narrowing<S> {
   private final Predicate<int[]> isWitness;
   private int culprit;
   private boolean isCulpritLegal;
+
+  /** The rule that the culprit must still violate after the others, if that matters. */
+  private @Nullable Illegal<S> wanted;
 
   private Narrowing(
       Problem problem,
@@ -70,12 +77,100 @@ final class Narrowing<S> {
 
   /** Returns as few operations as it can find that the omitted ones do not make linearizable. */
   static <S> int[] proving(Problem problem, Model<S> model, Oracle<S> oracle) {
-    Predicate<int[]> isWitness =
-        few ->
-            oracle.isImpossible(problem, few)
-                && !OmittedOperations.explain(
-                    problem, model, few, oracle.deadline(), oracle::replayed);
-    return new Narrowing<>(problem, model, oracle, new int[0], 0, isWitness).narrow();
+    return new Narrowing<>(problem, model, oracle, new int[0], 0, proves(problem, model, oracle))
+        .narrow();
+  }
+
+  private static <S> Predicate<int[]> proves(Problem problem, Model<S> model, Oracle<S> oracle) {
+    return few ->
+        oracle.isImpossible(problem, few)
+            && !OmittedOperations.explain(problem, model, few, oracle.deadline(), oracle::replayed);
+  }
+
+  /**
+   * The completion at which a history stops being linearizable.
+   *
+   * @param before the history up to that completion
+   * @param order a linearization of {@code before} without the culprit
+   * @param rule what the culprit violates after that order
+   */
+  record Break<S>(int culprit, Problem before, int[] order, Illegal<S> rule) {}
+
+  /**
+   * Returns where a non-linearizable problem breaks, or empty if the budget runs out.
+   *
+   * @param hint a number of events that is probably the greatest to be linearizable
+   */
+  static <S> Optional<Break<S>> firstBreak(
+      Problem problem, Model<S> model, Oracle<S> oracle, int hint) {
+    var narrowing = new Narrowing<>(problem, model, oracle, new int[0], 0, any -> true);
+    return narrowing
+        .breakAfter(hint)
+        .or(() -> narrowing.breakAfter(narrowing.shortestImpossiblePrefix() - 1));
+  }
+
+  private Optional<Break<S>> breakAfter(int count) {
+    int[] events = problem.events();
+    if (count < 0 || count >= events.length || (events[count] & 1) == 0) {
+      return Optional.empty();
+    }
+    int last = events[count] >> 1;
+    Problem before = problem.until(count);
+    // Operations in flight come last in the choice, because their results are not known yet. If the
+    // others need the culprit's effect, it is illegal where that effect belongs.
+    int[] order =
+        order(before, one -> !before.isOptional(one))
+            .or(() -> order(before, one -> one != last))
+            .or(() -> order(before, one -> true))
+            .map(all -> IntStream.of(all).takeWhile(one -> one != last).toArray())
+            .orElse(null);
+    if (order == null || !(oracle.decide(problem.until(count + 1)) instanceof Refuted)) {
+      return Optional.empty();
+    }
+    S state = model.initial();
+    for (int one : order) {
+      state = ((To<S>) model.step(state, before.call(one))).state();
+    }
+    return model.step(state, calls[last]) instanceof Illegal<S> rule
+        ? Optional.of(new Break<>(last, before, order, rule))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns as few operations as it can find that prove a violation, and that lead to the same rule
+   * as the whole history does.
+   */
+  static <S> Optional<int[]> withSameRule(
+      Problem problem, Model<S> model, Oracle<S> oracle, Break<S> real) {
+    var narrowing =
+        new Narrowing<>(problem, model, oracle, new int[0], 0, proves(problem, model, oracle));
+    narrowing.culprit = real.culprit();
+    narrowing.wanted = real.rule();
+    int[] order = narrowing.replayable(real.order(), 0, 0);
+    return Optional.of(order)
+        .filter(narrowing::leadsToWanted)
+        .filter(all -> narrowing.isWitness.test(narrowing.withCulprit(all)))
+        .map(narrowing::shorter)
+        .map(narrowing::withCulprit);
+  }
+
+  private Optional<int[]> order(Problem part, IntPredicate isKept) {
+    int[] kept = IntStream.range(0, part.size()).filter(isKept).toArray();
+    return oracle.decide(part.only(kept)) instanceof Ordered ordered
+        ? Optional.of(IntStream.of(ordered.order()).map(place -> kept[place]).toArray())
+        : Optional.empty();
+  }
+
+  private boolean leadsToWanted(int[] order) {
+    if (wanted == null) {
+      return true;
+    }
+    oracle.replayed(order.length);
+    S state = model.initial();
+    for (int one : order) {
+      state = ((To<S>) model.step(state, calls[one])).state();
+    }
+    return wanted.equals(model.step(state, calls[culprit]));
   }
 
   private int[] narrow() {
@@ -184,7 +279,7 @@ final class Narrowing<S> {
         return false;
       }
     }
-    return !isCulpritLegal || isLegalSomewhere(rest);
+    return (!isCulpritLegal || isLegalSomewhere(rest)) && leadsToWanted(rest);
   }
 
   private static boolean contains(int[] operations, int one) {

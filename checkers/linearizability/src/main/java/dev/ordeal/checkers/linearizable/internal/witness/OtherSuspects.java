@@ -37,10 +37,15 @@ public final class OtherSuspects<S> {
   private final int[] witness;
   private final int breaking;
 
+  /** Whether the model declares no roles, so that any earlier result may be the wrong one. */
+  private final boolean isOpaque;
+
   /** Some states that the witness reaches. */
   private final List<S> states = new ArrayList<>();
 
-  private OtherSuspects(Problem problem, Model<S> model, Oracle<S> oracle, Anomaly anomaly) {
+  private OtherSuspects(
+      Problem problem, Model<S> model, Oracle<S> oracle, Anomaly anomaly, boolean isOpaque) {
+    this.isOpaque = isOpaque;
     this.problem = problem;
     this.model = model;
     this.oracle = oracle;
@@ -57,10 +62,15 @@ public final class OtherSuspects<S> {
 
   /** Returns the anomaly with its other suspects; see {@link Suspects}. */
   public static <S> Anomaly addTo(
-      Anomaly anomaly, Problem problem, Model<S> model, Refuted found, Deadline deadline) {
+      Anomaly anomaly,
+      Problem problem,
+      Model<S> model,
+      Refuted found,
+      boolean isOpaque,
+      Deadline deadline) {
     var oracle = WitnessBudgets.ofSearches(problem, model, found, deadline);
     try {
-      return new OtherSuspects<>(problem, model, oracle, anomaly).addTo(anomaly);
+      return new OtherSuspects<>(problem, model, oracle, anomaly, isOpaque).addTo(anomaly);
     } catch (RuntimeException unsupported) {
       // A custom model may throw for a call or a state that the verdict does not depend on.
       return anomaly;
@@ -118,7 +128,8 @@ public final class OtherSuspects<S> {
       int[] added =
           IntStream.of(outside).filter(o -> without(prefix, o) instanceof Ordered).toArray();
       boolean isStillWitness =
-          added.length > 0 && BreakingPoint.isRefuted(problem.only(with(added)), model);
+          added.length > 0
+              && (isOpaque || BreakingPoint.isRefuted(problem.only(with(added)), model));
       int[] suspects =
           IntStream.concat(
                   IntStream.of(inside).filter(one -> isSuspect(prefix, one)),
@@ -126,11 +137,11 @@ public final class OtherSuspects<S> {
               .toArray();
       if (suspects.length > 0
           || more == 0
-          || inside.length == 0
+          || (inside.length == 0 && !isOpaque)
           || !(without(prefix, breaking) instanceof Refuted)) {
         return suspects;
       }
-      outside = new int[0];
+      outside = isOpaque ? outside : new int[0];
     }
   }
 
@@ -139,6 +150,10 @@ public final class OtherSuspects<S> {
    * an item seems to be skipped if the dequeue that removed it returned something else.
    */
   private int[] outside() {
+    if (isOpaque) {
+      return latest(
+          IntStream.range(0, problem.size()).filter(one -> !isInWitness(one)), this::hasResult);
+    }
     int[] end = problem.intervals().end();
     int first = problem.intervals().begin()[witness[0]];
     IntStream updates =
@@ -168,7 +183,19 @@ public final class OtherSuspects<S> {
     }
     return model.isPure(call)
         || model.role(call) instanceof Role.CompareAndSet
-        || states.stream().anyMatch(state -> !isLegal(state, call) && isLegal(state, unseen(one)));
+        || states.stream().anyMatch(state -> !isLegal(state, call) && isLegal(state, unseen(one)))
+        || (isOpaque && states.stream().anyMatch(state -> examinesResult(state, one)));
+  }
+
+  /** Returns whether the model rejects a result that no operation returns, or cannot read it. */
+  private boolean examinesResult(S state, int one) {
+    Call call = problem.call(one);
+    try {
+      return isLegal(state, unseen(one))
+          && !isLegal(state, new Call(call.process(), call.f(), call.input(), true, "\0"));
+    } catch (RuntimeException unreadable) {
+      return true;
+    }
   }
 
   /** Returns whether an operation reports on the state only by succeeding, like an acquire. */
