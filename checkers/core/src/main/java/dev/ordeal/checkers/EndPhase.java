@@ -3,13 +3,13 @@ package dev.ordeal.checkers;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,10 +23,6 @@ import java.util.stream.Stream;
  * does not show whether the system would have recovered.
  */
 public final class EndPhase {
-  /** The names that other tools give to functions that end a fault. */
-  private static final Pattern ENDS =
-      Pattern.compile("(heal|stop|end|recover|resume|restart|reset|repair|restore|undo)\\b.*");
-
   private EndPhase() {}
 
   /**
@@ -50,29 +46,17 @@ public final class EndPhase {
   }
 
   /**
-   * Returns whether no fault is active at the end of the history. That is the case if no fault was
-   * injected, or if the last nemesis op healed the only fault that was still active.
+   * Returns whether no fault is active at the end of the history. That is the case if a heal of its
+   * own kind has ended each fault, and no op of the nemesis is in flight.
    */
   public static boolean isCalm(History history) {
     for (int at = history.size() - 1; at >= 0; at--) {
       if (history.process(at) == Op.NEMESIS && !EventCodec.isMark(history.f(at))) {
-        return history.type(at) == Type.INFO && ends(history, at) && !hasActiveFault(history);
+        return history.type(at) == Type.INFO
+            && FaultTimeline.inferred(history).faults().stream().allMatch(AppliedFault::isHealed);
       }
     }
     return true;
-  }
-
-  /** Faults with an id are healed one by one, so the last heal may have left others active. */
-  private static boolean hasActiveFault(History history) {
-    return FaultTimeline.inferred(history).faults().stream()
-        .anyMatch(fault -> !fault.id().isEmpty() && !fault.isHealed());
-  }
-
-  /** After a {@code kill}, {@code start} ends a fault. Otherwise it begins one. */
-  private static boolean ends(History history, int at) {
-    String f = history.f(at);
-    return ENDS.matcher(f).matches()
-        || f.equals("start") && history.last(Type.INFO, "kill").filter(Op::isNemesis).isPresent();
   }
 
   /**

@@ -9,6 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +44,32 @@ class ImportRulesTest {
       throws IOException {
     assertThat(check(files, options)).as("%s", out).isEqualTo(exit);
     assertThat(out.toString().replaceAll("\\s+", " ")).contains(text);
+  }
+
+  /** Each read of all keys overlaps dozens of writes, which is too much for the search. */
+  @Test
+  void hard_transactions_are_decided_by_their_dependencies() throws IOException {
+    var random = new Random(1);
+    var state = new TreeMap<Integer, Integer>();
+    var log = new StringJoiner(" / ");
+    for (int i = 1; i <= 300; i++) {
+      int written = random.nextInt(40);
+      String steps = "[\"w\",%d,%d]".formatted(written, i);
+      if (i % 10 == 0) {
+        steps =
+            IntStream.range(0, 40)
+                .mapToObj(key -> "[\"r\",%d,%s]".formatted(key, state.get(key)))
+                .collect(Collectors.joining(","));
+      } else {
+        state.put(written, i);
+      }
+      log.add(
+          "{\"process\":%d,\"f\":\"txn\",\"value\":[%s],\"start\":%d,\"end\":%d}"
+              .formatted(i, steps, 100 + i - random.nextInt(40), 101 + i + random.nextInt(40)));
+    }
+
+    assertThat(check(log.toString(), "--model transaction-store")).as("%s", out).isZero();
+    assertThat(out.toString()).contains("dependency-graph");
   }
 
   @Test

@@ -7,7 +7,10 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.internal.callers.Callers;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -50,6 +53,29 @@ public record Assumption(Supplier<Stream<History>> otherwise, String question) {
           return Stream.of(History.of(Stream.of(ops).sorted(comparingLong(Op::time)).toList()));
         },
         question);
+  }
+
+  /**
+   * Assumes that lines are in the order of their events, although some have an earlier time than
+   * the line before.
+   *
+   * @param recorded the times that the file has for these lines, by their positions
+   */
+  public static Assumption ofLinesOverTimes(History history, Map<Integer, Long> recorded) {
+    return new Assumption(
+        () -> {
+          var ops = new ArrayList<Op>();
+          var last = new HashMap<Integer, Long>();
+          for (Op op : history) {
+            long time = recorded.getOrDefault(op.index(), op.time());
+            // The ops of one process keep their order.
+            ops.add(op.withTime(last.merge(op.process(), time, Math::max)));
+          }
+          return Stream.of(History.of(ops.stream().sorted(comparingLong(Op::time)).toList()));
+        },
+        "its lines are in the order of their events, although their times go back. If one program"
+            + " wrote them in that order, use --order lines; if logs were concatenated, --order"
+            + " times");
   }
 
   /** Assumes that a field is no key. Each invocation has the number of its value of that field. */

@@ -24,6 +24,7 @@ public final class Models {
               new Bank(),
               new Mutex(),
               new OwnerAwareMutex(),
+              new ReentrantMutex(),
               new FencedLock(),
               new FifoQueue(),
               new Stack(),

@@ -49,12 +49,12 @@ public final class ImportRule {
     boolean needsCallers =
         vocabulary.functions().isEmpty()
             || ImportTraits.of(vocabulary).contains(Mapping.Trait.PROCESSES);
-    Verdict verdict = checker.check(Callers.marked(reading, file.callers(), needsCallers));
+    Verdict verdict = Drains.check(Callers.marked(reading, file.callers(), needsCallers), checker);
     if (file.callers().isEmpty()) {
       return verdict;
     }
     // The message about an unreadable op quotes it, with its mark.
-    Verdict plain = isUnreadable(verdict) ? checker.check(reading) : verdict;
+    Verdict plain = isUnreadable(verdict) ? Drains.check(reading, checker) : verdict;
     return Findings.withOps(isUnreadable(plain) ? plain : verdict, Callers::unmarked);
   }
 
@@ -93,7 +93,11 @@ public final class ImportRule {
                     .noneMatch(Validity.INVALID::equals))
         .findFirst()
         .map(one -> undecided("the history is invalid only if " + one.question()))
-        .orElse(verdict);
+        .orElseGet(
+            () ->
+                verdict.withEvidence(
+                    Evidence.noting(
+                        Evidence.NoteKind.LIMITATION, Reentrancy.notes(file.history(), checker))));
   }
 
   private static Stream<Validity> outcomes(Assumption assumption, Checker checker) {

@@ -11,7 +11,6 @@ import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.RunFacts;
-import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.RecordedFaults;
 import dev.ordeal.history.History;
@@ -44,7 +43,7 @@ public final class RunEvidence {
     var faults = new FaultTallies(timeline, true);
     gaps.addAll(faults.gaps());
 
-    var standstills = new Standstills(AvailabilityMeter.measure(timeline, expected.exempt()));
+    var standstills = new Standstills(timeline, expected.exempt());
     gaps.addAll(standstills.gaps());
     gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
     return new Evidence(tallies, faults.all(), List.of())
@@ -92,7 +91,7 @@ public final class RunEvidence {
     var tallies = tallies(history);
     var faults = new FaultTallies(timeline, false);
     var gaps = new ArrayList<>(faults.gaps());
-    var standstills = new Standstills(AvailabilityMeter.measure(timeline, Set.of()));
+    var standstills = new Standstills(timeline, Set.of());
     if (tallies.isEmpty()) {
       gaps.add(NO_OPERATIONS);
     } else {

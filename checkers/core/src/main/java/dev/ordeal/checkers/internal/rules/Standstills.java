@@ -1,18 +1,25 @@
 package dev.ordeal.checkers.internal.rules;
 
-import dev.ordeal.checkers.Availability;
 import dev.ordeal.checkers.Availability.Sequel;
 import dev.ordeal.checkers.Availability.Spell;
 import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Reports faults during which no operation succeeded.
@@ -28,10 +35,33 @@ final class Standstills {
 
   private final Map<String, List<Spell>> kinds = new LinkedHashMap<>();
 
-  Standstills(Availability availability) {
-    for (Spell window : availability.spells()) {
+  /**
+   * When each fault had taken effect, if clients invoked operations while it was being injected.
+   */
+  private final Map<Spell, Long> slowInjections = new IdentityHashMap<>();
+
+  Standstills(FaultTimeline timeline, Set<String> exempt) {
+    var faults = timeline.faults().iterator();
+    History history = timeline.history();
+    for (Spell window : AvailabilityMeter.measure(timeline, exempt).spells()) {
       kinds.computeIfAbsent(window.kind(), none -> new ArrayList<>()).add(window);
+      AppliedFault fault = faults.next();
+      if (window.sequel() != Sequel.SUCCESS
+          && IntStream.range(fault.began().position(), fault.applied().position())
+              .anyMatch(
+                  at -> history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at))) {
+        slowInjections.put(window, fault.applied().time());
+      }
     }
+  }
+
+  /** Returns the words that follow "after" for a fault. */
+  private String moment(String kind, Spell window) {
+    String fault = kind + " " + words(window.span());
+    Long applied = slowInjections.get(window);
+    return applied == null
+        ? fault
+        : Notation.moment(applied) + ", when " + fault + " had taken effect";
   }
 
   /**
@@ -55,18 +85,11 @@ final class Standstills {
     return gaps;
   }
 
-  private static Gap gap(String kind, Spell window, String consequence) {
+  private Gap gap(String kind, Spell window, String consequence) {
     return Gap.of(
         Gap.Cause.NOTHING_AFTER_FAULT,
         window.kind(),
-        NOTHING_SHOWN
-            + kind
-            + " "
-            + words(window.span())
-            + ", "
-            + consequence
-            + error(window)
-            + ".");
+        NOTHING_SHOWN + moment(kind, window) + ", " + consequence + error(window) + ".");
   }
 
   /** Returns a gap for each kind of fault after which no operation was invoked. */
@@ -77,9 +100,7 @@ final class Standstills {
         .map(
             kind ->
                 NOTHING_REQUESTED
-                    + kind.getKey()
-                    + " "
-                    + words(kind.getValue().get(0).span())
+                    + moment(kind.getKey(), kind.getValue().get(0))
                     + ", so the run does not show that the system tolerates this fault.")
         .map(text -> new Gap(Gap.Cause.NOTHING_AFTER_FAULT, text))
         .toList();

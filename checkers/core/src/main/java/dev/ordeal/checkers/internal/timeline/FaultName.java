@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.internal.timeline;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +16,11 @@ import java.util.Set;
  * conventions, and from Ordeal.
  *
  * @param words the words of the name, without those that only refer to nodes
+ * @param isOfNodes whether it had such a word, as {@code stop-node} has
  */
-record FaultName(List<String> words) {
+record FaultName(List<String> words, boolean isOfNodes) {
   /** The name of a function that does not occur in the history. */
-  static final FaultName NONE = new FaultName(List.of());
+  static final FaultName NONE = new FaultName(List.of(), false);
 
   private static final int LENGTH_MAX = 200;
 
@@ -41,13 +41,13 @@ record FaultName(List<String> words) {
   private static final Set<String> MOMENTARY =
       set(
           "restart reboot join rejoin grow add compact defrag flush transfer move rebalance shuffle"
-              + " elect upgrade merge backup");
+              + " elect upgrade merge backup bitflip truncate corrupt wipe lose");
 
   private static final Set<String> DOWN =
       set("kill crash stop terminate shutdown down halt destroy");
   private static final Set<String> STILL = set("pause suspend freeze hang stall hammer stop");
-  private static final Set<String> APART =
-      set("leave partition isolate cut disconnect split remove part");
+  private static final Set<String> APART = set("partition isolate cut disconnect split part");
+  private static final Set<String> REMOVED = set("leave remove");
   private static final Set<String> SKEWED = set("bump strobe skew jump shift");
   private static final Set<String> WEAK = set("slow flaky delay lossy drop");
 
@@ -57,7 +57,8 @@ record FaultName(List<String> words) {
   static {
     ends("start restart revive up", DOWN);
     ends("resume continue cont thaw", STILL);
-    ends("join rejoin connect reconnect add", APART);
+    ends("connect reconnect", APART);
+    ends("join rejoin add", REMOVED);
     ends("reset", SKEWED);
     ends("fast reliable", WEAK);
     ends("stop", set("start begin"));
@@ -114,10 +115,10 @@ record FaultName(List<String> words) {
     var spaced =
         f.substring(0, Math.min(LENGTH_MAX, f.length()))
             .replaceAll("(\\p{Ll})([\\p{Lu}\\p{Nd}])", "$1 $2");
+    var all = List.of(spaced.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{Nd}]+"));
     return new FaultName(
-        Arrays.stream(spaced.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{Nd}]+"))
-            .filter(word -> !word.isEmpty() && !NODES.contains(word))
-            .toList());
+        all.stream().filter(word -> !word.isEmpty() && !NODES.contains(word)).toList(),
+        all.stream().anyMatch(word -> NODES.contains(word) && !word.equals("all")));
   }
 
   boolean isHarmless() {
@@ -168,6 +169,9 @@ record FaultName(List<String> words) {
 
   /** Returns whether the names suggest that this function heals the other one. */
   boolean ends(FaultName other) {
+    if (isOfNodes && words.equals(List.of("stop")) && other.words.size() > 1) {
+      return false;
+    }
     return namesAndEnds(other)
         || other.words.equals(ODD.get(words))
         || words.stream().anyMatch(verb -> ends(verb, without(words, verb), other));

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.history.History;
 import java.util.Map;
+import java.util.Set;
 
 /** Specifies which nemesis functions inject a fault, and which heal which fault. */
 interface FaultRoles {
@@ -25,6 +26,11 @@ interface FaultRoles {
    * negative if it never completed.
    */
   int done(History history, int invocation);
+
+  /** Returns the nodes to which an invocation without an id is limited; empty if none are known. */
+  default Set<String> nodes(History history, int invocation) {
+    return Set.of();
+  }
 
   /** Returns the roles of a plan, which maps each injecting function to the one that heals it. */
   static FaultRoles planned(Map<String, String> kinds) {

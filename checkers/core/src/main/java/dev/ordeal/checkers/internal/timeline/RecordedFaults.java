@@ -8,6 +8,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,11 +45,16 @@ public final class RecordedFaults implements FaultRoles {
   public RecordedFaults(History history) {
     planned = new PlannedRoles(history);
     var late = new HashSet<String>();
+    // A start of all nodes is no fault, even if none of them was killed.
+    var ofAllNodes = new HashSet<String>();
     for (Op op : Events.ops(history)) {
       last = op.index();
       if (names.size() < FUNCTIONS_MAX && !names.containsKey(op.f())) {
         names.put(op.f(), FaultName.of(op.f()));
         late.add(op.f());
+        if (op.f().equals("start") && "all".equals(op.value())) {
+          ofAllNodes.add(op.f());
+        }
       }
       if (last + 1 < history.size() && history.process(last + 1) != Op.NEMESIS) {
         late.clear();
@@ -56,7 +62,8 @@ public final class RecordedFaults implements FaultRoles {
     }
     names.forEach(
         (f, name) -> {
-          boolean isHealOnly = name.isVague() && late.contains(f) && !isUndone(name);
+          boolean isHealOnly =
+              name.isVague() && (late.contains(f) || ofAllNodes.contains(f)) && !isUndone(name);
           boolean mayInject = !planned.heals(f) && !EventCodec.isMark(f);
           if (planned.injects(f) || (mayInject && isFault(name) && !isHealOnly)) {
             kinds.put(f, "");
@@ -150,6 +157,25 @@ public final class RecordedFaults implements FaultRoles {
 
   private FaultName name(String f) {
     return names.getOrDefault(f, FaultName.NONE);
+  }
+
+  /** Other tools give a list of nodes as the input, or report a result for each node. */
+  @Override
+  public Set<String> nodes(History history, int invocation) {
+    int report = history.partner(invocation);
+    Object input = history.value(invocation);
+    Collection<?> named =
+        input instanceof List<?> list
+            ? list
+            : report >= 0
+                    && history.value(report) instanceof Map<?, ?> results
+                    && begins(history.f(invocation))
+                ? results.keySet()
+                : Collections.singleton(input);
+    boolean areNodes =
+        named.stream()
+            .allMatch(one -> one instanceof String name && name.matches("[\\w.-]*\\d[\\w.-]*"));
+    return areNodes ? named.stream().map(String::valueOf).collect(toSet()) : Set.of();
   }
 
   /** A {@code heal} that is the last nemesis operation heals all faults. */

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Builds the timeline of a run's faults from the nemesis ops in its history. The ops are processed
@@ -32,6 +34,9 @@ final class TimelineReader {
 
   /** The indexes of the faults that are not healed. */
   private final List<Integer> active = new ArrayList<>();
+
+  /** The nodes at which each fault is still active, by its index; empty if they are unknown. */
+  private final List<Set<String>> unhealed = new ArrayList<>();
 
   private int finalHeal = -1;
 
@@ -82,6 +87,7 @@ final class TimelineReader {
       return false;
     }
     active.add(faults.size());
+    unhealed.add(new HashSet<>(roles.nodes(history, invocation.index())));
     faults.add(
         new AppliedFault(
             request,
@@ -98,19 +104,27 @@ final class TimelineReader {
     return true;
   }
 
-  /** A heal ends the fault with its id, or without an id all faults of its kinds. */
+  /** A heal ends the fault with its id, or without an id those of its kinds and nodes. */
   private void heal(Op invocation, int done) {
     String f = invocation.f();
     InjectionId id = EventCodec.id(invocation);
     Duration lateness = EventCodec.lateness(invocation);
     boolean isAll = roles.endsAll(history, invocation.index());
-    var ended = active.stream().filter(i -> isAll || ends(f, id, faults.get(i))).toList();
+    Set<String> nodes =
+        isAll || !id.isEmpty() ? Set.of() : roles.nodes(history, invocation.index());
+    var alike = active.stream().filter(i -> isAll || ends(f, id, faults.get(i))).toList();
+    var ended =
+        alike.stream().filter(i -> nodes.isEmpty() || nodes.containsAll(unhealed.get(i))).toList();
     ended.forEach(i -> faults.set(i, faults.get(i).healingFrom(at(invocation.index()), lateness)));
     if (done < 0) {
       return;
     }
     FaultResult result = EventCodec.result(history.value(done));
-    var failure = result.impact().failure();
+    var failure =
+        result
+            .impact()
+            .failure()
+            .or(() -> Optional.ofNullable(history.get(done).error()).map(String::valueOf));
     if (failure.isPresent()) {
       String kind = isAll || ended.isEmpty() ? "" : faults.get(ended.get(0)).kind();
       if (isAll || !ended.isEmpty()) {
@@ -119,6 +133,7 @@ final class TimelineReader {
       finalHeal = isAll ? -1 : finalHeal;
       return;
     }
+    alike.forEach(i -> unhealed.get(i).removeAll(nodes));
     for (int i : ended) {
       AppliedFault fault = faults.get(i);
       faults.set(i, fault.healedAt(at(done), isAll ? lateProbe(fault, done) : result.probe()));

@@ -5,7 +5,6 @@ import dev.ordeal.checkers.actions.ActionCheckers;
 import dev.ordeal.checkers.detectors.DetectorCheckers;
 import dev.ordeal.checkers.elections.ElectionCheckers;
 import dev.ordeal.checkers.internal.registry.CheckerRegistry;
-import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.lock.LockCheckers;
 import dev.ordeal.checkers.logs.LogCheckers;
 import dev.ordeal.checkers.models.Models;
@@ -55,7 +54,7 @@ public final class BuiltInCheckers implements CheckerRegistry {
             name ->
                 checkers.put(
                     "linearizable-" + name,
-                    () -> Linearizable.of(Models.named(name).orElseThrow())));
+                    () -> ModelCheckers.of(Models.named(name).orElseThrow())));
     checkers.put("session-guarantees-register", SessionGuarantees::ofRegister);
     checkers.put("session-guarantees-keys", SessionGuarantees::ofKeys);
     checkers.put("sequential-register", SequentialConsistency::ofRegister);

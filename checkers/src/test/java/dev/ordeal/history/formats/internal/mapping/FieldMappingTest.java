@@ -207,6 +207,10 @@ class FieldMappingTest {
     assertThat(HistoryFormat.readAny(new ByteArrayInputStream(file), options).history()).hasSize(2);
     var cut = new ByteArrayInputStream(Arrays.copyOf(file, file.length - 10));
     assertThatThrownBy(() -> HistoryFormat.readAny(cut, options)).hasMessageContaining("truncated");
+    out.write("p0 invoke read\n".getBytes(UTF_8));
+    var longer = new ByteArrayInputStream(out.toByteArray());
+    assertThatThrownBy(() -> HistoryFormat.readAny(longer, options))
+        .hasMessageContaining("follows the gzip stream");
   }
 
   @Test

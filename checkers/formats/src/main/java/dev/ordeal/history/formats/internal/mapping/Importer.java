@@ -16,6 +16,7 @@ import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
@@ -71,6 +73,8 @@ public final class Importer {
   private boolean hasFailures;
   private int timed;
   private int marks;
+  private boolean areLinesInOrder;
+  private @Nullable MalformedHistoryException withoutStart;
 
   public Importer(Mapping mapping) {
     this.mapping = mapping;
@@ -95,6 +99,25 @@ public final class Importer {
   /** Sets the nanoseconds of the unit in which relative times are given; 0 if it is unknown. */
   public void assumeUnit(long nanoseconds) {
     unit = nanoseconds;
+  }
+
+  /**
+   * Declares that one program wrote the lines in the order of their events, whatever their times.
+   */
+  public void trustLines() {
+    areLinesInOrder = true;
+  }
+
+  /** Notes a completion whose start is empty, which is an error among whole operations. */
+  public void lacksStart(int line, String field) {
+    if (withoutStart == null) {
+      withoutStart =
+          ops.error(
+              line,
+              ("the field %s is empty, but other operations have a start: record it, or give this"
+                      + " operation the earliest start that is possible")
+                  .formatted(EdnPrinter.shown(field)));
+    }
   }
 
   /** Notes whether the file may have been cut off in its last line. */
@@ -162,6 +185,9 @@ public final class Importer {
   public Mapping.Details result(
       Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
     int rows = ops.size();
+    if (hasSpans && withoutStart != null) {
+      throw withoutStart;
+    }
     if (hasFailures) {
       nameNemesis();
     }
@@ -177,6 +203,8 @@ public final class Importer {
     int[] positions = new int[ops.size()];
     int[] lines = new int[ops.size()];
     var byLines = new BitSet();
+    var moved = new HashMap<Integer, Long>();
+    long latest = RecordedOp.NONE;
     for (int at = 0; at < ops.size(); at++) {
       try {
         place(at, history);
@@ -184,6 +212,12 @@ public final class Importer {
         throw ops.error(ops.line(at), String.valueOf(e.getMessage()));
       }
       positions[ops.row(at)] = history.builder().size() - 1;
+      if (ops.time(at) != RecordedOp.NONE
+          && ops.time(at) < latest
+          && Clients.isClient(ops.process(at))) {
+        moved.put(positions[ops.row(at)], ops.time(at));
+      }
+      latest = Math.max(latest, ops.time(at));
       lines[ops.row(at)] = ops.line(at);
       if (notesTies && at > 0 && ops.time(at) == ops.time(at - 1) && !ops.isTied(at)) {
         byLines.set(positions[ops.row(at)], ops.time(at) != RecordedOp.NONE);
@@ -205,6 +239,9 @@ public final class Importer {
     deferred.forEach(one -> one.accept(all, positions));
     if (!byLines.isEmpty()) {
       assumptions.add(Assumption.ofLineOrder(all, byLines));
+    }
+    if (!moved.isEmpty() && !areLinesInOrder && options.order() == Order.TOLD_BY_FILE) {
+      assumptions.add(Assumption.ofLinesOverTimes(all, moved));
     }
     if (!lastRows.isEmpty() && rows > 0) {
       var lastOps = new BitSet();

@@ -17,7 +17,8 @@ public final class Words {
   public enum Outcome {
     MISSING(
         "not ?found|no such|no ?node(?!.* avail)|enoent|(not|doesn t) exists?|miss(ing)?|absent"
-            + "|(nil|null|none|empty) ?$|^(http )?404|no rows|no key|key error"),
+            + "|(nil|null|none) ?$|empty(?! (response|reply|body))|underflow|^exhausted ?$"
+            + "|^(http )?404|no (rows|key|messages?|items?|jobs?)|key error"),
     MISMATCH(
         "mismatch|precondition|cas fail\\w*|check fail\\w*|not applied|not match"
             + "|already exists|(bad|wrong) version|compare failed|^(http )?412"),

@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 
 /** Follows Jepsen's own messages, which show how much of a run a log has. This class is mutable. */
 final class JepsenRun {
+  private static final String TIME_BEGINS = "Relative time begins now";
+
   /** Matches what the versions of Jepsen log before the first op. */
   private static final Pattern START =
-      Pattern.compile("Relative time begins now|Running worker \\d+|Worker \\d+ starting");
+      Pattern.compile(TIME_BEGINS + "|Running worker \\d+|Worker \\d+ starting");
 
   boolean hasOps;
   boolean hasSetup;
@@ -23,6 +25,7 @@ final class JepsenRun {
   void message(int line, String text) {
     hasSetup |= !hasOps;
     hasStart |= START.matcher(text).matches();
+    isOver |= hasOps && text.equals(TIME_BEGINS);
     hasEnd |= hasOps && text.startsWith("Run complete");
     isOver |= hasEnd || (hasOps && text.startsWith("Running test"));
     crash = text.startsWith("Test crashed") ? " (the test crashed in line " + line + ")" : crash;
@@ -36,6 +39,9 @@ final class JepsenRun {
   }
 
   void finish(Importer importer) {
+    if (hasStart || hasEnd) {
+      importer.trustLines();
+    }
     if (hasSetup && importer.ops().size() == 0) {
       throw new MalformedHistoryException(
           "the log has no ops" + crash + ": if the run has a history.edn, check that");

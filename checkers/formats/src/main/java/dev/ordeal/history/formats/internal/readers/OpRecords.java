@@ -193,6 +193,9 @@ public final class OpRecords {
       op.cause = FailureCause.ofKey(tape.text(cause)).orElse(null);
     }
     boolean isAlone = type != Type.INVOKE && invocation == NO_INVOCATION;
+    if (isAlone && fields.has(Meaning.START) && Clients.isClient(op.process)) {
+      importer.lacksStart(ops.lines.number(line), fields.nameOf(Meaning.START));
+    }
     int input = type == Type.INVOKE || isAlone ? current.input(op, role, isAlone) : ABSENT;
     int value = type == Type.INVOKE ? input : current.output(op, role, invocation);
     if (Clients.isClient(op.process)) {

@@ -12,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
 import java.util.stream.IntStream;
-import java.util.zip.GZIPInputStream;
 
 /**
  * The text of a file, which may be compressed with gzip. Its encoding is UTF-8, unless a byte order
@@ -40,19 +39,12 @@ public record DecodedText(InputStream utf8, String head) {
   }
 
   private static DecodedText of(InputStream in, boolean mayBeCompressed) throws IOException {
-    var all =
-        new PushbackInputStream(in, BLOCK) {
-          /** Makes a gzip stream try to read another member, even from a pipe that is empty now. */
-          @Override
-          public int available() {
-            return 1;
-          }
-        };
+    var all = new PushbackInputStream(in, BLOCK);
     byte[] block = in.readNBytes(BLOCK);
     all.unread(block);
     String bytes = new String(block, ISO_8859_1);
     if (bytes.startsWith(GZIP) && mayBeCompressed) {
-      return of(new GZIPInputStream(all, BLOCK), false);
+      return of(WholeGzipStream.of(all), false);
     } else if (bytes.startsWith("JEPSEN")) {
       throw new MalformedHistoryException(
           "this is Jepsen's binary test file: use the history.edn or history.txt next to it");

@@ -1,0 +1,216 @@
+package dev.ordeal.checkers.internal.rules;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.history.History;
+import dev.ordeal.history.HistoryBuilder;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.Op.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads Jepsen's {@code drain}, which dequeues until the queue is empty and returns a list, as the
+ * dequeues that it stands for.
+ *
+ * <p>They follow one another if no other client has an event during the drain. Otherwise their
+ * times are unknown, so each spans the whole drain in a process of its own. An indeterminate drain
+ * has taken the items that it reports, and perhaps each one that no operation has returned.
+ */
+final class Drains {
+  private static final String DRAIN = "drain";
+  private static final String DEQUEUE = "dequeue";
+
+  /** The order in which an import lists the elements of a set. */
+  private static final Comparator<@Nullable Object> ORDER =
+      Comparator.<@Nullable Object>comparingLong(item -> item instanceof Long number ? number : 0)
+          .thenComparing(String::valueOf);
+
+  private final History recorded;
+  private final Vocabulary vocabulary;
+  private final HistoryBuilder expanded = History.builder();
+
+  /** The position in the recorded history of each op of the expanded one. */
+  private final List<Integer> origins = new ArrayList<>();
+
+  /** The first of the consecutive processes that stand for a drain, by its invocation. */
+  private final Map<Integer, Integer> firstProcesses = new HashMap<>();
+
+  private final boolean trustsOrder;
+  private final int missing;
+  private int fresh;
+
+  private Drains(History recorded, Vocabulary vocabulary, boolean trustsOrder) {
+    this.trustsOrder = trustsOrder;
+    this.recorded = recorded;
+    this.vocabulary = vocabulary;
+    fresh = recorded.stream().mapToInt(Op::process).max().orElse(0) + 1;
+    var left = new HashMap<@Nullable Object, Integer>();
+    for (Op op : recorded) {
+      if (op.type() == Type.INVOKE && is(op, "enqueue")) {
+        left.merge(op.value(), 1, Integer::sum);
+      } else if (op.type() == Type.OK && is(op, DEQUEUE)) {
+        left.merge(op.value(), -1, Integer::sum);
+      } else if (op.type().completes() && op.type() != Type.FAIL && is(op, DRAIN)) {
+        items(op).forEach(item -> left.merge(item, -1, Integer::sum));
+      }
+    }
+    missing = left.values().stream().mapToInt(count -> Math.max(0, count)).sum();
+    recorded.forEach(this::add);
+  }
+
+  /** Checks a history with a checker that may know dequeues, but no drains. */
+  static Verdict check(History history, Checker checker) {
+    Vocabulary vocabulary = checker.vocabulary();
+    if (!vocabulary.functions().contains(DEQUEUE) || vocabulary.functions().contains(DRAIN)) {
+      return checker.check(history);
+    }
+    int[] drains =
+        history.invocations().filter(at -> means(vocabulary, history.f(at), DRAIN)).toArray();
+    if (drains.length == 0 || !IntStream.of(drains).allMatch(at -> isPlain(history, at))) {
+      return checker.check(history);
+    }
+    var read = new Drains(history, vocabulary, true);
+    Verdict verdict = checker.check(read.expanded.build());
+    var notes = new ArrayList<String>();
+    if (verdict.validity() == Validity.INVALID) {
+      if (checker.check(new Drains(history, vocabulary, false).expanded.build()).validity()
+              == Validity.VALID
+          && IntStream.of(drains).allMatch(at -> isSorted(read.results(at)))) {
+        return Verdict.unknown(
+            Gap.Cause.UNREADABLE_HISTORY,
+            "the history is invalid only if each drain lists its items in the order of their"
+                + " dequeues, but they are sorted, as in a set: record each dequeue, or use a"
+                + " checker without order");
+      }
+      notes.add("Each drain was read as dequeues, whose processes and times are not in the file.");
+    }
+    if (IntStream.of(drains)
+        .anyMatch(at -> read.results(at).size() > 1 && read.firstProcesses.containsKey(at))) {
+      notes.add("The order within a drain that overlaps other operations was not checked.");
+    }
+    return Findings.changed(verdict, read::asRecorded)
+        .withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
+  }
+
+  private static boolean isSorted(List<?> items) {
+    return items.equals(items.stream().sorted(ORDER).toList());
+  }
+
+  /** Returns the items that a drain has reported. */
+  private List<?> results(int invocation) {
+    int end = recorded.partner(invocation);
+    return end < 0 || recorded.type(end) == Type.FAIL ? List.of() : items(recorded.get(end));
+  }
+
+  /** A drain with a key, or with another result, stays an unknown function. */
+  private static boolean isPlain(History history, int invocation) {
+    return history.value(invocation) == null
+        && (history.outcome(invocation) != Type.OK
+            || history.value(history.partner(invocation)) instanceof List);
+  }
+
+  private static boolean means(Vocabulary vocabulary, String f, String name) {
+    return !vocabulary.ignored().contains(f)
+        && vocabulary.renamed().getOrDefault(f, f).equalsIgnoreCase(name);
+  }
+
+  private boolean is(Op op, String name) {
+    return !op.isNemesis() && means(vocabulary, op.f(), name);
+  }
+
+  private static List<?> items(Op completion) {
+    return completion.value() instanceof List<?> items ? items : List.of();
+  }
+
+  private void add(Op op) {
+    if (!is(op, DRAIN)) {
+      put(op, op);
+      return;
+    }
+    int begin = op.type() == Type.INVOKE ? op.index() : recorded.partner(op.index());
+    int end = recorded.partner(begin);
+    Type outcome = recorded.outcome(begin);
+    var results = new ArrayList<@Nullable Object>(results(begin));
+    int known = results.size();
+    results.add(null);
+    if (outcome == Type.FAIL || (outcome == Type.OK && trustsOrder && isAlone(begin, end))) {
+      addInTurn(op, results);
+      return;
+    }
+    int count = known + (outcome == Type.OK ? 1 : missing);
+    if (op.type() == Type.INVOKE) {
+      firstProcesses.put(begin, fresh);
+      fresh += count;
+    }
+    for (int i = 0; i < count; i++) {
+      int process = Objects.requireNonNull(firstProcesses.get(begin)) + i;
+      Type type = op.type().completes() && i < known ? Type.OK : op.type();
+      put(dequeue(op, type, type == Type.OK ? results.get(i) : null).withProcess(process), op);
+    }
+  }
+
+  private boolean isAlone(int begin, int end) {
+    return IntStream.range(begin + 1, end).allMatch(at -> recorded.process(at) == Op.NEMESIS);
+  }
+
+  private void addInTurn(Op op, List<@Nullable Object> results) {
+    if (op.type() == Type.OK) {
+      long from = expanded.lastTime();
+      long step = (op.time() - from) / (2L * results.size());
+      for (int i = 0; i < results.size() - 1; i++) {
+        put(dequeue(op, Type.OK, results.get(i)).withTime(from + (2L * i + 1) * step), op);
+        put(
+            dequeue(op, Type.INVOKE, null).withTime(from + (2L * i + 2) * step),
+            recorded.invocation(op));
+      }
+    }
+    put(dequeue(op, op.type(), null), op);
+  }
+
+  private static Op dequeue(Op drain, Type type, @Nullable Object value) {
+    return new Op(
+        Op.UNPLACED,
+        drain.time(),
+        drain.process(),
+        type,
+        DEQUEUE,
+        value,
+        type == drain.type() ? drain.error() : null);
+  }
+
+  private void put(Op op, Op origin) {
+    expanded.add(op);
+    origins.add(origin.index());
+  }
+
+  private Anomaly asRecorded(Anomaly anomaly) {
+    var witness =
+        anomaly.witness().stream()
+            .map(this::origin)
+            .distinct()
+            .sorted(Comparator.comparingInt(Op::index));
+    return new Anomaly(
+        anomaly.name(),
+        anomaly.because(),
+        witness.toList(),
+        anomaly.argument(),
+        origin(anomaly.breaks()));
+  }
+
+  private Op origin(Op op) {
+    return recorded.get(origins.get(op.index()));
+  }
+}
