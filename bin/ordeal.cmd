@@ -49,8 +49,15 @@ set "options=%options% -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1Profile
 set "options=%options% -XX:Tier4InvocationThreshold=300000 -XX:Tier4MinInvocationThreshold=30000"
 set "options=%options% -XX:Tier4CompileThreshold=1000000 -XX:Tier4BackEdgeThreshold=1000000"
 set "options=%options% -XX:Tier3InvokeNotifyFreqLog=14 -XX:Tier3BackedgeNotifyFreqLog=16"
-"%java%" %options% %JAVA_OPTS% -jar "%jar%" %*
+"%java%" %options% %JAVA_OPTS% -Dordeal.launched=true -jar "%jar%" %*
+rem A JVM that cannot start exits with 1, so under a launcher Ordeal reports a violation with 65.
+if %ERRORLEVEL% equ 1 goto nostart
+if %ERRORLEVEL% equ 65 exit /b 1
 exit /b %ERRORLEVEL%
+
+:nostart
+>&2 echo ordeal: Java did not start. It must be Java 17 or later, and accept the options in JAVA_OPTS.
+exit /b 127
 
 :several
 >&2 echo ordeal: "%here%" has several ordeal-results-*-cli.jar files. Keep only one.

@@ -14,6 +14,7 @@ import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.internal.run.configure.Overrides;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
+import dev.ordeal.harness.internal.run.experiments.TrialRecheck;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.internal.environment.Setting;
@@ -495,7 +496,13 @@ public final class Trial {
    */
   public Run run() {
     TrialSettings settings = settings();
-    if (ExperimentRunner.applies(settings, experiments)) {
+    Optional<String> stored = Setting.RECHECK.find();
+    if (stored.isPresent()) {
+      var run = new Run(this, TrialRecheck.of(settings, stored.get()));
+      observer().began(run.directory());
+      observer().ended(run);
+      return run;
+    } else if (ExperimentRunner.applies(settings, experiments)) {
       var only = RunProperties.selecting(RunProperties.of(seed, configured), again);
       var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
       return Run.of(this, new ExperimentRunner(settings, experiments.configured(), cap, only));

@@ -114,18 +114,14 @@ final class CheckerChoice {
   /**
    * Returns the checker for a stored run, by default its own. The functions that its workload
    * renamed or ignored stay so, unless an option names them.
+   *
+   * @param byTest tells how to recheck a run whose checker is not registered
    */
-  Checker checkerOf(RunInfo run) {
+  Checker checkerOf(RunInfo run, String byTest) {
     if (isDefault()) {
       return Recheck.checkerOf(run)
           .orElseThrow(
-              () ->
-                  wrong(
-                      "unknown checker \""
-                          + run.checker()
-                          + "\": add the jar that provides it to the class path, name a model with"
-                          + " --model, or set --checker to one of "
-                          + join(Checkers.names())));
+              () -> wrong("the checker \"" + run.checker() + "\" is the test's own. " + byTest));
     }
     if (initial != null && COUNTER.equals(modelName)) {
       throw wrong(
@@ -318,8 +314,9 @@ final class CheckerChoice {
 
   private Checker linearizable(String model) {
     if (initial == null || COUNTER.equals(modelName)) {
-      return model(model)
-          .<Checker>map(Linearizable::of)
+      return Models.named(model)
+          .flatMap(builtIn -> Checkers.named(LINEARIZABLE + model))
+          .or(() -> model(model).map(Linearizable::of))
           .orElseThrow(() -> unknown("model", model, Models.names()));
     }
     return Models.holding(model, value(initial))
@@ -330,7 +327,7 @@ final class CheckerChoice {
 
   private Optional<Model<?>> model(String name) {
     try {
-      return Models.named(name).or(() -> ModelClass.load(name));
+      return ModelClass.load(name);
     } catch (IllegalArgumentException e) {
       throw wrong("model \"" + name + "\" cannot be loaded: " + e.getMessage());
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.history.Notation;
@@ -9,9 +10,11 @@ import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.internal.contents.SessionFolders;
-import java.util.Collections;
+import dev.ordeal.results.run.RunInfo;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,13 +31,22 @@ import picocli.CommandLine.ParameterException;
     mixinStandardHelpOptions = true)
 final class HistoryCommand extends RunArgument implements Callable<Integer> {
   private static final int AT_ONCE = 10_000;
+
+  /** A verdict cuts its times to this many nanoseconds, so {@code --to} includes the rest. */
+  private static final long MILLISECOND = 1_000_000;
+
   private static final int LISTED_KEYS = 10;
 
   @Option(
       names = "--process",
-      paramLabel = "N",
-      description = "Print only the ops of this process; -1 is the nemesis.")
-  private @Nullable Integer process;
+      paramLabel = "NAME",
+      description =
+          "Print only the ops of this process, such as p3, 3 or nemesis, or of the clients at this"
+              + " node.")
+  private @Nullable String process;
+
+  private IntPredicate isOfProcess = any -> true;
+  private IntPredicate hasKey = any -> true;
 
   @Option(
       names = "--f",
@@ -77,9 +89,16 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
       throw wrong("--from must not be later than --to: swap them");
     }
     StoredRun run = run();
-    Reading reading = (experiment == null ? run : narrowedTo(experiment, run)).reading();
+    StoredRun selected = experiment == null ? run : narrowedTo(experiment, run);
+    Reading reading = selected.reading();
     History history = reading.history();
-    requireSelectable(history);
+    requireTime(history);
+    isOfProcess = process == null ? isOfProcess : processes(process, selected.info());
+    hasKey =
+        keys.stream()
+            .map(key -> withKey(key, selected, history))
+            .reduce(IntPredicate::or)
+            .orElse(hasKey);
     List<Op> ops =
         IntStream.range(0, history.size())
             .filter(at -> isWanted(history, at))
@@ -118,30 +137,50 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
     return StoredRun.open(SessionFolders.of(run.directory(), row.session()));
   }
 
-  private void requireSelectable(History history) {
+  private void requireTime(History history) {
     long end = history.size() == 0 ? 0 : history.time(history.size() - 1);
     if (from > end) {
       throw wrong("--from is after the end of the history, which is at " + Notation.moment(end));
     }
-    for (String key : keys) {
-      if (history.invocations().noneMatch(at -> OperationKeys.of(history, at).contains(key))) {
-        var known =
-            history
-                .invocations()
-                .boxed()
-                .flatMap(at -> OperationKeys.of(history, at).stream())
-                .distinct()
-                .limit(LISTED_KEYS)
-                .toList();
-        throw wrong(
-            "no operation has the key \""
-                + key
-                + "\": "
-                + (known.isEmpty()
-                    ? "this history has no keys, so omit --key"
-                    : "the first keys are " + String.join(", ", known)));
-      }
+  }
+
+  private IntPredicate processes(String name, RunInfo info) {
+    var nodes = info.cluster().clientsAt();
+    if (name.equals("nemesis")) {
+      return one -> one == Op.NEMESIS;
+    } else if (name.matches("p?-?\\d{1,9}")) {
+      int number = Integer.parseInt(name.replace("p", ""));
+      return one -> one == number;
+    } else if (nodes.contains(name)) {
+      return one ->
+          one != Op.NEMESIS && new ClientNodes(nodes).nodeOf(one).equals(Optional.of(name));
     }
+    throw wrong(
+        "--process must be a name such as p3 or nemesis, or a node of the clients, but was \""
+            + name
+            + "\"");
+  }
+
+  private IntPredicate withKey(String key, StoredRun run, History history) {
+    return KeySelection.of(key, run, history)
+        .orElseThrow(
+            () -> {
+              var known =
+                  history
+                      .invocations()
+                      .boxed()
+                      .flatMap(at -> OperationKeys.of(history, at).stream())
+                      .distinct()
+                      .limit(LISTED_KEYS)
+                      .toList();
+              return wrong(
+                  "no operation has the key \""
+                      + key
+                      + "\": "
+                      + (known.isEmpty()
+                          ? "this history has no keys, so omit --key"
+                          : "the first keys are " + String.join(", ", known)));
+            });
   }
 
   /** Gives the same result for an invocation and its completion. */
@@ -150,11 +189,11 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
     boolean completes = history.type(at).completes();
     int invocation = completes && partner >= 0 ? partner : at;
     int completion = completes ? at : partner;
-    return (process == null || history.process(at) == process)
+    return isOfProcess.test(history.process(at))
         && (f == null || history.f(at).equals(f))
-        && history.time(invocation) <= to
+        && history.time(invocation) - (to % MILLISECOND == 0 ? MILLISECOND - 1 : 0) <= to
         && (completion < 0 || history.time(completion) >= from)
-        && (keys.isEmpty() || !Collections.disjoint(OperationKeys.of(history, invocation), keys));
+        && hasKey.test(invocation);
   }
 
   private ParameterException wrong(String what) {

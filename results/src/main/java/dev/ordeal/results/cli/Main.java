@@ -60,6 +60,7 @@ public final class Main implements Runnable {
 
   /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] args) {
+    Launcher.follow();
     var preloading = new Preloading();
     if (args.length > 0
         && args[0].equals("check")
@@ -72,7 +73,7 @@ public final class Main implements Runnable {
     var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int code = run(out, err, preloading, args);
     out.flush();
-    System.exit(code);
+    System.exit(Launcher.exitCode(code));
   }
 
   /** Runs one command and returns its exit code. */
@@ -140,9 +141,9 @@ public final class Main implements Runnable {
 
   private static String message(Exception e) {
     String text = e.getMessage() == null ? e.toString() : e.getMessage();
-    // Only the advice of an import has several lines.
+    // Only advice has several lines.
     Stream<String> lines =
-        e instanceof MalformedHistoryException
+        e instanceof MalformedHistoryException || text.contains(RecheckCommand.BY_TEST)
             ? ("ordeal: " + text).lines()
             : Stream.of("ordeal: " + text);
     return lines

@@ -2,26 +2,22 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
-import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.SessionFolders;
+import dev.ordeal.results.internal.environment.Setting;
+import dev.ordeal.results.internal.environment.ShellSyntax;
 import dev.ordeal.results.internal.recheck.Recheck;
 import dev.ordeal.results.internal.recheck.ReplacedVerdicts;
-import dev.ordeal.results.report.ExperimentText;
+import dev.ordeal.results.internal.recheck.RunRecheck;
 import dev.ordeal.results.report.ValueText;
-import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +33,9 @@ import picocli.CommandLine.ParameterException;
     description = "Checks the history of a stored run again, with its own checker or another one.",
     mixinStandardHelpOptions = true)
 final class RecheckCommand extends RunArgument implements Callable<Integer> {
+
+  static final String BY_TEST =
+      "This command makes the test recheck the run, instead of running:\n  ";
 
   @Mixin private CheckerChoice choice = new CheckerChoice();
 
@@ -57,17 +56,11 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     Optional<String> missing = run.missing();
     Optional<Conclusion> stored = run.conclusion();
     Reading reading = run.reading();
-    var experiments = StoredExperiments.in(run.directory());
-    var sessions = new LinkedHashMap<StoredRun, Conclusion>();
-    Conclusion now;
-    if (experiments.isPresent()) {
-      ExperimentJudge judge = experiments.get().judge(session -> ofSession(session, sessions));
-      now = concluded(run, Recheck.ofExperiments(run, judge));
-      out().print(ExperimentText.render(experiments.get().view(info, judge, Optional.of(now))));
-    } else {
-      now = concluded(run, verdict(run, reading.history(), missing));
-      out().print(VerdictText.render(info, reading.history(), now, run.directory()));
-    }
+    String byTest = byTest(run);
+    var recheck =
+        new RunRecheck(run, reading.history(), (one, history) -> verdict(one, history, byTest));
+    Conclusion now = recheck.conclusion();
+    out().print(recheck.text());
     reading.torn().ifPresent(torn -> out().println("history.jsonl: " + torn));
     missing.ifPresent(
         problem -> out().println(problem + ": this verdict covers only the remaining ops"));
@@ -79,31 +72,13 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
               "not stored: the history is now incomplete, so the earlier verdict, which covers more"
                   + " of it, is kept");
     } else if (write) {
-      sessions.forEach((session, end) -> replace(session, end, session.history()));
+      recheck.sessions().forEach((session, end) -> replace(session, end, session.history()));
       Optional<Path> kept = replace(run, now, reading.history());
       out().println("stored in verdict.json and verdict.txt");
       kept.ifPresent(file -> out().println("the replaced verdict is in " + file.getFileName()));
     }
     out().flush();
     return ExitCode.of(Optional.of(now), missing);
-  }
-
-  /**
-   * Rechecks a session. One that was cut short can prove a violation, but its lack of evidence says
-   * nothing about the experiments that had passed.
-   */
-  private Optional<Verdict> ofSession(StoredRun session, Map<StoredRun, Conclusion> results) {
-    Verdict verdict = verdict(session, session.history(), session.missing());
-    boolean hasEnded =
-        session
-            .conclusion()
-            .filter(end -> end.verdict().isPresent() || end.isBrokenChecker())
-            .isPresent();
-    if (!hasEnded && verdict.anomalies().isEmpty()) {
-      return Optional.empty();
-    }
-    results.put(session, concluded(session, verdict));
-    return Optional.of(verdict);
   }
 
   private StoredRun writable(StoredRun run) {
@@ -115,9 +90,26 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     return run;
   }
 
-  private Verdict verdict(StoredRun run, History history, Optional<String> missing) {
+  /**
+   * The command is only printed: code that a run folder names never runs unless the user runs it.
+   */
+  private static String byTest(StoredRun run) {
+    Path whole =
+        SessionFolders.runOf(run.directory()).filter(StoredRun::isRun).orElse(run.directory());
+    String folder = whole.toAbsolutePath().toString();
+    String again = StoredRun.open(whole).info().again();
+    var variable = Map.of(Setting.variable(Setting.RECHECK.property()), folder);
+    // A trial outside a build tool knows only its options.
+    return BY_TEST
+        + ShellSyntax.local()
+            .withVariables(variable, again.startsWith("-") ? "YOUR_TEST_COMMAND" : again)
+        + "\nTo use another checker, name it with --model or --checker";
+  }
+
+  private Verdict verdict(StoredRun run, History history, String byTest) {
     RunInfo info = run.info();
-    Checker checker = choice.checkerOf(info);
+    Optional<String> missing = run.missing();
+    Checker checker = choice.checkerOf(info, byTest);
     if (missing.isPresent() && history.size() == 0) {
       throw new CorruptRunException(
           run.directory(),
@@ -130,20 +122,12 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     if (reusesChecks && recheck.contradictsCustomChecker(verdict)) {
       throw new ParameterException(
           spec().commandLine(),
-          ("the trial used its own checker, and the registered checker \"%1$s\" has another"
-               + " outcome: name your model with --model, or use the registered one with --checker"
-               + " %1$s")
-              .formatted(info.checker()));
+          ("the trial used its own checker, and the registered checker \"%s\" has another"
+                  + " outcome. %s")
+              .formatted(info.checker(), byTest));
     }
     notRepeated.addAll(recheck.notRepeated(checked).keySet());
     return verdict;
-  }
-
-  private static Conclusion concluded(StoredRun run, Verdict verdict) {
-    Optional<Conclusion> stored = run.conclusion();
-    return Conclusion.of(verdict, stored.map(Conclusion::ended).orElseGet(Instant::now))
-        .withSuppressed(stored.map(Conclusion::suppressed).orElse(List.of()))
-        .with(run.work());
   }
 
   private static Optional<Path> replace(StoredRun run, Conclusion now, History history) {

@@ -1,10 +1,13 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.history.History;
 import dev.ordeal.results.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.internal.recheck.ReplacedVerdicts;
+import dev.ordeal.results.report.ExperimentText;
+import dev.ordeal.results.report.FailureText;
 import dev.ordeal.results.report.PhaseText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.ExperimentJson;
@@ -31,6 +34,11 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       description = "Also print the last N ops of the history.")
   private int ops;
 
+  @Option(
+      names = "--all",
+      description = "Explain every stored anomaly, and not only the first of each kind.")
+  private boolean all;
+
   @Option(names = "--json", description = "Print run.json and verdict.json as one JSON object.")
   private boolean json;
 
@@ -43,20 +51,21 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
     Optional<Conclusion> conclusion = run.conclusion();
     Optional<String> missing = run.missing();
     if (json) {
-      var all = new LinkedHashMap<String, @Nullable Object>();
-      all.put("directory", run.directory().toString());
-      all.put("run", RunJson.plain(run.info()));
-      all.put("conclusion", conclusion.map(RunJson::plain).orElse(null));
+      var both = new LinkedHashMap<String, @Nullable Object>();
+      both.put("directory", run.directory().toString());
+      both.put("run", RunJson.plain(run.info()));
+      both.put("conclusion", conclusion.map(RunJson::plain).orElse(null));
       StoredExperiments.in(run.directory())
           .ifPresent(
               list ->
-                  all.put(
+                  both.put(
                       "experiments",
                       list.judge().rows().stream().map(ExperimentJson::plain).toList()));
-      missing.ifPresent(problem -> all.put("missing", problem));
-      out().print(Json.print(all));
+      missing.ifPresent(problem -> both.put("missing", problem));
+      out().print(Json.print(both));
     } else {
       out().print(run.details());
+      conclusion.filter(any -> missing.isEmpty()).ifPresent(end -> printAnomalies(run, end));
       ReplacedVerdicts.original(run)
           .map(Conclusion::outcome)
           .filter(first -> !conclusion.map(Conclusion::outcome).equals(Optional.of(first)))
@@ -77,5 +86,17 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
     }
     out().flush();
     return ExitCode.of(conclusion, missing);
+  }
+
+  private void printAnomalies(StoredRun run, Conclusion end) {
+    var list = StoredExperiments.in(run.directory());
+    if (list.isEmpty()) {
+      out().print(FailureText.others(run.info(), run.history(), end, run.directory(), all));
+    } else if (all) {
+      var view = list.get().view(run.info(), list.get().judge(), Optional.of(end));
+      view.judge().rows().stream()
+          .filter(row -> row.status() == ExperimentResult.Status.FAILED)
+          .forEach(row -> out().print("\n" + ExperimentText.of(view, row)));
+    }
   }
 }

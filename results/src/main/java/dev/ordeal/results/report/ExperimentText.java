@@ -110,8 +110,12 @@ public final class ExperimentText {
     var groups = FailureGroup.in(run.judge());
     var below = new Screen();
     for (FailureGroup group : groups.stream().skip(1).toList()) {
-      below.paragraph("", group.symptom() + ": " + group.anomaly().because(), most);
-      group.addTo(below, most);
+      if (most == ALL) {
+        addProven(below, run, group, most, FailureText.LINES);
+      } else {
+        below.paragraph("", group.symptom() + ": " + group.anomaly().because(), most);
+        group.addTo(below, most);
+      }
     }
     below.lines("results:     ", RowText.counts(run.judge().rows()));
     addLimits(below, run, most);

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
@@ -28,8 +29,10 @@ import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -112,6 +115,39 @@ public final class FailureText {
     screen.add(below);
     VerdictText.metrics(screen, conclusion, summary, LINES - closing.height());
     return screen.text() + closing.text();
+  }
+
+  /**
+   * Returns the explanations of the anomalies after the first.
+   *
+   * @param isAll whether to explain each, or only the first of each further kind
+   */
+  public static String others(
+      RunInfo info, History history, Conclusion conclusion, Path dir, boolean isAll) {
+    List<Anomaly> anomalies = conclusion.verdict().map(Verdict::anomalies).orElse(List.of());
+    if (anomalies.size() < 2) {
+      return "";
+    }
+    var timeline = new FaultSummary(info, history).timeline();
+    var responses = new OddResponses(history, anomalies);
+    var diagnosis = NodeDiagnosis.ofStuck(info, history, conclusion, dir);
+    var kinds = new HashSet<>(Set.of(Symptom.of(anomalies.get(0))));
+    var text = new StringBuilder();
+    int hidden = 0;
+    for (Anomaly one : anomalies.subList(1, anomalies.size())) {
+      boolean isNewKind = kinds.add(Symptom.of(one));
+      if (isNewKind || isAll) {
+        var screen = new Screen().cause("", Symptom.of(one).text() + ": " + one.because());
+        proof(screen, one, ActiveFaults.of(timeline, one), diagnosis, OpLines.NO_PLACES, LINES);
+        if (isNewKind) {
+          explain(screen, one, responses);
+        }
+        text.append("\n").append(screen.text());
+      } else {
+        hidden++;
+      }
+    }
+    return hidden == 0 ? text.toString() : text + "\n  show --all explains " + hidden + " more\n";
   }
 
   /** Adds the witness, the argument and the diagnosis, in about {@code most} lines. */

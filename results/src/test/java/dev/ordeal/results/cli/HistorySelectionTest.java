@@ -45,6 +45,9 @@ class HistorySelectionTest extends StoreCommands {
     "--key a, 3 3 4 4",
     "--key c, 4 4 5 5 6 6",
     "--key seat=1, 7 7",
+    "--process nemesis, -1 -1",
+    "--process p3, 3 3",
+    "--process 3, 3 3",
     "--from 0 --to 1200ms, 0 0",
     "--from 3s --to 4.5s, 1 2 1 -1 -1",
     "--from 9.05s, 2 7 7",
@@ -60,6 +63,7 @@ class HistorySelectionTest extends StoreCommands {
   @ParameterizedTest
   @CsvSource({
     "--key z, the first keys are 1",
+    "--process me, such as p3 or nemesis",
     "--from 5, is not a time",
     "--from 2s --to 1s, must not be later",
     "--from 1m, after the end of the history"

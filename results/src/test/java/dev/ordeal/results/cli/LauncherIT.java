@@ -96,6 +96,13 @@ class LauncherIT {
   }
 
   @Test
+  void a_jvm_that_cannot_start_does_not_look_like_a_violation() throws Exception {
+    copy(JAR, launcher.resolveSibling("ordeal.jar"));
+    environment.put("JAVA_OPTS", "-Xmx1k");
+    assertCannotStart("did not start", "JAVA_OPTS");
+  }
+
+  @Test
   void names_the_build_command_if_the_jar_is_not_built() throws Exception {
     copy(Path.of("pom.xml"), root.resolve("results/pom.xml"));
     assertCannotStart("is not built", "mvn -q package");

@@ -64,6 +64,11 @@ public enum Setting {
    */
   SCENARIO,
   /**
+   * A stored run, such as {@code latest}, that its trial checks again with the workload's checker,
+   * instead of running. Default: none.
+   */
+  RECHECK,
+  /**
    * Comma-separated finding codes to waive in every trial, for findings that depend on the machine.
    * Default: none.
    */

@@ -41,16 +41,17 @@ final class PageLogs {
           run,
           List.of(node),
           began,
-          (any, line) -> {
-            roles.readLogLine(node, line.nanos(), line.text());
-            for (int i = 0; i < nearest.size(); i++) {
-              PriorityQueue<Line> lines = nearest.get(i);
-              lines.add(line);
-              if (lines.size() > (i == 0 ? MOST : MOST_ELSEWHERE)) {
-                lines.remove();
-              }
-            }
-          });
+          ThreadDumps.without(
+              (any, line) -> {
+                roles.readLogLine(node, line.nanos(), line.text());
+                for (int i = 0; i < nearest.size(); i++) {
+                  PriorityQueue<Line> lines = nearest.get(i);
+                  lines.add(line);
+                  if (lines.size() > (i == 0 ? MOST : MOST_ELSEWHERE)) {
+                    lines.remove();
+                  }
+                }
+              }));
       List<Line> kept = nearest.stream().flatMap(lines -> lines.stream()).distinct().toList();
       if (!kept.isEmpty()) {
         data.put(node, plain(kept));

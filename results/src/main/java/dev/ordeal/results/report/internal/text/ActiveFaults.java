@@ -42,6 +42,7 @@ public final class ActiveFaults {
   private final List<AppliedFault> between = new ArrayList<>();
   private final List<AppliedFault> unseen = new ArrayList<>();
   private LossSuspects suspects = LossSuspects.NONE;
+  private List<Op> witness = List.of();
 
   private final History history;
   private final Map<String, String> kinds;
@@ -59,7 +60,22 @@ public final class ActiveFaults {
   private Stream<Op> opsOf(AppliedFault fault) {
     return fault.isHealed()
             && !EventCodec.mayHold(history.f(fault.healed().position()), HealAll.class)
-        ? Stream.of(fault.injection(), history.get(fault.healed().position()))
+        ? Stream.concat(beginning(fault), Stream.of(history.get(fault.healed().position())))
+        : beginning(fault);
+  }
+
+  /**
+   * An operation that ran during an injection would seem to precede the fault without its start.
+   */
+  private Stream<Op> beginning(AppliedFault fault) {
+    int began = fault.began().position();
+    return witness.stream()
+            .anyMatch(
+                op ->
+                    !op.isNemesis()
+                        && began < op.index()
+                        && op.index() < fault.applied().position())
+        ? Stream.of(history.get(began), fault.injection())
         : Stream.of(fault.injection());
   }
 
@@ -93,6 +109,7 @@ public final class ActiveFaults {
     Op first = witness.get(0);
     Op last = witness.get(witness.size() - 1);
     var found = new ActiveFaults(timeline, last.time());
+    found.witness = witness;
     List<long[]> inFlight = inFlight(witness);
     List<AppliedFault> all = timeline.faults();
     found.suspects = LossSuspects.of(timeline.history(), anomaly, all);
@@ -157,8 +174,8 @@ public final class ActiveFaults {
    * the faults that may have lost it.
    */
   List<Op> essential() {
-    var cause = most().stream().reduce((earlier, later) -> later).map(AppliedFault::injection);
-    return Stream.concat(suspects.ops().stream(), cause.stream()).toList();
+    var cause = most().stream().reduce((earlier, later) -> later).stream().flatMap(this::beginning);
+    return Stream.concat(suspects.ops().stream(), cause).toList();
   }
 
   /** Returns the few nemesis ops to show in a witness: those of the most relevant faults. */
@@ -177,7 +194,7 @@ public final class ActiveFaults {
         ops.add(op);
       }
     }
-    suspects.faults().forEach(fault -> ops.add(fault.injection()));
+    suspects.faults().stream().flatMap(this::beginning).forEach(ops::add);
     return ops;
   }
 

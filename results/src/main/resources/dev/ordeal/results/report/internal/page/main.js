@@ -99,7 +99,9 @@ function main() {
     byId('violation').removeAttribute('hidden');
     if (run.anomalies.length > 1) {
       byId('anomalies').replaceChildren(...run.anomalies.map((anomaly, i) => {
-        const button = html('button', {type: 'button'}, anomaly.name);
+        const alike = run.anomalies.filter((other) => other.name === anomaly.name);
+        const number = alike.length > 1 ? ` ${alike.indexOf(anomaly) + 1} of ${alike.length}` : '';
+        const button = html('button', {type: 'button'}, anomaly.name + number);
         on(button, 'click', () => {
           showAnomaly(i);
           select(operations.findIndex((op) => op.at === focusOf(anomaly)));

@@ -186,7 +186,7 @@ function drawNames() {
 
 function drawAxis() {
   const length = view.to - view.from;
-  const rough = length / Math.max(2, plotWidth() / 90);
+  const rough = length / Math.max(2, plotWidth() / (view.to < 1e8 ? 90 : 120));
   const power = Math.pow(10, Math.floor(Math.log10(rough)));
   const step = power * ([1, 2, 5, 10].find((n) => n * power >= rough) ?? 10);
   pen.font = '11px ui-monospace, monospace';

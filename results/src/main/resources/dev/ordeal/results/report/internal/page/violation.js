@@ -141,7 +141,7 @@ function places(times, bars) {
         least.set(next.from, Math.max(least.get(next.from) ?? 0, room));
       }
     }
-    at += 62;
+    at += seconds(time).length * LETTER + 10;
   }
   return (time) => x.get(time) ?? LEFT;
 }
