@@ -112,7 +112,8 @@ class ForbiddenLogLinesTest {
         .asString()
         .contains("at its start");
 
-    replicas.atStart = host -> host.after(ofMillis(250), () -> host.disk().read("x").orElseThrow());
+    replicas.atStart =
+        host -> host.after(ofMillis(250), () -> host.log("" + host.disk().read("x").orElseThrow()));
     timed().forbidLogLine("NoSuchElementException").run().assertAnomaly(ANOMALY);
   }
 
