@@ -77,7 +77,7 @@ class SkippedTestsTest {
   void rejects_an_unknown_group() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TestGroup.parse("fuse,browsers"))
-        .withMessageContainingAll("'browsers'", "[swarm, fuse,");
+        .withMessageContainingAll("'browsers'", "[swarm, hosts,");
   }
 
   private SkipSummary run(Class<?> sample, Map<String, String> settings) throws IOException {

@@ -120,11 +120,7 @@ final class TimelineReader {
       return;
     }
     FaultResult result = EventCodec.result(history.value(done));
-    var failure =
-        result
-            .impact()
-            .failure()
-            .or(() -> Optional.ofNullable(history.get(done).error()).map(String::valueOf));
+    var failure = result.impact().failure().or(() -> crash(history.get(done)));
     if (failure.isPresent()) {
       String kind = isAll || ended.isEmpty() ? "" : faults.get(ended.get(0)).kind();
       if (isAll || !ended.isEmpty()) {
@@ -140,6 +136,13 @@ final class TimelineReader {
     }
     active.removeAll(new HashSet<>(ended));
     finalHeal = isAll ? done : finalHeal;
+  }
+
+  /** Jepsen completes an op whose nemesis threw with such an error. Others are only remarks. */
+  private static Optional<String> crash(Op completion) {
+    return Optional.ofNullable(completion.error())
+        .map(String::valueOf)
+        .filter(error -> error.startsWith("indeterminate"));
   }
 
   /** Returns what a heal of all faults reports about one of them. */
