@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the {@code check} command reports faults recorded by another tool's nemesis. */
 class ForeignFaultsTest {
@@ -64,6 +66,49 @@ class ForeignFaultsTest {
     assertThat(check(history, "register")).isZero();
     assertThat(out.toString().lines().limit(4))
         .anyMatch(line -> line.contains("No operation succeeded during the crash fault (2.0"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill [alpha];kill [beta];start [alpha], 2",
+    "kill alpha;kill beta;start alpha, 2",
+    "kill [beta];start [alpha], 2",
+    "kill alpha;kill beta;start alpha;start beta, 1",
+    "kill alpha;kill beta;start all, 1",
+    "kill one;start [alpha], 1",
+    "kill alpha;start started, 1",
+    "kill n1;start n1;partition nil;kill n1;heal nil, 2",
+    "kill n1;partition nil;start n1;heal nil, 1",
+    "kill n1;partition nil;heal nil, 1"
+  })
+  void an_element_is_lost_only_if_each_fault_was_healed_where_it_struck(String faults, int code)
+      throws IOException {
+    var history = new StringBuilder("p0 invoke add 1\np0 ok add 1\n");
+    for (String fault : faults.split(";")) {
+      history.append("nemesis invoke %1$s\nnemesis info %1$s\n".formatted(fault));
+    }
+    history.append("p1 invoke read\np1 ok read []\n");
+    Path file = Files.writeString(temp.resolve("history.txt"), history);
+    assertThat(terminal.ordeal(List.of("check", file.toString(), "--checker", "set-durable")))
+        .as("%s", out)
+        .isEqualTo(code);
+  }
+
+  @Test
+  void a_fault_is_shown_from_its_start_if_an_operation_ran_during_its_injection()
+      throws IOException {
+    String history =
+        """
+        0.6s nemesis invoke start-partition
+        1.0s p0 invoke write 1
+        1.1s p0 ok write 1
+        2.1s nemesis info start-partition
+        3.0s p1 invoke read
+        3.1s p1 ok read nil
+        """;
+    assertThat(check(history, "register")).isEqualTo(1);
+    assertThat(out.toString())
+        .containsSubsequence("0.600s  nemesis invoke", "1.000s  p0", "2.100s  nemesis info");
   }
 
   private static String read(int second, String type, String value) {

@@ -6,13 +6,17 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.Assumption;
 import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.internal.callers.Callers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +90,11 @@ public final class ImportRule {
           "no read returned any value that was written, so the results are in another form or"
               + " field: compare them with --preview");
     }
-    return Stream.concat(file.assumptions().stream(), reads.noStatus().stream())
+    return Stream.of(
+            file.assumptions().stream(),
+            reads.noStatus().stream(),
+            lastHeal(file.history()).stream())
+        .flatMap(Function.identity())
         .filter(
             one ->
                 outcomes(one, other -> check(other, file, checker))
@@ -98,6 +106,43 @@ public final class ImportRule {
                 verdict.withEvidence(
                     Evidence.noting(
                         Evidence.NoteKind.LIMITATION, Reentrancy.notes(file.history(), checker))));
+  }
+
+  /**
+   * Another tool's {@code heal} may end only a partition, and so leave a fault that the file ends
+   * with another function elsewhere. A trial's final heal has its settings as the input.
+   */
+  private static Optional<Assumption> lastHeal(History history) {
+    int heal = FinalHeal.position(history).orElse(-1);
+    if (heal < 0 || FinalHeal.in(history).isPresent()) {
+      return Optional.empty();
+    }
+    // The function recover ends only the faults that have no heal of their own.
+    History weaker =
+        History.of(
+            history.stream()
+                .map(
+                    op ->
+                        op.isNemesis() && op.f().equals("heal")
+                            ? new Op(
+                                op.index(),
+                                op.time(),
+                                op.process(),
+                                op.type(),
+                                "recover",
+                                op.value(),
+                                op.error())
+                            : op)
+                .toList());
+    return FaultTimeline.inferred(weaker).faults().stream()
+        .filter(fault -> !fault.isHealed() && fault.id().isEmpty())
+        .findFirst()
+        .map(
+            fault ->
+                new Assumption(
+                    () -> Stream.of(weaker),
+                    "its last heal also ended the %s, which has a heal of its own: record that too"
+                        .formatted(fault.kind())));
   }
 
   private static Stream<Validity> outcomes(Assumption assumption, Checker checker) {

@@ -8,7 +8,6 @@ import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +38,7 @@ public final class RecordedFaults implements FaultRoles {
   private final Map<String, Set<String>> healed = new HashMap<>();
 
   private final PlannedRoles planned;
+  private final RecordedTargets targets;
   private int last = -1;
 
   /** Infers the roles of the functions of this history's nemesis. */
@@ -81,6 +81,7 @@ public final class RecordedFaults implements FaultRoles {
             healed.put(kind, Set.of(kind));
           }
         });
+    targets = new RecordedTargets(history, healed);
   }
 
   /** If several functions heal a kind, returns the first that occurs after it. */
@@ -159,23 +160,9 @@ public final class RecordedFaults implements FaultRoles {
     return names.getOrDefault(f, FaultName.NONE);
   }
 
-  /** Other tools give a list of nodes as the input, or report a result for each node. */
   @Override
   public Set<String> nodes(History history, int invocation) {
-    int report = history.partner(invocation);
-    Object input = history.value(invocation);
-    Collection<?> named =
-        input instanceof List<?> list
-            ? list
-            : report >= 0
-                    && history.value(report) instanceof Map<?, ?> results
-                    && begins(history.f(invocation))
-                ? results.keySet()
-                : Collections.singleton(input);
-    boolean areNodes =
-        named.stream()
-            .allMatch(one -> one instanceof String name && name.matches("[\\w.-]*\\d[\\w.-]*"));
-    return areNodes ? named.stream().map(String::valueOf).collect(toSet()) : Set.of();
+    return targets.of(invocation, begins(history.f(invocation)));
   }
 
   /** A {@code heal} that is the last nemesis operation heals all faults. */
