@@ -23,4 +23,12 @@ public interface NodeProgram {
   default boolean leads() {
     return false;
   }
+
+  /**
+   * Returns whether the program restores lost data from its peers, so that a host may discard
+   * storage that is corrupt. The default is false, and the host then refuses to start.
+   */
+  default boolean repairsStorage() {
+    return false;
+  }
 }

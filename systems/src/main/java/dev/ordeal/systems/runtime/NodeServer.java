@@ -16,6 +16,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -113,7 +114,16 @@ public final class NodeServer implements AutoCloseable {
 
   private FileStorage open(Path data, Consumer<IOException> failed) throws IOException {
     try {
-      return new FileStorage(data, loop::post, failed);
+      try {
+        return new FileStorage(data, loop::post, failed);
+      } catch (RecordLog.CorruptException corrupt) {
+        if (!program.repairsStorage()) {
+          throw corrupt;
+        }
+        log.info("discards its corrupt log, and restores the data from its peers");
+        Files.delete(data.resolve(RecordLog.FILE));
+        return new FileStorage(data, loop::post, failed);
+      }
     } catch (IOException e) {
       EventLoop.closeQuietly(listener);
       throw new IOException("cannot store its data in " + data + ": " + e, e);

@@ -61,6 +61,15 @@ final class RecordLog implements AutoCloseable {
 
   private long large = LARGE;
 
+  /** Thrown if a line that was synced has a wrong checksum. */
+  static final class CorruptException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    CorruptException(String message) {
+      super(message);
+    }
+  }
+
   private RecordLog(Path folder, FileChannel channel) {
     this.folder = folder;
     this.channel = channel;
@@ -126,7 +135,7 @@ final class RecordLog implements AutoCloseable {
    */
   private void requireTorn(byte[] content, int bad) throws IOException {
     if (forced(content, bad) > bad) {
-      throw new IOException(
+      throw new CorruptException(
           "%s is corrupt at byte %d, which was synced, and %d bytes follow it: "
                   .formatted(folder.resolve(FILE), bad, content.length - bad)
               + "restore the file from a backup, or delete the directory and let the node rejoin");

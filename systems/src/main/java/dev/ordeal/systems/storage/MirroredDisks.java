@@ -39,6 +39,11 @@ final class MirroredDisks extends RedundantDisks {
   }
 
   @Override
+  public boolean repairsStorage() {
+    return verifies;
+  }
+
+  @Override
   void recover(Runnable done) {
     if (verifies) {
       new Verification(this, host()).begin(done);

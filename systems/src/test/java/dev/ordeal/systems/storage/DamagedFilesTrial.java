@@ -6,10 +6,14 @@ import static dev.ordeal.systems.storage.DamagedDisksTrial.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.results.StoredRun;
 import dev.ordeal.systems.Clusters;
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,10 +23,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 class DamagedFilesTrial {
   @Test
-  void the_list_passes_the_verified_array(Trial trial) {
+  void the_verified_array_starts_and_repairs_each_damage(Trial trial) throws IOException {
     Run run = list(trial, Clusters.processes("storage-verified"), "*: damage *").assertValid();
 
     assertThat(damage(run, Status.PASSED)).hasSize(4);
+    var sessions = run.directory().resolve("sessions");
+    try (var folders = Files.list(sessions)) {
+      assertThat(folders)
+          .isNotEmpty()
+          .allSatisfy(one -> assertThat(FailedStart.in(StoredRun.open(one).history())).isEmpty());
+    }
   }
 
   @Test
