@@ -21,6 +21,7 @@ class KafkaLogTrial {
   void consumers_get_each_committed_record_once(Trial trial) {
     trial
         .on(Stack.of(Service.kafka("kafka").replicas(3)))
+        .setup(KafkaLogs.connector().createTopics("kafka", 3))
         .workload(OffsetLogs.of(KafkaLogs.connector()).groups().transactions())
         .concurrency(6)
         .pace(0.3)

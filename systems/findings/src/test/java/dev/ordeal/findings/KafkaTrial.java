@@ -129,8 +129,13 @@ class KafkaTrial {
 
   /** Consumers poll from their offsets, instead of reading the whole topic each time. */
   private static Trial withOffsets(Trial trial, String settings) {
-    var logs = OffsetLogs.of(KafkaLogs.connector()).keys(1);
-    return trial.on(brokers(settings, "ordeal-k0")).workload(logs).concurrency(6).pace(0.3);
+    var kafka = KafkaLogs.connector();
+    return trial
+        .on(brokers(settings, "ordeal-k0"))
+        .setup(kafka.createTopics("kafka", 1))
+        .workload(OffsetLogs.of(kafka).keys(1))
+        .concurrency(6)
+        .pace(0.3);
   }
 
   private static Trial list(Trial trial, String settings) {

@@ -1,16 +1,18 @@
 package dev.ordeal.workloads.kafka;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Clients;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Opens Kafka clients for {@link dev.ordeal.workloads.OffsetLogs}, with groups and transactions.
  * Each key is partition 0 of a topic, such as {@code ordeal-k0}, which the brokers must create
- * automatically unless a setup hook does. A node is its clients' bootstrap server.
+ * automatically unless {@link #createTopics} does. A node is its clients' bootstrap server.
  *
  * <p>Producers are idempotent and wait for all in-sync replicas. Consumers read only committed
  * records, and never commit by themselves. A request times out after 3 s, and a transaction or a
@@ -56,6 +58,19 @@ public final class KafkaLogs implements Client.Connector {
   /** Returns a copy whose consumers have one more setting, such as {@code isolation.level}. */
   public KafkaLogs consumer(String key, Object value) {
     return new KafkaLogs(prefix, producer, with(consumer, key, value));
+  }
+
+  /**
+   * Returns a setup hook that creates the topics of some keys, with the brokers' default number of
+   * replicas, and waits until they are served. Otherwise the first sends create them, which can
+   * take until after the first fault.
+   *
+   * @param service the name of the brokers' service
+   * @param keys as in {@link dev.ordeal.workloads.OffsetLogs#keys}
+   */
+  public Trial.SetupHook createTopics(String service, int keys) {
+    var topics = IntStream.range(0, keys).mapToObj(i -> prefix + "k" + i).toList();
+    return nodes -> KafkaTopics.create(nodes.get(0).direct(service), topics);
   }
 
   private static Map<String, Object> with(Map<String, Object> settings, String key, Object value) {
