@@ -2,9 +2,11 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.ExperimentSample;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -289,6 +292,31 @@ class PageInBrowserTest {
             """
             "roles":{"db-1":[[0,"leader"],[3,""]],"db-2":[[2,"leader"],[4,""]],"db-3":[]}\
             """);
+  }
+
+  @Test
+  void anomalies_of_one_kind_share_a_tab_with_a_menu() throws Exception {
+    var history = History.parse("p0 invoke read\np0 ok read 1\n");
+    var anomalies = List.of("stale-read", "lost-write", "stale-read");
+    var verdict =
+        Verdict.of(
+            IntStream.range(0, 3)
+                .mapToObj(i -> Anomaly.of(anomalies.get(i), "reason " + i, history.get(1)))
+                .toList());
+    show(
+        ReportPage.render(
+            Samples.info("set"),
+            history,
+            Optional.of(Samples.judge(history, any -> verdict)),
+            "text",
+            folder));
+    assertThat(browser.findElements(By.cssSelector("#anomalies button")))
+        .extracting(WebElement::getText)
+        .containsExactlyInAnyOrder("stale-read", "lost-write");
+    browser.findElement(By.cssSelector("#anomalies option:last-child")).click();
+    assertThat(text("reason")).isEqualTo("reason 2");
+    assertThat(browser.findElement(By.cssSelector("#anomalies [aria-pressed=true]")).getText())
+        .isEqualTo("stale-read");
   }
 
   private static void showInvalid(History history) throws Exception {

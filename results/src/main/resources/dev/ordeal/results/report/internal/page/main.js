@@ -86,6 +86,25 @@ function offerPart() {
   byId('more').setAttribute('href', '?' + part + '#' + part);
 }
 
+/** Adds a tab for each kind of anomaly, with a menu if the kind occurs more than once. */
+function listAnomalies() {
+  const kinds = [...new Set(run.anomalies.map((anomaly) => anomaly.name))];
+  byId('anomalies').replaceChildren(...kinds.map((name) => {
+    const alike = run.anomalies.filter((anomaly) => anomaly.name === name);
+    const button = html('button', {type: 'button'}, name);
+    const menu = /** @type {!HTMLSelectElement} */ (html('select', {'aria-label': name},
+      ...alike.map((anomaly, k) => html('option', {}, `${k + 1} of ${alike.length}`))));
+    const open = () => {
+      const anomaly = alike[menu.selectedIndex];
+      showAnomaly(run.anomalies.indexOf(anomaly));
+      select(operations.findIndex((op) => op.at === focusOf(anomaly)));
+    };
+    on(button, 'click', open);
+    on(menu, 'change', open);
+    return html('span', {}, button, ...(alike.length > 1 ? [menu] : []));
+  }));
+}
+
 function main() {
   const outcome = run.experiments ? run.experiments.outcome : run.outcome;
   byId('outcome').textContent = outcome.toUpperCase();
@@ -97,18 +116,7 @@ function main() {
   byId('text').textContent = run.text;
   if (run.anomalies.length) {
     byId('violation').removeAttribute('hidden');
-    if (run.anomalies.length > 1) {
-      byId('anomalies').replaceChildren(...run.anomalies.map((anomaly, i) => {
-        const alike = run.anomalies.filter((other) => other.name === anomaly.name);
-        const number = alike.length > 1 ? ` ${alike.indexOf(anomaly) + 1} of ${alike.length}` : '';
-        const button = html('button', {type: 'button'}, anomaly.name + number);
-        on(button, 'click', () => {
-          showAnomaly(i);
-          select(operations.findIndex((op) => op.at === focusOf(anomaly)));
-        });
-        return button;
-      }));
-    }
+    if (run.anomalies.length > 1) listAnomalies();
     showAnomaly(0);
   }
   if (run.diagram) drawSequence(run.diagram);

@@ -223,6 +223,6 @@ function showAnomaly(i) {
     ['usual cause', anomaly.causes],
     ['culprit', anomaly.culprit], ['suspect', anomaly.suspect],
     ['faults then', faults.join('\n')], ['node logs', said(anomaly).join('\n')]]);
-  document.querySelectorAll('#anomalies button').forEach((button, k) =>
-    button.setAttribute('aria-pressed', String(k === i)));
+  document.querySelectorAll('#anomalies button').forEach((button) =>
+    button.setAttribute('aria-pressed', String(button.textContent === anomaly.name)));
 }
