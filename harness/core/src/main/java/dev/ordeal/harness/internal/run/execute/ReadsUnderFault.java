@@ -16,15 +16,16 @@ import java.util.Set;
 
 /**
  * The reads of a check, while a fault is active and the load is paused. The system need not serve
- * them, so they end when none has succeeded for a while. Mutable.
+ * them, so they end when one has failed and none has succeeded for a while. Mutable.
  */
 final class ReadsUnderFault {
-  private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
+  private static final long IDLE_TIMEOUT = Duration.ofSeconds(3).toNanos();
 
   private final FinalPhase phase;
   private final Set<Integer> inFlight = new HashSet<>();
   private Generator reads;
   private long lastServed;
+  private boolean hasFailed;
   private boolean isOver;
 
   ReadsUnderFault(Generator reads, History history, long now, Duration limit) {
@@ -45,7 +46,7 @@ final class ReadsUnderFault {
 
   /** Returns the next read, with {@code rest} to follow it, or empty once the reads have ended. */
   Optional<Next> next(Context context, Generator rest) {
-    long end = Math.min(lastServed + PATIENCE, phase.deadline());
+    long end = hasFailed ? Math.min(lastServed + IDLE_TIMEOUT, phase.deadline()) : phase.deadline();
     Next next = isOver || context.time() >= end ? new Exhausted() : reads.next(inPhase(context));
     if (next instanceof Emit emit && emit.op().time() <= context.time()) {
       reads = emit.rest();
@@ -70,6 +71,7 @@ final class ReadsUnderFault {
     lastServed = event.type() == Op.Type.OK ? event.time() : lastServed;
     if (event.type().completes()) {
       inFlight.remove(event.process());
+      hasFailed = event.type() != Op.Type.OK;
     }
     return true;
   }
