@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -117,11 +118,13 @@ final class CheckerChoice {
    *
    * @param byTest tells how to recheck a run whose checker is not registered
    */
-  Checker checkerOf(RunInfo run, String byTest) {
+  Checker checkerOf(RunInfo run, Supplier<String> byTest) {
     if (isDefault()) {
       return Recheck.checkerOf(run)
           .orElseThrow(
-              () -> wrong("the checker \"" + run.checker() + "\" is the test's own. " + byTest));
+              () ->
+                  wrong(
+                      "the checker \"" + run.checker() + "\" is the test's own. " + byTest.get()));
     }
     if (initial != null && COUNTER.equals(modelName)) {
       throw wrong(

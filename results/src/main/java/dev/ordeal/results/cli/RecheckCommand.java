@@ -35,7 +35,7 @@ import picocli.CommandLine.ParameterException;
 final class RecheckCommand extends RunArgument implements Callable<Integer> {
 
   static final String BY_TEST =
-      "This command makes the test recheck the run, instead of running:\n  ";
+      "To recheck the run with the test's checker, without starting the system, run:\n  ";
 
   @Mixin private CheckerChoice choice = new CheckerChoice();
 
@@ -56,9 +56,8 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     Optional<String> missing = run.missing();
     Optional<Conclusion> stored = run.conclusion();
     Reading reading = run.reading();
-    String byTest = byTest(run);
-    var recheck =
-        new RunRecheck(run, reading.history(), (one, history) -> verdict(one, history, byTest));
+
+    var recheck = new RunRecheck(run, reading.history(), this::verdict);
     Conclusion now = recheck.conclusion();
     out().print(recheck.text());
     reading.torn().ifPresent(torn -> out().println("history.jsonl: " + torn));
@@ -106,10 +105,10 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
         + "\nTo use another checker, name it with --model or --checker";
   }
 
-  private Verdict verdict(StoredRun run, History history, String byTest) {
+  private Verdict verdict(StoredRun run, History history) {
     RunInfo info = run.info();
     Optional<String> missing = run.missing();
-    Checker checker = choice.checkerOf(info, byTest);
+    Checker checker = choice.checkerOf(info, () -> byTest(run));
     if (missing.isPresent() && history.size() == 0) {
       throw new CorruptRunException(
           run.directory(),
@@ -124,7 +123,7 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
           spec().commandLine(),
           ("the trial used its own checker, and the registered checker \"%s\" has another"
                   + " outcome. %s")
-              .formatted(info.checker(), byTest));
+              .formatted(info.checker(), byTest(run)));
     }
     notRepeated.addAll(recheck.notRepeated(checked).keySet());
     return verdict;

@@ -82,8 +82,8 @@ public record StackExperiments(
     var leaderless = catalogue.withoutLeader();
     if (!leaderless.isEmpty()) {
       leftOut.accept(
-          ("Faults at the leader of %s were left out, and each node gets the long faults"
-                  + " instead. If it has a leader, .leaderWhen(...) saves that time.")
+          ("Faults at the leader of %s were left out, and each node is targeted in turn instead."
+                  + " If it has a leader, .leaderWhen(...) shortens the list.")
               .formatted(String.join(", ", leaderless)));
     }
     catalogue.withoutDamage().forEach(leftOut);

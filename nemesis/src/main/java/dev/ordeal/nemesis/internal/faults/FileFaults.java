@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.checkers.internal.events.ProbeReason;
-import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
@@ -67,7 +66,7 @@ public final class FileFaults {
     var named = new ArrayList<>(results);
     for (int i = 0; i < named.size() && ProbeResult.any(results).confirmed(); i++) {
       if (!results.get(i).confirmed()) {
-        named.set(i, new ProbeResult(false, AppliedFault.intact(chosen.nodes().get(i).name())));
+        named.set(i, new ProbeResult(false, ProbeReason.intact(chosen.nodes().get(i).name())));
       }
     }
     return ProbeResult.any(named);

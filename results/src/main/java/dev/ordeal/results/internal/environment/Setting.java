@@ -64,8 +64,8 @@ public enum Setting {
    */
   SCENARIO,
   /**
-   * A stored run, such as {@code latest}, that its trial checks again with the workload's checker,
-   * instead of running. Default: none.
+   * A stored run, such as {@code latest}, that its trial checks again with the workload's checker.
+   * The system is not started. Default: none.
    */
   RECHECK,
   /**

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The goal of the final phase of logs with offsets. It sends a marker to each key, and one client
  * of each node polls until it has passed the markers. A record that is missing on that way is lost,
- * so no wait is needed to tell a loss from a slow consumer. The {@link Followers} must receive the
- * markers too.
+ * so no wait is needed to tell a loss from a slow consumer. The {@link LoadConsumers} must receive
+ * the markers too.
  *
  * @param chores what must be done besides polling: the markers, and the reads of the committed
  *     offsets
@@ -38,7 +38,7 @@ public record LogScan(
     List<Chore> chores,
     Map<String, Long> ends,
     List<Reader> readers,
-    Followers followers,
+    LoadConsumers loadConsumers,
     long number,
     ProgressRate progress)
     implements Goal {
@@ -133,8 +133,8 @@ public record LogScan(
         acknowledged(starts, history, since, history.size()),
         Collections.nCopies(schedule.nodes(), new Reader(NO_PROCESS, starts, false, Turn.CHORE, 0)),
         mayMissMarkers
-            ? Followers.none(consumers, schedule.clients())
-            : Followers.after(history, consumers, schedule.clients()),
+            ? LoadConsumers.none(consumers, schedule.clients())
+            : LoadConsumers.after(history, consumers, schedule.clients()),
         // Each marker adds ops to the history, so the next phase begins above this one's.
         FIRST_MARKER + history.size(),
         ProgressRate.since(schedule.window().start()));
@@ -171,29 +171,30 @@ public record LogScan(
     return chores.stream().anyMatch(one -> one.isFor(node))
         || readers.get(node).turn == Turn.WAIT
         || isBehind(readers.get(node))
-        || followers.isBusy(schedule.client(process))
-        || followers.isBehind(schedule.client(process));
+        || loadConsumers.isBusy(schedule.client(process))
+        || loadConsumers.isBehind(schedule.client(process));
   }
 
   @Override
   public Optional<Step> due(Context context, Schedule schedule) {
     for (int process : context.free().stream().toArray()) {
       int client = schedule.client(process);
-      var poll = followers.due(client, context.time());
+      var poll = loadConsumers.due(client, context.time());
       if (poll.isPresent()) {
-        return Optional.of(new Step(poll.get(), process, with(followers.begin(client), progress)));
+        return Optional.of(
+            new Step(poll.get(), process, with(loadConsumers.begin(client), progress)));
       }
     }
     return scan(context, schedule);
   }
 
-  private LogScan with(Followers changed, ProgressRate progressed) {
+  private LogScan with(LoadConsumers changed, ProgressRate progressed) {
     return new LogScan(setup, chores, ends, readers, changed, number, progressed);
   }
 
   private Optional<Step> scan(Context context, Schedule schedule) {
     for (int process : context.free().stream().toArray()) {
-      boolean follows = followers.isBehind(schedule.client(process));
+      boolean follows = loadConsumers.isBehind(schedule.client(process));
       int node = schedule.node(process);
       Reader reader = readers.get(node);
       if (reader.turn == Turn.WAIT
@@ -212,12 +213,14 @@ public record LogScan(
             new Step(
                 op,
                 process,
-                new LogScan(setup, rest, ends, busy, followers, number + 1, progress)));
+                new LogScan(setup, rest, ends, busy, loadConsumers, number + 1, progress)));
       } else if (isBehind(reader) && !follows) {
         Op op = reader.process == NO_PROCESS ? Op.invoke("seek", reader.next) : LogOps.POLL;
         return Optional.of(
             new Step(
-                op, process, new LogScan(setup, chores, ends, busy, followers, number, progress)));
+                op,
+                process,
+                new LogScan(setup, chores, ends, busy, loadConsumers, number, progress)));
       }
     }
     return Optional.empty();
@@ -232,10 +235,10 @@ public record LogScan(
   @Override
   public Goal after(Op invocation, Op completion, Schedule schedule) {
     long later = schedule.nextPoll(completion.time());
-    Followers updated = followers.after(completion, later);
-    if (followers.isBusy(schedule.client(completion.process()))) {
+    LoadConsumers updated = loadConsumers.after(completion, later);
+    if (loadConsumers.isBusy(schedule.client(completion.process()))) {
       return with(
-          updated, followers.advances(completion) ? progress.at(completion.time()) : progress);
+          updated, loadConsumers.advances(completion) ? progress.at(completion.time()) : progress);
     }
     return with(updated, progress)
         .afterScan(invocation, completion, schedule.node(completion.process()), later);
@@ -257,7 +260,7 @@ public record LogScan(
       progressed = isEmpty ? progress : progress.at(completion.time());
       reader = new Reader(reader.process, next, true, Turn.CHORE, isEmpty ? later : 0);
     }
-    return new LogScan(setup, chores, ends, with(node, reader), followers, number, progressed);
+    return new LogScan(setup, chores, ends, with(node, reader), loadConsumers, number, progressed);
   }
 
   private Goal afterChore(Op invocation, Op completion, int node, long later) {
@@ -268,7 +271,7 @@ public record LogScan(
       var again = new ArrayList<>(chores);
       again.add(markers.isEmpty() ? new Chore(null, node) : Chore.marker(markers.get(0).key()));
       var failed = reader.after(isOk ? reader.process : NO_PROCESS, Turn.POLL, later);
-      return new LogScan(setup, again, ends, with(node, failed), followers, number, progress);
+      return new LogScan(setup, again, ends, with(node, failed), loadConsumers, number, progress);
     }
     var newEnds = new TreeMap<>(ends);
     for (LogSteps.Send marker : markers) {
@@ -278,7 +281,7 @@ public record LogScan(
     }
     var free = with(node, reader.after(reader.process, Turn.CHORE, 0));
     return new LogScan(
-        setup, chores, newEnds, free, followers, number, progress.at(completion.time()));
+        setup, chores, newEnds, free, loadConsumers, number, progress.at(completion.time()));
   }
 
   private boolean lacksCommit(Op invocation, Op completion) {
@@ -290,7 +293,7 @@ public record LogScan(
 
   @Override
   public LongStream alarms() {
-    return LongStream.concat(readers.stream().mapToLong(Reader::notBefore), followers.alarms());
+    return LongStream.concat(readers.stream().mapToLong(Reader::notBefore), loadConsumers.alarms());
   }
 
   /** Empty polls may wait for a timeout, such as that of a crashed producer's transaction. */
@@ -298,7 +301,7 @@ public record LogScan(
   public long stuckAt(FinalWindow window) {
     long stuck = progress.stuckAt(window.recovery() / 2);
     return readers.stream().anyMatch(reader -> reader.hasPolled && isBehind(reader))
-            || followers.awaitMarkers()
+            || loadConsumers.awaitMarkers()
         ? Math.max(stuck, window.start() + window.allowance())
         : stuck;
   }

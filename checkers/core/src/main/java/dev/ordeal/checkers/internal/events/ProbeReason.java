@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.internal.events;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,16 @@ public enum ProbeReason {
                     || (one == NO_FILE && observation.startsWith(one.text)))
         .findAny()
         .orElse(OTHER);
+  }
+
+  /** Returns the part of an observation that names a target whose files are unchanged. */
+  public static String intact(String node) {
+    return "the files of " + node + " are intact";
+  }
+
+  /** Returns whether an observation has the part {@link #intact} for a node. */
+  public static boolean namesIntact(String observation, String node) {
+    return List.of(observation.split("; ")).contains(intact(node));
   }
 
   /** Returns whether the system gave the fault nothing to affect. */

@@ -86,9 +86,9 @@ final class Drains {
     Verdict verdict = checker.check(read.expanded.build());
     var notes = new ArrayList<String>();
     if (verdict.validity() == Validity.INVALID) {
-      if (checker.check(new Drains(history, vocabulary, false).expanded.build()).validity()
-              == Validity.VALID
-          && IntStream.of(drains).allMatch(at -> isSorted(read.results(at)))) {
+      if (IntStream.of(drains).allMatch(at -> isSorted(read.results(at)))
+          && checker.check(new Drains(history, vocabulary, false).expanded.build()).validity()
+              == Validity.VALID) {
         return Verdict.unknown(
             Gap.Cause.UNREADABLE_HISTORY,
             "the history is invalid only if each drain lists its items in the order of their"

@@ -87,12 +87,7 @@ public record AppliedFault(
   /** Returns whether it was to damage files, and a probe has found those of a node unchanged. */
   public boolean leftFilesIntact(String node) {
     return has(FaultTrait.LEAVES_DAMAGE)
-        && (isIneffective() || probe.observation().contains(intact(node)));
-  }
-
-  /** Returns how a probe's observation names a target whose files are unchanged. */
-  public static String intact(String node) {
-    return "the files of " + node + " are intact";
+        && (isIneffective() || ProbeReason.namesIntact(probe.observation(), node));
   }
 
   /** Returns whether a heal succeeded. */

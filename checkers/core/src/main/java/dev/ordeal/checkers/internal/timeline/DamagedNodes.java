@@ -17,9 +17,11 @@ import java.util.stream.IntStream;
 public final class DamagedNodes {
   private final History history;
   private final List<AppliedFault> faults;
+  private final List<String> down;
 
   private DamagedNodes(History history, List<AppliedFault> all) {
     this.history = history;
+    this.down = FailedStart.in(history).stream().map(FailedStart::node).toList();
     this.faults = all.stream().filter(fault -> fault.has(FaultTrait.LEAVES_DAMAGE)).toList();
   }
 
@@ -62,24 +64,17 @@ public final class DamagedNodes {
 
   /** Returns the nodes that cannot start, and on which the others may depend. */
   public List<String> neededButDown() {
-    return FailedStart.in(history).stream()
-        .map(FailedStart::node)
-        .filter(node -> !isTolerated(node))
-        .toList();
+    return down.stream().filter(node -> !isTolerated(node)).toList();
   }
 
   /** Returns whether a node need not serve clients, because it is damaged or cannot start. */
   public boolean isOutOfService(String node) {
-    return cause(node).isPresent() || cannotStart(node);
+    return cause(node).isPresent() || down.contains(node);
   }
 
   /** Returns whether a node is damaged, and has refused to start after the final heal. */
   public boolean hasRefused(String node) {
-    return cause(node).isPresent() && cannotStart(node);
-  }
-
-  private boolean cannotStart(String node) {
-    return FailedStart.in(history).stream().anyMatch(start -> start.node().equals(node));
+    return cause(node).isPresent() && down.contains(node);
   }
 
   /**
@@ -88,7 +83,7 @@ public final class DamagedNodes {
    * lost.
    */
   public boolean failedStartExplains(String node) {
-    return cannotStart(node)
+    return down.contains(node)
         || (!neededButDown().isEmpty()
             && IntStream.range(FinalHeal.position(history).orElseThrow(), history.size())
                 .noneMatch(at -> history.type(at) == Op.Type.OK));

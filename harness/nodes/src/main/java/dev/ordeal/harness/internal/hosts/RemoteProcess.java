@@ -108,7 +108,7 @@ final class RemoteProcess {
     }
   }
 
-  /** Returns whether the process exists. That of a lost host is taken to. */
+  /** Returns whether the process has not been seen to exit, as is the case on a lost host. */
   boolean alive() {
     return !current.exitCode.isDone();
   }

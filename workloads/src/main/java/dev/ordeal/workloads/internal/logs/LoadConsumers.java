@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  * @param markers for each key, the offset after its marker, or {@link #UNKNOWN}
  * @param joins the outcomes of the phase's subscriptions
  */
-record Followers(
+record LoadConsumers(
     Consuming consumers,
     int clients,
     Map<Integer, Long> due,
@@ -30,12 +30,12 @@ record Followers(
   private static final long IN_FLIGHT = Long.MAX_VALUE;
 
   /** Returns an instance in which no consumer follows. */
-  static Followers none(Consuming consumers, int clients) {
-    return new Followers(consumers, clients, Map.of(), Map.of(), Set.of());
+  static LoadConsumers none(Consuming consumers, int clients) {
+    return new LoadConsumers(consumers, clients, Map.of(), Map.of(), Set.of());
   }
 
   /** Returns the consumers as a history has left them. */
-  static Followers after(History history, Consuming fresh, int clients) {
+  static LoadConsumers after(History history, Consuming fresh, int clients) {
     Consuming consumers = fresh;
     var due = new TreeMap<Integer, Long>();
     for (int at = 0; at < history.size(); at++) {
@@ -46,13 +46,13 @@ record Followers(
     }
     var markers = new TreeMap<String, Long>();
     fresh.keys().forEach(key -> markers.put(key, UNKNOWN));
-    return new Followers(consumers, clients, due, markers, Set.of());
+    return new LoadConsumers(consumers, clients, due, markers, Set.of());
   }
 
-  private Followers with(int client, long time) {
+  private LoadConsumers with(int client, long time) {
     var all = new TreeMap<>(due);
     all.put(client, time);
-    return new Followers(consumers, clients, all, markers, joins);
+    return new LoadConsumers(consumers, clients, all, markers, joins);
   }
 
   /** Returns whether a client still follows, and so must not seek. */
@@ -103,7 +103,7 @@ record Followers(
     return Optional.of(subscribes ? Op.invoke("subscribe", consumers.keys()) : LogOps.POLL);
   }
 
-  Followers begin(int client) {
+  LoadConsumers begin(int client) {
     return with(client, IN_FLIGHT);
   }
 
@@ -121,7 +121,7 @@ record Followers(
    *
    * @param later when a client that got nothing polls again
    */
-  Followers after(Op completion, long later) {
+  LoadConsumers after(Op completion, long later) {
     int client = completion.process() % clients;
     var known = new TreeMap<>(markers);
     if (completion.type() == Op.Type.OK && completion.f().equals("send")) {
@@ -133,7 +133,8 @@ record Followers(
     if (completion.f().equals("subscribe")) {
       outcomes.add(completion.type());
     }
-    var all = new Followers(consumers.after(completion, clients), clients, due, known, outcomes);
+    var all =
+        new LoadConsumers(consumers.after(completion, clients), clients, due, known, outcomes);
     return isBusy(client) ? all.with(client, advances(completion) ? 0 : later) : all;
   }
 
