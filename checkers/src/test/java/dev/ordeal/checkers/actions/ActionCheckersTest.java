@@ -270,7 +270,7 @@ class ActionCheckersTest {
 
     assertThat(hung.result()).isEqualTo("stalled-effect");
     assertThat(hung.verdict().anomalies().get(0).because())
-        .contains("4 of the 4 actions acknowledged since 0.501s", "recovery time is too short");
+        .contains("4 of the 4 actions acknowledged since 0.501s lack it", "has not shrunk");
     assertThat(AnomalyTable.named("stalled-effect")).isPresent();
     assertThat(lossy.result()).isEqualTo("lost-effect");
   }

@@ -163,12 +163,10 @@ final class Delivery {
     }
     var arrivals = Trend.improvements(observer, end, this::backlog);
     return Optional.of(
-        ("The effect has stalled%s: %d of the %d actions acknowledged since %s wait for it, and the"
-             + " backlog has not shrunk since %s. The first of them ran %s. A consumer has ended or"
-             + " hangs, waits for a long timeout, or the recovery time is too short for it, unless"
-             + " the observer is stale, or returns only a page of its rows%s")
+        ("%s %d of the %d actions acknowledged since %s lack it, and that backlog has not shrunk"
+             + " since %s. The first of them ran %s%s")
             .formatted(
-                isTotal ? "" : " in part, as on one partition, unless a race keeps losing some",
+                isTotal ? "The effect has stalled:" : "The effect has stalled in part:",
                 missing,
                 waiting.size(),
                 Notation.moment(first.last().time()),
@@ -178,7 +176,9 @@ final class Delivery {
                 run.faults().during(first.invocation().time(), first.last().time()),
                 run.faults()
                     .silences()
-                    .map(names -> ". No heal ends a wait on a connection that met " + names)
+                    .map(
+                        names ->
+                            ". Its consumer probably still waits on a connection that met " + names)
                     .orElse("")));
   }
 }

@@ -154,9 +154,8 @@ final class LogCheck {
         && (since.runs() == 0 || since.lastRun() <= end.halfway())
         && since.silence() > Math.max(overdue, end.recovery() / Thresholds.LASTING_DIVISOR)) {
       String because =
-          ("the job %s must run every %s, but finished no run from %s to the end of the recovery"
-               + " time, unless the observer returns only a page of its runs. Its last run was seen"
-               + " %s")
+          ("%s must run every %s, but finished no run from %s to the end of the recovery time. Its"
+               + " last run was seen %s")
               .formatted(
                   name,
                   Notation.moment(job.declared().period()),
@@ -169,7 +168,7 @@ final class LogCheck {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           name,
-          ("the job %s was not seen to keep its period after the final heal. Raise"
+          ("%s was not seen to keep its period after the final heal. Raise"
                   + " the recovery time well above two of its periods")
               .formatted(name));
     } else {

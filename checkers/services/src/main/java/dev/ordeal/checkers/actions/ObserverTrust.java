@@ -114,8 +114,8 @@ final class ObserverTrust {
           name,
           "no action has reached "
               + name
-              + " since the last fault, so its consumer may have ended or hang, unless the observer"
-              + " returns only a page of its rows");
+              + " since the last fault, so its consumer has probably died or is hung. Also check"
+              + " that the observer returns all rows");
     } else if (omission.isPresent()) {
       doubts.add(Gap.Cause.OBSERVER_FAILED, name, omission.get());
       // The rows of an optional effect still prove a duplicate.
@@ -202,9 +202,9 @@ final class ObserverTrust {
     }
     List<?> others = declared.rule() == Rule.IDENTITY ? rows : unknown;
     return others.isEmpty()
-        ? ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
-                + " reads. If it is right, the effect never occurred: check its consumer, or raise"
-                + " the recovery time. If writes end in a redirect, declare redirectsTo(...)")
+        ? ("the observer %s never returned the id of any action, so check what it reads. If that is"
+               + " right, the effect's consumer is dead or slower than the recovery time. If writes"
+               + " end in a redirect, declare redirectsTo(...)")
             .formatted(declared.name())
         : "the observer %s returned no id of any action, but %s. Make it return %s"
             .formatted(declared.name(), ObservedIds.excerpt(others), wanted(declared));

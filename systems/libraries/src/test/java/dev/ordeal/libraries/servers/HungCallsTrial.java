@@ -117,7 +117,8 @@ class HungCallsTrial {
         .singleElement()
         .extracting(Anomaly::because)
         .asString()
-        .contains("RPUSH queue and 1 more on app->db", "socketTimeoutMillis");
+        .contains(
+            "RPUSH queue on app->db", "(2 requests were waiting there)", "socketTimeoutMillis");
     assertThat(run.directory().resolve("app" + DiagnosisFiles.DUMP))
         .content()
         .contains("QueueApp.enqueue");

@@ -207,11 +207,9 @@ public final class HangRule {
             .map(EndedCall::call)
             .min(Comparator.comparing(SilencedCall::request))
             .orElseThrow();
-    return "%s%s on %s still had no response after %s"
-        .formatted(
-            shown.request(),
-            calls.size() == 1 ? "" : " and " + (calls.size() - 1) + " more",
-            link,
-            Notation.moment(shown.age().toNanos()));
+    String others =
+        calls.size() == 1 ? "" : " (%d requests were waiting there)".formatted(calls.size());
+    return "%s on %s still had no response after %s%s"
+        .formatted(shown.request(), link, Notation.moment(shown.age().toNanos()), others);
   }
 }
