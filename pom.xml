@@ -102,6 +102,8 @@
     <!-- JVMs that share a module's test classes: most of them wait more than they compute. -->
     <testForks>2</testForks>
     <trialForks>${testForks}</trialForks>
+    <!-- The type of a dependency on another module's test helpers. A build that compiles no tests has no such jars. -->
+    <testHelpers>test-jar</testHelpers>
 
     <!-- Tests have three levels: no tag, ci and long. This selects those tagged ci: all, or some TestGroups. -->
     <tests.groups/>
@@ -768,6 +770,8 @@
       <id>release</id>
       <properties>
         <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
+        <testHelpers>pom</testHelpers>
         <maven.install.skip>true</maven.install.skip>
         <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
         <altDeploymentRepository>release::file:${release.directory}</altDeploymentRepository>
@@ -853,6 +857,16 @@
       </activation>
       <properties>
         <tests.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <id>without-test-classes</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>true</value></property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <testHelpers>pom</testHelpers>
       </properties>
     </profile>
     <profile>

@@ -56,10 +56,6 @@
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <build>

@@ -15,12 +15,17 @@
 
   <properties>
     <module.name>ordeal.checkers.core</module.name>
+    <testForks>1</testForks>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checkers-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 </project>

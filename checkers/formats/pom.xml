@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>ordeal.checkers.formats</module.name>
+    <testForks>1</testForks>
   </properties>
 
   <dependencies>
@@ -25,6 +26,17 @@
     <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-checkers-history</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -22,5 +22,23 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checkers-transactions</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-checkers-linearizability</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-checkers-transactions</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
