@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -74,5 +76,15 @@ public final class Sample {
             name -> envelopes.contains(Words.outer(name)) || !seen.containsKey(Words.outer(name)))
         .limit(MOST_ROWS)
         .toList();
+  }
+
+  /** Returns the number of records in which a field has a value that passes a test. */
+  long count(String field, Predicate<Object> test) {
+    return rows.stream().map(row -> row.get(field)).filter(Objects::nonNull).filter(test).count();
+  }
+
+  /** Returns the distinct values of a field in some records. */
+  static List<Object> values(List<Map<String, Object>> some, String field) {
+    return some.stream().flatMap(row -> Stream.ofNullable(row.get(field))).distinct().toList();
   }
 }

@@ -214,6 +214,10 @@ public final class CurrentRecord {
   }
 
   public long index(int at) {
+    if (tape.kind(at) == Tape.LONG) {
+      // The usual case, without boxing.
+      return Math.max(RecordedOp.NONE, tape.number(at));
+    }
     Long index = WholeNumbers.whole(tape.object(at));
     return index == null ? RecordedOp.NONE : Math.max(RecordedOp.NONE, index);
   }

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class Importer {
   private static final long MILLISECOND = 1_000_000L;
 
+  /** The nanoseconds by which a thread may write its line later than it took the timestamp. */
+  private static final long JITTER = 20 * MILLISECOND;
+
   private final Mapping mapping;
   private final ImportOptions options;
   private final Clients clients = new Clients();
@@ -62,7 +65,7 @@ public final class Importer {
   /** Adds assumptions once the history and the position of each row are known. */
   private final List<BiConsumer<History, int[]>> deferred = new ArrayList<>();
 
-  private long jitter;
+  private boolean hasJitter;
   private long unit;
 
   private long step = MILLISECOND;
@@ -91,9 +94,12 @@ public final class Importer {
     return ops;
   }
 
-  /** Lets times decrease by up to this many nanoseconds without reordering the lines. */
-  public void allowJitter(long nanoseconds) {
-    jitter = nanoseconds;
+  /**
+   * Declares that the times come from a logger. They may decrease a little without reordering the
+   * lines, and by any amount if the lines are {@linkplain #trustLines trusted}.
+   */
+  public void allowJitter() {
+    hasJitter = true;
   }
 
   /** Sets the nanoseconds of the unit in which relative times are given; 0 if it is unknown. */
@@ -328,11 +334,11 @@ public final class Importer {
 
   private void order() {
     Order requested = options.order();
-    var order = new LineOrder(ops, Clock.convert(ops, isOwn, unit), jitter);
-    Optional<String> by =
+    var order = new LineOrder(ops, Clock.convert(ops, isOwn, unit), jitter());
+    Optional<LineOrder.By> by =
         hasSpans ? Optional.of(order.settleSpans(requested)) : order.settle(requested);
-    by.ifPresent(notes::add);
-    areTiesKept |= by.isPresent() && !by.get().equals(LineOrder.BY_INDEX);
+    by.ifPresent(criterion -> notes.add(criterion.note));
+    areTiesKept |= by.isPresent() && by.get() != LineOrder.By.INDEX;
     step = timed > 0 && !isOwn ? 1 : MILLISECOND;
     boolean isUnordered = requested == Order.NONE;
     if (!hasInvocations) {
@@ -356,6 +362,14 @@ public final class Importer {
         ops.setTime(at, 0);
       }
     }
+  }
+
+  /** Returns the nanoseconds by which times may decrease without reordering the lines. */
+  private long jitter() {
+    if (!hasJitter) {
+      return 0;
+    }
+    return areLinesInOrder ? Long.MAX_VALUE / 2 : JITTER;
   }
 
   private void place(int at, PackedHistory history) {

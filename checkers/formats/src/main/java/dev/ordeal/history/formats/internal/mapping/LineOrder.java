@@ -35,9 +35,18 @@ final class LineOrder {
   private static final int FORWARD = 1;
   private static final int BACKWARD = 2;
 
-  private static final String BY_TIME =
-      "sorted by its times instead of its line order, assuming a single clock";
-  static final String BY_INDEX = "sorted by its indexes instead of its line order";
+  /** The criterion by which the ops were sorted. */
+  enum By {
+    INDEX("sorted by its indexes instead of its line order"),
+    TIME("sorted by its times instead of its line order, assuming a single clock"),
+    SPANS("ordered by the start and end of each operation, assuming a single clock");
+
+    final String note;
+
+    By(String note) {
+      this.note = note;
+    }
+  }
 
   private final RecordedOps ops;
   private final boolean areDates;
@@ -54,8 +63,8 @@ final class LineOrder {
     this.jitter = jitter;
   }
 
-  /** Sorts records of whole operations, whose lines may be in any order, and returns a note. */
-  String settleSpans(Order requested) {
+  /** Sorts records of whole operations, whose lines may be in any order. */
+  By settleSpans(Order requested) {
     if (requested == Order.LINES) {
       throw new MalformedHistoryException(
           "--order lines does not apply to operations with a start and an end: omit it");
@@ -85,7 +94,7 @@ final class LineOrder {
     if ((back >= 0 || ops.lines.hasSeveralFiles()) && requested == Order.TOLD_BY_FILE) {
       refuseClocksFarApart(line);
     }
-    return "ordered by the start and end of each operation, assuming a single clock";
+    return By.SPANS;
   }
 
   /** Returns in which directions the starts of each client's operations follow the lines. */
@@ -117,11 +126,10 @@ final class LineOrder {
     }
   }
 
-  /** Sorts the ops, and returns a note; empty if the order of the lines was kept. */
-  Optional<String> settle(Order requested) {
+  /** Sorts the ops, and returns the criterion; empty if the order of the lines was kept. */
+  Optional<By> settle(Order requested) {
     if (requested == Order.TIMES) {
-      byTime();
-      return Optional.of(BY_TIME);
+      return Optional.of(byTime());
     } else if (requested != Order.TOLD_BY_FILE) {
       return Optional.empty();
     }
@@ -141,7 +149,7 @@ final class LineOrder {
                 + " is not the position of the event, use --ignore-field index; otherwise sort the"
                 + " lines");
       }
-      return Optional.of(BY_INDEX);
+      return Optional.of(By.INDEX);
     }
     int back = firstBack();
     boolean isNumberedInOrder = ops.isIndexed() && restart < 0;
@@ -151,7 +159,7 @@ final class LineOrder {
       int line = ops.line(back);
       byTime();
       refuseClocksFarApart(line);
-      return Optional.of(BY_TIME);
+      return Optional.of(By.TIME);
     }
     if (ops.lines.hasSeveralFiles() && !isNumberedInOrder && ops.size() > 0) {
       if (ops.time(0) == RecordedOp.NONE) {
@@ -161,7 +169,7 @@ final class LineOrder {
       }
       byTime();
       refuseClocksFarApart(ops.line(0));
-      return Optional.of(BY_TIME);
+      return Optional.of(By.TIME);
     } else if (restart >= 0 && ops.time(restart) == RecordedOp.NONE) {
       throw refused(
           ops.line(restart),
@@ -305,12 +313,13 @@ final class LineOrder {
     }
   }
 
-  private void byTime() {
+  private By byTime() {
     for (int at = 0; at < ops.size(); at++) {
       if (ops.time(at) == RecordedOp.NONE) {
         throw refused(ops.line(at), "the ops must be sorted by time, but this op has no time");
       }
     }
     ops.sortBy(ops::time);
+    return By.TIME;
   }
 }

@@ -195,11 +195,24 @@ public final class RecordedOps {
 
   /** Sorts the ops by a key of their positions. Ops with equal keys keep their order. */
   void sortBy(IntToLongFunction key) {
-    long[] keys = IntStream.range(0, size()).mapToLong(key).sorted().toArray();
-    // Equal keys are found at the same index.
-    IntToLongFunction ranked =
-        at -> (long) Arrays.binarySearch(keys, key.applyAsLong(at)) << 32 | at;
-    reorder(
-        IntStream.range(0, size()).mapToLong(ranked).sorted().mapToInt(at -> (int) at).toArray());
+    long[] keys = new long[size()];
+    Arrays.setAll(keys, key);
+    int[] positions = IntStream.range(0, size()).toArray();
+    mergeSort(positions.clone(), positions, 0, positions.length, keys);
+    reorder(positions);
+  }
+
+  /** Sorts a range into {@code to}. Both arrays must hold the same items in that range. */
+  private static void mergeSort(int[] from, int[] to, int low, int high, long[] keys) {
+    if (high - low < 2) {
+      return;
+    }
+    int middle = (low + high) >>> 1;
+    mergeSort(to, from, low, middle, keys);
+    mergeSort(to, from, middle, high, keys);
+    for (int at = low, left = low, right = middle; at < high; at++) {
+      boolean isLeft = right == high || (left < middle && keys[from[left]] <= keys[from[right]]);
+      to[at] = isLeft ? from[left++] : from[right++];
+    }
   }
 }

@@ -17,8 +17,8 @@ final class JepsenRun {
 
   boolean hasOps;
   boolean hasSetup;
-  boolean hasStart;
-  boolean hasEnd;
+  private boolean hasStart;
+  private boolean hasEnd;
   private boolean isOver;
   private String crash = "";
 
@@ -40,6 +40,7 @@ final class JepsenRun {
 
   void finish(Importer importer) {
     if (hasStart || hasEnd) {
+      // The lines of one run are in the order of its events, even if a fault sets the clock.
       importer.trustLines();
     }
     if (hasSetup && importer.ops().size() == 0) {

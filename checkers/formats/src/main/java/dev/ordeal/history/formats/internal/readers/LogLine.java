@@ -24,9 +24,6 @@ public final class LogLine {
   /** The noncharacter that replaces bytes that are not UTF-8. */
   public static final String INVALID = "\uffff";
 
-  /** The nanoseconds by which a thread may write its line later than it took the timestamp. */
-  private static final long JITTER = 20_000_000L;
-
   /** An op begins within this many characters, which bounds the work for a long line. */
   private static final int PREFIX = 1_000;
 
@@ -173,8 +170,7 @@ public final class LogLine {
   public void finish() {
     run.finish(records.importer());
     if (!records.fields.has(Meaning.TIME) && !records.fields.has(Meaning.START)) {
-      // The lines of one run are in the order of its events, even if a fault sets the clock.
-      records.importer().allowJitter(run.hasStart || run.hasEnd ? Long.MAX_VALUE / 2 : JITTER);
+      records.importer().allowJitter();
     }
   }
 

@@ -41,15 +41,26 @@ final class EdnScanner {
   private long mark;
 
   /** How the error for an exceeded limit names the text between two marks. */
-  String limited = "a value";
+  private final String limited;
 
   /** Creates a scanner that rejects more than {@code valueBytes} bytes between two marks. */
   EdnScanner(InputStream in, int valueBytes, boolean isJson, int bufferBytes) {
+    this(in, "a value", valueBytes, isJson, bufferBytes);
+  }
+
+  private EdnScanner(
+      InputStream in, String limited, int valueBytes, boolean isJson, int bufferBytes) {
     this.in = in;
+    this.limited = limited;
     this.valueBytes = valueBytes;
     endsToken = isJson ? ENDS_JSON_TOKEN : ENDS_EDN_TOKEN;
     bytes = new byte[bufferBytes];
     seen = new SharedStrings(bufferBytes >> 4);
+  }
+
+  /** Returns a scanner for whole lines, each of which lies between two marks. */
+  static EdnScanner ofLines(InputStream in, int lineBytes) {
+    return new EdnScanner(in, "the line", lineBytes, false, DecodedText.BLOCK);
   }
 
   private static boolean[] endsToken(boolean isJson) {

@@ -20,8 +20,7 @@ public final class Lines {
   private int number;
 
   public Lines(InputStream in, Limits limits) {
-    this.in = new EdnScanner(in, limits.lineBytes(), false, DecodedText.BLOCK);
-    this.in.limited = "the line";
+    this.in = EdnScanner.ofLines(in, limits.lineBytes());
   }
 
   /** Returns a text with LF as its line ending, and without colour sequences. */
