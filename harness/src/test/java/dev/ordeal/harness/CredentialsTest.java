@@ -6,11 +6,11 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.disks.Fuse;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,7 +63,7 @@ class CredentialsTest {
   }
 
   @Test
-  @RequiresContainers
+  @NeedsEngine
   @Tag("ci")
   @Tag("fuse")
   void a_container_leaves_none() throws IOException {

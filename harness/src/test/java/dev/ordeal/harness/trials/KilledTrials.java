@@ -1,8 +1,8 @@
 package dev.ordeal.harness.trials;
 
 import dev.ordeal.harness.internal.Alone;
+import dev.ordeal.harness.internal.clock.NeedsFaketime;
 import dev.ordeal.harness.internal.disks.Fuse;
-import dev.ordeal.harness.junit.RequiresFaketime;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a fault window. A subclass for each backend lists the resources to check.
  */
 @Timeout(300)
-@RequiresFaketime
+@NeedsFaketime
 @ExtendWith(Alone.class)
 public abstract class KilledTrials {
   /** The folder in which the trial's runs are stored. */

@@ -3,11 +3,9 @@ package dev.ordeal.harness.trials;
 import static dev.ordeal.harness.generator.Generators.invoke;
 import static dev.ordeal.harness.generator.Generators.nothing;
 
-import com.google.gson.Gson;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
-import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Clocks;
@@ -79,8 +77,7 @@ public final class TrialOwner {
   }
 
   private static ContainerBackend containers() {
-    return ContainerBackend.of(
-            3, JavaImage.holding(TestNodeMain.class, ErrorCodes.class, Gson.class))
+    return ContainerBackend.of(3, JavaImage.holding(TestNodeCommand.classes()))
         .command(TestNodeCommand::withClass);
   }
 

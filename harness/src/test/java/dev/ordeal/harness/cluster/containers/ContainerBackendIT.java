@@ -13,7 +13,6 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.containers.engine.Engine;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * startup failures.
  */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class ContainerBackendIT {
   private static final String DIRECT = "ordeal.containers.direct";

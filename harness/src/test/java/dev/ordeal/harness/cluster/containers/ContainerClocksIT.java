@@ -8,8 +8,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
-import dev.ordeal.harness.junit.RequiresContainers;
-import dev.ordeal.harness.junit.RequiresFaketime;
+import dev.ordeal.harness.internal.clock.NeedsFaketime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,8 +20,8 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.MountableFile;
 
 /** Runs the clock conformance tests on the container backend. */
-@RequiresContainers
-@RequiresFaketime
+@NeedsEngine
+@NeedsFaketime
 @Tag("engine")
 @Tag("long")
 class ContainerClocksIT extends ClockConformance {

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import dev.ordeal.harness.internal.containers.engine.Engine;
-import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 @Tag("long")
 class ContainerConformanceIT extends ContainersConformance {

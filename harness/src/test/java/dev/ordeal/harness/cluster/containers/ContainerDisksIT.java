@@ -4,14 +4,13 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.DisksConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import dev.ordeal.harness.internal.disks.Fuse;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the disk conformance tests on the container backend. */
-@RequiresContainers
+@NeedsEngine
 @Tag("fuse")
 @Tag("long")
 class ContainerDisksIT extends DisksConformance {

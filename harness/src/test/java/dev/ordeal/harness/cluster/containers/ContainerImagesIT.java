@@ -13,7 +13,6 @@ import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.Ownership;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.toxiproxy.ToxiproxyMain;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +30,7 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Tests the images, user-defined containers and files from which container nodes are created. */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class ContainerImagesIT {
   @TempDir private Path folder;

@@ -3,12 +3,11 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.PortsConformance;
 import dev.ordeal.harness.cluster.testnode.TwoPortsMain;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-@RequiresContainers
+@NeedsEngine
 @Tag("long")
 @Tag("engine")
 class ContainerPortsIT extends PortsConformance {

@@ -2,7 +2,6 @@ package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.ReusedCluster;
-import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Tag;
  * containers, as with Docker Desktop and with rootless and remote engines.
  */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class IndirectConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).indirect());

@@ -1,10 +1,9 @@
 package dev.ordeal.harness.cluster.containers;
 
-import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of {@link ContainerPortsIT} in indirect mode. */
-@RequiresContainers
+@NeedsEngine
 @Tag("long")
 @Tag("engine")
 class IndirectPortsIT extends ContainerPortsIT {

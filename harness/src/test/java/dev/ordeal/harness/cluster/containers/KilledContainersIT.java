@@ -10,7 +10,6 @@ import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.trials.KilledTrials;
 import dev.ordeal.harness.trials.RunningTrial;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Tag;
  * Tests that a container trial with disk, clock and packet faults leaves nothing behind when a
  * signal ends it during a fault window.
  */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class KilledContainersIT extends KilledTrials {

@@ -12,7 +12,6 @@ import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * by a later sweep.
  */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @ExtendWith(Alone.class)
 @Tag("engine")
 class LeftoversIT {

@@ -2,14 +2,13 @@ package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
-import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests on the container backend. */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class PacketNetworkIT extends PacketConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).packets());

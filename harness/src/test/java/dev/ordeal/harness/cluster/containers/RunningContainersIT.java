@@ -12,7 +12,6 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.containers.engine.Images;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests fault injection into a container that the user's project starts itself. */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class RunningContainersIT {

@@ -22,7 +22,6 @@ import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.containers.sidecars.Sidecar;
 import dev.ordeal.harness.internal.containers.sidecars.SidecarImage;
 import dev.ordeal.harness.internal.ports.Listening;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Tests the sidecars of {@code packets()} with unusual nodes, images and failures. */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class SidecarIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -3,8 +3,6 @@ package dev.ordeal.harness.cluster.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.Container;
-import com.google.gson.Gson;
-import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.ClusterDriver;
 import dev.ordeal.harness.cluster.Grudge;
@@ -13,7 +11,6 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
-import dev.ordeal.harness.cluster.testnode.TestNodeMain;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.containers.links.LinksContainer;
@@ -27,8 +24,7 @@ import java.util.Map;
 
 /** Helpers for running the test node program in containers. */
 public final class TestNodes {
-  public static final JavaImage IMAGE =
-      JavaImage.holding(TestNodeMain.class, ErrorCodes.class, Gson.class);
+  public static final JavaImage IMAGE = JavaImage.holding(TestNodeCommand.classes());
 
   private TestNodes() {}
 

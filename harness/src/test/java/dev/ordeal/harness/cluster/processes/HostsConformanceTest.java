@@ -4,10 +4,9 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.LifecycleConformance;
 import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
-import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
-import dev.ordeal.harness.internal.classpath.ClassPathEntries;
+import dev.ordeal.harness.internal.classpath.CodeSources;
 import dev.ordeal.testing.TestHosts;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +24,7 @@ class HostsConformanceTest {
   private static Backend onHosts(int nodes) {
     var command =
         JavaCommand.of(TestNodeMain.class)
-            .classPath(ClassPathEntries.join(TestNodes.IMAGE.classPath()))
+            .classPath(CodeSources.classPath(TestNodeCommand.classes()))
             .arguments(TestNodeCommand::arguments);
     return ProcessBackend.of(nodes, command).on(EchoNodes.HOSTS);
   }

@@ -7,7 +7,7 @@ import dev.ordeal.harness.cluster.ClockConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
-import dev.ordeal.harness.junit.RequiresFaketime;
+import dev.ordeal.harness.internal.clock.NeedsFaketime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the clock conformance tests on the process backend. */
-@RequiresFaketime
+@NeedsFaketime
 @Tag("ci")
 class ProcessClocksTest extends ClockConformance {
   private static final ReusedCluster STANDING =

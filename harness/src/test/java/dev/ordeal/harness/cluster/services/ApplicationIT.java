@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.classpath.FolderJar;
 import dev.ordeal.harness.internal.containers.images.JavaImageBuilder;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class ApplicationIT {
   @TempDir private Path folder;
 
   @Test
-  @RequiresContainers
+  @NeedsEngine
   void a_spring_boot_jar_with_jni_libraries_runs_as_a_process_and_in_a_container()
       throws IOException {
     assertRuns(
@@ -41,7 +41,7 @@ class ApplicationIT {
   }
 
   @Test
-  @RequiresContainers
+  @NeedsEngine
   void a_jar_runs_with_the_libraries_and_folders_that_its_manifest_names() throws IOException {
     Path lib = Files.createDirectories(folder.resolve("lib"));
     var entries = new ArrayList<>(List.of("classes/"));
@@ -60,7 +60,7 @@ class ApplicationIT {
   }
 
   @Test
-  @RequiresContainers
+  @NeedsEngine
   void a_main_class_runs_in_a_container_with_its_class_path() throws IOException {
     var image = JavaImage.of(NativeCaller.class).without("h2");
 

@@ -3,10 +3,10 @@ package dev.ordeal.harness.cluster.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketWatch;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.history.Op;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Tests that connections past the links are found for containers, also after they have closed. */
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 @Tag("long")
 class BypassIT {

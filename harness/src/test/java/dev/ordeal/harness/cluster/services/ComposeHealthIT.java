@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.Command;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Compares the condition {@code service_healthy} with what Docker Compose does for the same file.
  */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class ComposeHealthIT {

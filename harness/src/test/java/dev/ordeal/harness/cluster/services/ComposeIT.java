@@ -7,10 +7,10 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.reaper.Ownership;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Needs Docker Compose, which reads the files. */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class ComposeIT {

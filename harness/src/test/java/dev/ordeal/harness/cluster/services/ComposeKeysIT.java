@@ -8,11 +8,11 @@ import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.reaper.Ownership;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the keys of a Compose file on the running containers of one cluster. */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeKeysIT {

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.disks.Fuse;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.containers.wait.strategy.Wait;
 
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class StackIT {

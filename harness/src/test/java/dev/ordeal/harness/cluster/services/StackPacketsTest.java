@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.processes.PacketSupport;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -52,7 +52,7 @@ class StackPacketsTest {
   @Test
   @Tag("long")
   @Tag("engine")
-  @RequiresContainers
+  @NeedsEngine
   void with_packets_containers_reach_each_other_directly_and_by_name() throws IOException {
     var db = Callers.container("db", 5432);
     var app =

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ class TlsNamesIT {
   }
 
   @Test
-  @RequiresContainers
+  @NeedsEngine
   @Tag("ci")
   @Tag("engine")
   void a_container_verifies_each_name_of_a_compose_file() throws IOException {

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.cluster.testnode;
 
+import com.google.gson.Gson;
+import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.cluster.NodePlace;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,5 +28,10 @@ public final class TestNodeCommand {
   public static List<String> withClass(NodePlace place) {
     return Stream.concat(Stream.of(TestNodeMain.class.getName()), arguments(place).stream())
         .toList();
+  }
+
+  /** Returns a class from each jar or folder that the program needs. */
+  public static Class<?>[] classes() {
+    return new Class<?>[] {TestNodeMain.class, TestNode.class, ErrorCodes.class, Gson.class};
   }
 }

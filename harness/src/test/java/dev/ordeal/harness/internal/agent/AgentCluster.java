@@ -11,7 +11,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints.Hit;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints.Point;
-import dev.ordeal.harness.internal.containers.images.JavaImageBuilder;
+import dev.ordeal.harness.internal.classpath.CodeSources;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ import org.awaitility.Awaitility;
 
 /** A cluster with agents, whose first node is an {@link AgentNode}. */
 final class AgentCluster implements AutoCloseable {
-  static final Path CLASSES = JavaImageBuilder.source(AgentNode.class);
+  static final String CLASS_PATH = CodeSources.classPath(AgentNode.class);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

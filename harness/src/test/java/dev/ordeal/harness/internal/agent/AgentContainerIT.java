@@ -8,10 +8,10 @@ import dev.ordeal.checkers.internal.events.IoMeasure;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the agent in a container. */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class AgentContainerIT {

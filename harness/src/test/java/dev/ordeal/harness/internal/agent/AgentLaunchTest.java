@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentLaunchTest {
   private static final JavaCommand NODE =
       JavaCommand.of(AgentNode.class)
-          .classPath(AgentCluster.CLASSES.toString())
+          .classPath(AgentCluster.CLASS_PATH)
           .arguments(place -> List.of(place.data(), place.listen().toString()));
 
   @TempDir private Path folder;

@@ -41,8 +41,7 @@ final class AgentProcess implements AutoCloseable {
     command.addAll(List.of(flags));
     agent.ifPresent(folder -> command.add(Agents.option(folder.toString())));
     command.addAll(
-        List.of(
-            "-cp", AgentCluster.CLASSES.toString(), AgentLoad.class.getName(), data.toString()));
+        List.of("-cp", AgentCluster.CLASS_PATH, AgentLoad.class.getName(), data.toString()));
     process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     output = process.inputReader(StandardCharsets.UTF_8);
   }

@@ -10,8 +10,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints.Point;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.internal.agent.SampleCall.Kind;
-import dev.ordeal.harness.internal.containers.images.JavaImageBuilder;
-import java.io.File;
+import dev.ordeal.harness.internal.classpath.CodeSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,10 +46,10 @@ class AgentTest {
 
   @BeforeAll
   static void discoverAllCalls() throws IOException {
-    Path h2 = JavaImageBuilder.source(org.h2.Driver.class);
+
     var command =
         JavaCommand.of(AgentNode.class)
-            .classPath(AgentCluster.CLASSES + File.pathSeparator + h2)
+            .classPath(CodeSources.classPath(AgentNode.class, org.h2.Driver.class))
             .archived(false)
             .arguments(place -> List.of(place.data(), place.listen().toString()));
     on = new AgentCluster(ProcessBackend.of(1, command).readyWhenLogged(AgentNode.READY), folder);

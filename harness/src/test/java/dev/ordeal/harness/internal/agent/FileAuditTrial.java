@@ -36,7 +36,7 @@ class FileAuditTrial {
   void start(@TempDir Path folder) throws IOException {
     var command =
         JavaCommand.of(FileNode.class)
-            .classPath(AgentCluster.CLASSES.toString())
+            .classPath(AgentCluster.CLASS_PATH)
             .archived(false)
             // By default, the JVM does not verify the classes of the JDK that the agent rewrites.
             .flags("-Xverify:all")

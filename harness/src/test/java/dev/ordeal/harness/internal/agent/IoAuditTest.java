@@ -73,7 +73,7 @@ class IoAuditTest {
     String address = "127.0.0.1:" + server.getAddress().getPort();
     var command =
         JavaCommand.of(IoNode.class)
-            .classPath(AgentCluster.CLASSES.toString())
+            .classPath(AgentCluster.CLASS_PATH)
             .archived(false)
             .flags("-Xlog:gc:file=gc-%p.log", "-XX:DumpLoadedClassList=classes.list")
             .arguments("${host}:${port}", PAY, hidden);
@@ -167,7 +167,7 @@ class IoAuditTest {
     assumeTrue(problem.isEmpty(), problem::orElseThrow);
     var command =
         JavaCommand.of(FileNode.class)
-            .classPath(AgentCluster.CLASSES.toString())
+            .classPath(AgentCluster.CLASS_PATH)
             .archived(false)
             .arguments("${host}", "${port}", "${data}");
     var backend = ProcessBackend.of(2, command).readyWhenLogged(AgentNode.READY).packets();

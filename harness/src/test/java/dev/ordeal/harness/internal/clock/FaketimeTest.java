@@ -2,7 +2,6 @@ package dev.ordeal.harness.internal.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.junit.RequiresFaketime;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that libfaketime does not affect a JVM's timed waits, whatever the clock's offset and rate.
  */
-@RequiresFaketime
+@NeedsFaketime
 class FaketimeTest {
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 

@@ -2,10 +2,9 @@ package dev.ordeal.harness.internal.containers.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.cluster.containers.JavaImage;
-import dev.ordeal.harness.cluster.services.Caller;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
+import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.InputStream;
 import java.util.List;
 import java.util.UUID;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.images.builder.Transferable;
 
 /** Otherwise only the tests of a swarm would use these internals of Testcontainers. */
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class FarStartIT {
@@ -22,7 +21,7 @@ class FarStartIT {
   void a_container_is_configured_and_known_to_its_object() {
     var engine = Engine.find();
     String cluster = UUID.randomUUID().toString();
-    var container = Images.container(JavaImage.holding(Caller.class).build());
+    var container = Images.container(TestNodes.IMAGE.build());
     container.withCommand("-version").withLabels(Labels.ofCluster(cluster));
     container.withEnv("GREETING", "hello").withCopyToContainer(Transferable.of("x"), "/copied");
     try {

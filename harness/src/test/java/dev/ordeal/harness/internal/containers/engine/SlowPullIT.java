@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.internal.containers.engine.Transfer.Timeouts;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Pulls from a slow registry on loopback, which requires an engine on this machine. */
 @Tag("long")
-@RequiresContainers
+@NeedsEngine
 @Tag("engine")
 class SlowPullIT {
   private final List<String> reports = new ArrayList<>();

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.platform.Platform;
@@ -17,7 +18,6 @@ import dev.ordeal.harness.internal.services.ServiceCluster;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.SocketSample;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "copies this machine's cat into the containers")

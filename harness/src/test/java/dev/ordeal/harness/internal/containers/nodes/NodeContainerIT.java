@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.containers.NeedsEngine;
 import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.services.ServiceCluster;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 
-@RequiresContainers
+@NeedsEngine
 @Tag("ci")
 @Tag("engine")
 class NodeContainerIT {
