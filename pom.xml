@@ -80,6 +80,7 @@
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.13</postgresql.version>
     <selenium.version>4.55.0</selenium.version>
+    <slf4j-nop.version>1.7.36</slf4j-nop.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <uplot.version>1.6.30</uplot.version>
@@ -352,6 +353,13 @@
         <groupId>org.wiremock</groupId>
         <artifactId>wiremock-standalone</artifactId>
         <version>${wiremock.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <!-- Without a binding, the SLF4J of Testcontainers prints a warning in each JVM. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
+        <version>${slf4j-nop.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>
@@ -848,6 +856,30 @@
       <modules>
         <module>systems/benchmark</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Runs the classes, as compiled for the newest Testcontainers, on the oldest. -->
+      <id>oldest-testcontainers</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <classpathDependencyExcludes>
+                <exclude>org.testcontainers:*</exclude>
+                <exclude>com.github.docker-java:*</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.testcontainers</groupId>
+                  <artifactId>testcontainers</artifactId>
+                  <version>1.19.0</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- A unit test class that is selected by name also runs its long tests. -->

@@ -16,11 +16,6 @@
     <module.name>ordeal.harness</module.name>
     <!-- ModiTect rejects a jar to which it has already added the descriptor. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
-    <!-- Its tests wait for nodes to start and end, and leave the processors idle. -->
-    <testForks>3</testForks>
-    <trialForks>4</trialForks>
-    <testOrder>reversealphabetical</testOrder>
-    <trialOrder>alphabetical</trialOrder>
   </properties>
 
   <dependencies>
@@ -102,46 +97,6 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The agent's hooks of JDBC are tested against it. -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- ApplicationIT packs these four into a Spring Boot jar that needs JNI libraries. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-loader</artifactId>
-      <version>4.2.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-      <version>1.5.7-9</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.lz4</groupId>
-      <artifactId>lz4-java</artifactId>
-      <version>1.8.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
@@ -178,31 +133,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Runs the classes, as compiled for the newest Testcontainers, on the oldest. -->
-      <id>oldest-testcontainers</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <classpathDependencyExcludes>
-                <exclude>org.testcontainers:*</exclude>
-                <exclude>com.github.docker-java:*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>org.testcontainers</groupId>
-                  <artifactId>testcontainers</artifactId>
-                  <version>1.19.0</version>
-                </dependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -15,12 +15,17 @@
 
   <properties>
     <module.name>ordeal.harness.fuse</module.name>
+    <testForks>1</testForks>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-harness-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 </project>

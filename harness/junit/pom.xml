@@ -15,12 +15,38 @@
 
   <properties>
     <module.name>ordeal.harness.junit</module.name>
+    <testForks>1</testForks>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-harness-containers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-harness-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-harness-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -15,6 +15,9 @@
 
   <properties>
     <module.name>ordeal.harness.nodes</module.name>
+    <!-- Its tests wait for nodes to start and end, and leave the processors idle. -->
+    <testForks>3</testForks>
+    <testOrder>reversealphabetical</testOrder>
   </properties>
 
   <dependencies>
@@ -35,5 +38,50 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-harness-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-harness-core</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-harness-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>${testHelpers}</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The agent's hooks of JDBC are tested against it. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-helpers</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
