@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import java.util.List;
@@ -8,12 +9,13 @@ import java.util.stream.Stream;
 
 /** The one-way links from a node or service to another. */
 record LinkShape(String from, String to) implements Shape {
-  static final String ARROW = "->";
 
   LinkShape {
     if (from.isEmpty() || to.isEmpty()) {
       throw new IllegalArgumentException(
-          "a link needs a name at each end, as in app->db, but was '" + from + ARROW + to + "'");
+          "a link needs a name at each end, as in app->db, but was '"
+              + new FaultTargets.Link(from, to).name()
+              + "'");
     }
   }
 
@@ -38,6 +40,6 @@ record LinkShape(String from, String to) implements Shape {
 
   @Override
   public String word() {
-    return from + ARROW + to;
+    return new FaultTargets.Link(from, to).name();
   }
 }

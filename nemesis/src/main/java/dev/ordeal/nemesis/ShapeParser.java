@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.util.List;
@@ -51,10 +52,9 @@ final class ShapeParser {
     if (bar > 0) {
       return Optional.of(Shape.pair(word.substring(0, bar), word.substring(bar + 1)));
     }
-    int arrow = word.indexOf(LinkShape.ARROW);
-    if (arrow >= 0) {
-      return Optional.of(
-          Shape.link(word.substring(0, arrow), word.substring(arrow + LinkShape.ARROW.length())));
+    Optional<Link> link = Link.parse(word);
+    if (link.isPresent()) {
+      return Optional.of(Shape.link(link.get().from(), link.get().to()));
     }
     return DrawnShape.all().stream()
         .filter(shape -> shape.word().equals(word.toLowerCase(Locale.ROOT)))

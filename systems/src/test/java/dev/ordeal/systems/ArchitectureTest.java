@@ -54,6 +54,9 @@ class ArchitectureTest {
   class Plans extends PlanRules {}
 
   @Nested
+  class Runner extends RunnerRules {}
+
+  @Nested
   class Verdicts extends VerdictRules {}
 
   @Test

@@ -77,6 +77,20 @@ abstract class EventRules {
     assertThat(offences).isEmpty();
   }
 
+  /** Other code uses a {@code FaultTargets.Link}, or asks an experiment for its type of target. */
+  @Test
+  void one_class_parses_the_name_of_a_link() {
+    var search =
+        Pattern.compile(
+            "(contains|split|[iI]ndexOf|startsWith|endsWith|matches)\\(\\s*(\"->\"|[\\w.]*\\bARROW)");
+
+    assertThat(Library.SOURCES)
+        .filteredOn(source -> search.matcher(source.text()).find())
+        .extracting(Library.Source::simpleName)
+        // The output of lsof has arrows between addresses.
+        .containsExactlyInAnyOrder("FaultTargets", "Lsof");
+  }
+
   private static Stream<String> functions() {
     return Stream.of(RunEvent.Request.class.getPermittedSubclasses())
         .filter(type -> type != FaultRequest.class)

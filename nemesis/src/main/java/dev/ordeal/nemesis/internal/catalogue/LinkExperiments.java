@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.catalogue;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
@@ -30,8 +31,8 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
 
   private static final int SILENCES = 3;
 
-  String name() {
-    return from.name() + "->" + to.name();
+  Link target() {
+    return new Link(from.name(), to.name());
   }
 
   Shape link() {
@@ -39,11 +40,11 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   }
 
   private Procedure of(String form) {
-    return Procedure.of(name(), form, "");
+    return Procedure.of(target(), form, "");
   }
 
   private Procedure of(String form, SeenRequest request) {
-    return Procedure.of(name(), form, request.name());
+    return Procedure.of(target(), form, request.name());
   }
 
   private Stream<SeenRequest> requests() {

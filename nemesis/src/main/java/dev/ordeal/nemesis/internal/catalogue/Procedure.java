@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.catalogue;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
@@ -29,16 +30,15 @@ import java.util.stream.Stream;
  * An experiment with its instructions. The methods that add an instruction return a copy.
  *
  * @param event the request or point at which it is placed; empty if its name has none
- * @param isOfApplication whether its target is an application
  * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
  *     watch begins
  * @param isChosenAsQuick whether the catalogue has put it on the quick list
  */
 public record Procedure(
     String target,
+    TargetType targetType,
     String form,
     String event,
-    boolean isOfApplication,
     Group group,
     boolean pausesLoad,
     boolean isChosenAsQuick,
@@ -47,14 +47,40 @@ public record Procedure(
   /** Enough operations for an event that most operations cause, and for recent writes to exist. */
   static final int FEW = 5;
 
+  /** What the target of an experiment is. */
+  public enum TargetType {
+    LINK,
+    APPLICATION,
+    /** Another service, the clients, or a custom fault. */
+    OTHER
+  }
+
   static Procedure of(String target, String form, String event) {
-    return new Procedure(target, form, event, false, Group.GENERAL, false, false, List.of());
+    return of(target, TargetType.OTHER, form, event);
+  }
+
+  static Procedure of(Link link, String form, String event) {
+    return of(link.name(), TargetType.LINK, form, event);
+  }
+
+  private static Procedure of(String target, TargetType type, String form, String event) {
+    return new Procedure(target, type, form, event, Group.GENERAL, false, false, List.of());
+  }
+
+  @Override
+  public boolean isOfLink() {
+    return targetType == TargetType.LINK;
+  }
+
+  /** Returns whether its target is an application. */
+  public boolean isOfApplication() {
+    return targetType == TargetType.APPLICATION;
   }
 
   Procedure ofService(boolean isApplication, boolean isCluster) {
     Group own = isCluster && !isDiscovered() ? Group.CLUSTER : Group.GENERAL;
-    return new Procedure(
-        target, form, event, isApplication, own, pausesLoad, isChosenAsQuick, instructions);
+    var type = isApplication ? TargetType.APPLICATION : TargetType.OTHER;
+    return new Procedure(target, type, form, event, own, pausesLoad, isChosenAsQuick, instructions);
   }
 
   Procedure in(Group other) {
@@ -78,7 +104,7 @@ public record Procedure(
   }
 
   private Procedure with(Group own, boolean pauses, boolean isChosen, List<Instruction> all) {
-    return new Procedure(target, form, event, isOfApplication, own, pauses, isChosen, all);
+    return new Procedure(target, targetType, form, event, own, pauses, isChosen, all);
   }
 
   Procedure inject(Fault fault, Mode... modes) {
@@ -235,7 +261,7 @@ public record Procedure(
 
   @Override
   public Repair repair() {
-    if (isOfApplication && restarts()) {
+    if (isOfApplication() && restarts()) {
       return faults().stream()
               .anyMatch(one -> one.inject().equals(ConnectionFaults.LOSE_RESPONSES.name()))
           ? Repair.DISTURBED_RESTART

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.catalogue;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
@@ -61,6 +62,6 @@ public record SeenRequest(
   public boolean isEventOf(Procedure one) {
     return one.target().equals(from)
         ? one.event().equals(withReceiver())
-        : one.target().equals(from + "->" + to) && one.event().equals(name);
+        : one.target().equals(new Link(from, to).name()) && one.event().equals(name);
   }
 }

@@ -69,7 +69,7 @@ final class StackCatalogue {
               .toList();
       for (Member dependency : called) {
         var link = new LinkExperiments(member, dependency, seen);
-        (seen.idleLinks().contains(link.name()) ? idleLinks : links).add(link);
+        (seen.idleLinks().contains(link.target().name()) ? idleLinks : links).add(link);
       }
       var nodes = member.nodes().stream().filter(node -> !spared.contains(node)).toList();
       boolean isApplication = !called.isEmpty() || !Collections.disjoint(serving, nodes);

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
@@ -306,11 +307,15 @@ final class Discovery {
               stack
                   .all()
                   .forEach(
-                      one -> one.dependencies().forEach(to -> idle.add(one.name() + "->" + to)));
+                      one -> one.dependencies().forEach(to -> idle.add(linkName(one.name(), to))));
               traffic
                   .ever()
-                  .forEach(link -> idle.remove(service(link.from()) + "->" + service(link.to())));
+                  .forEach(link -> idle.remove(linkName(service(link.from()), service(link.to()))));
             });
     return idle;
+  }
+
+  private static String linkName(String from, String to) {
+    return new FaultTargets.Link(from, to).name();
   }
 }

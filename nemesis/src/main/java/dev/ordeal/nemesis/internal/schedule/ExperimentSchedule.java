@@ -363,10 +363,9 @@ final class ExperimentSchedule {
             .flatMap(result -> result.impact().failure().or(result.probe()::observation).stream())
             .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
             .reduce("it was not probed", (earlier, later) -> later);
-    boolean isOfLink = procedure.target().contains("->");
     String kind = ProbeReason.of(why).hadNothingToAffect() ? "" : procedure.kind();
     return then(
-        mark(new Missed(at.step(), kind, isOfLink ? procedure.target() : "", why)),
+        mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", why)),
         now -> check(at));
   }
 

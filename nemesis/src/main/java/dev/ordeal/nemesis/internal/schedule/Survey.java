@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.checkers.internal.facts.Inventory.Item;
 import dev.ordeal.checkers.internal.facts.Inventory.Kind;
 import dev.ordeal.checkers.internal.facts.Inventory.Sent;
@@ -87,7 +88,7 @@ final class Survey {
             first.role(),
             first.hasResponse(),
             Duration.ZERO);
-    String link = request.from() + "->" + request.to();
+    String link = new FaultTargets.Link(request.from(), request.to()).name();
     var experiments = listed.values().stream().filter(request::isEventOf).map(Procedure::name);
     var items =
         new ArrayList<>(

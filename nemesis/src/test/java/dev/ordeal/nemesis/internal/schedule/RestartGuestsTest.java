@@ -140,7 +140,14 @@ class RestartGuestsTest {
     var request = new SeenRequest("app", "books", name, Role.OPAQUE, true, Duration.ZERO);
     var instructions = List.<Instruction>of(new Admit("kill", request, false));
     return new Procedure(
-        "app", "kill before", name, true, Experiment.Group.GENERAL, false, false, instructions);
+        "app",
+        Procedure.TargetType.APPLICATION,
+        "kill before",
+        name,
+        Experiment.Group.GENERAL,
+        false,
+        false,
+        instructions);
   }
 
   private static Held heldBy(Procedure experiment) {

@@ -47,9 +47,9 @@ class SurveyTest {
         List.of(
             new Procedure(
                 "app",
+                Procedure.TargetType.APPLICATION,
                 "kill before",
                 "INSERT orders to db",
-                true,
                 Experiment.Group.GENERAL,
                 false,
                 false,

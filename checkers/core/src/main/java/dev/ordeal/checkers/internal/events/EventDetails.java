@@ -22,7 +22,7 @@ public final class EventDetails {
     var calls =
         EventCodec.decode(op, RunEvent.Released.class).stream()
             .flatMap(one -> one.calls().stream())
-            .map(one -> one.call().link() + ": " + one.call().request())
+            .map(one -> one.call().link().name() + ": " + one.call().request())
             .distinct()
             .toList();
     if (!calls.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.events;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,9 +13,19 @@ import java.util.Set;
 public record FaultTargets(List<String> nodes, Set<Link> links) {
   /** One direction of a connection. An end is a node, or {@code clients}. */
   public record Link(String from, String to) {
+    private static final String ARROW = "->";
+
+    /** Returns the link that has a {@link #name}, or empty if the text names no link. */
+    public static Optional<Link> parse(String name) {
+      int arrow = name.indexOf(ARROW);
+      return arrow < 0
+          ? Optional.empty()
+          : Optional.of(new Link(name.substring(0, arrow), name.substring(arrow + ARROW.length())));
+    }
+
     /** Returns the link as in plan text, such as {@code app->db}. */
     public String name() {
-      return from + "->" + to;
+      return from + ARROW + to;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.internal.events;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.stream.Stream;
 
 /**
  * Distinguishes observations from load. An observation is a client operation that inspects the
@@ -21,5 +22,15 @@ public final class Observers {
   /** Returns whether the op at a position belongs neither to the nemesis nor to an observer. */
   public static boolean isLoad(History history, int at) {
     return history.process(at) != Op.NEMESIS && !isObservation(history.f(at));
+  }
+
+  /** Returns the names of a history's observers, in the order of their first observations. */
+  static Stream<String> in(History history) {
+    return history
+        .invocations()
+        .mapToObj(history::f)
+        .distinct()
+        .filter(Observers::isObservation)
+        .map(f -> f.substring(PREFIX.length()));
   }
 }

@@ -1,10 +1,12 @@
 package dev.ordeal.checkers.internal.events;
 
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -273,7 +275,15 @@ public sealed interface RunEvent {
    *
    * @param openLists the observers whose last result may have been cut off by a limit
    */
-  record RunControl(List<String> openLists) implements Request {}
+  record RunControl(List<String> openLists) implements Request {
+    /** The request of a workload that has nothing to tell its checker. */
+    public static final RunControl PLAIN = new RunControl(List.of());
+
+    /** Returns the request for a history, given which observers' results may be cut off. */
+    public static RunControl of(History history, Predicate<String> mayBeCutOff) {
+      return new RunControl(Observers.in(history).filter(mayBeCutOff).toList());
+    }
+  }
 
   /**
    * What the control showed: a run of the same workload on a fresh cluster, without faults.

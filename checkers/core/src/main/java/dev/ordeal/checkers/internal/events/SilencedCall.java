@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.internal.events;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import java.time.Duration;
 
 /**
@@ -26,9 +27,8 @@ public record SilencedCall(
     UNKNOWN
   }
 
-  /** Returns the link as {@code from->to}. */
-  public String link() {
-    return from + "->" + to;
+  public Link link() {
+    return new Link(from, to);
   }
 
   public boolean isSql() {

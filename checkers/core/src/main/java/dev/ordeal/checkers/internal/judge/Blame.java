@@ -14,6 +14,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -270,7 +271,7 @@ public record Blame(
             .filter(one -> !isObserved(one))
             .anyMatch(
                 one ->
-                    one.name().equals("failed-restart")
+                    one.name().equals(FailedRestarts.ANOMALY)
                         || !(isWithinOne(one, session) || isAcceptedForAll(one, session, log)));
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Status;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
 
   private static boolean isConsequence(Gap gap, Verdict session) {
     // Nothing can be checked on a node that does not start.
-    return session.counts().containsKey("failed-restart")
+    return session.counts().containsKey(FailedRestarts.ANOMALY)
         ? gap.cause().obligation() != Obligation.Kind.LINK
         : !session.anomalies().isEmpty()
             && CONSEQUENCES.contains(gap.cause())

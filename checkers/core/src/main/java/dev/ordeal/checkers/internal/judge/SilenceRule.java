@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.EndedCall;
 import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.SilencedCall;
@@ -53,14 +54,13 @@ final class SilenceRule {
 
   /** Returns a finding for each pair of services among some links, unless it is waived. */
   static List<Gap> findings(
-      Anomaly withdrawn, Collection<String> links, RunFacts facts, Waivers waivers) {
+      Anomaly withdrawn, Collection<Link> links, RunFacts facts, Waivers waivers) {
     var known = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
     var bySubject = new LinkedHashMap<String, List<String>>();
-    for (String link : links) {
-      String[] ends = link.split("->", 2);
+    for (Link link : links) {
       bySubject
-          .computeIfAbsent(known.subject(ends[0], ends[ends.length - 1]), any -> new ArrayList<>())
-          .add(link);
+          .computeIfAbsent(known.subject(link.from(), link.to()), any -> new ArrayList<>())
+          .add(link.name());
     }
     return bySubject.entrySet().stream()
         .map(one -> finding(withdrawn, one.getKey(), one.getValue()))

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * is down.
  */
 public final class FailedRestarts {
-  private static final String ANOMALY = "failed-restart";
+  /** The name of the anomaly. */
+  public static final String ANOMALY = "failed-restart";
 
   /** After these faults a node has damaged data, no data, or no place in the cluster. */
   private static final Set<FaultTrait> EXCUSES =

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
@@ -58,7 +59,9 @@ class SilenceRuleTest {
             Expectations.standard(),
             List.of(),
             Duration.ZERO,
-            new UndetectableSilences(words(links)).addedTo(LINKS.addedTo(recorded)));
+            new UndetectableSilences(
+                    words(links).stream().map(name -> Link.parse(name).orElseThrow()).toList())
+                .addedTo(LINKS.addedTo(recorded)));
     var anomalies = words(names).stream().map(name -> Anomaly.of(name, "", history.get(1)));
 
     var verdict = Judge.verdict(Verdict.of(anomalies.toList()), facts);

@@ -90,7 +90,8 @@ public final class Control {
     }
     long end = history.time(history.size() - 1);
     Op request =
-        new RunEvent.RunControl(execution.openLists())
+        execution
+            .controlRequest()
             .op()
             .withProcess(Op.NEMESIS)
             .withTime(end)
@@ -98,7 +99,7 @@ public final class Control {
     Optional<Need> need =
         checker.need(
             followedBy(history, request, RunEvent.Control.missing("")), settings.accepted());
-    if (need.isEmpty() && execution.openLists().isEmpty()) {
+    if (need.isEmpty() && execution.controlRequest().equals(RunEvent.RunControl.PLAIN)) {
       return history;
     }
     output.append(request);

@@ -11,6 +11,11 @@ public interface Experiment {
   /** Returns the link or service that it tests. */
   String target();
 
+  /** Returns whether its target is a link between two services. */
+  default boolean isOfLink() {
+    return false;
+  }
+
   /** Returns the kind of its main fault. */
   String kind();
 

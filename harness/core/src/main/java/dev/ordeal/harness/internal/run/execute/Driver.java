@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
-import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.CheckBegun;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
@@ -11,6 +10,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
+import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
@@ -245,19 +245,11 @@ final class Driver {
     return areCrashesRecorded;
   }
 
-  /** Returns the observers whose last result may have been cut off by a limit. */
-  List<String> openLists() {
-    History whole = history.build();
+  /** Returns the event with which the run would request a control. */
+  RunControl controlRequest() {
     return clients instanceof RunConnector run
-        ? whole
-            .invocations()
-            .mapToObj(whole::f)
-            .distinct()
-            .filter(Observers::isObservation)
-            .map(f -> f.substring(Observers.PREFIX.length()))
-            .filter(run::mayBeCutOff)
-            .toList()
-        : List.of();
+        ? RunControl.of(history.build(), run::mayBeCutOff)
+        : RunControl.PLAIN;
   }
 
   /** Returns the problems that occurred during the run but did not abort it. */

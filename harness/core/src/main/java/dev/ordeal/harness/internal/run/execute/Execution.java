@@ -1,9 +1,9 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.JudgedPart;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param trusted the part of the history that can be checked, if a machine was lost
  * @param error the failure of the test itself that aborted the run, if any
  * @param areCrashesRecorded whether the history has every crash of a node
- * @param openLists the observers whose last result may have been cut off by a limit
+ * @param controlRequest the event that would request a control, with data for the checker
  */
 public record Execution(
     History history,
@@ -21,14 +21,14 @@ public record Execution(
     Optional<JudgedPart> trusted,
     Optional<Throwable> error,
     boolean areCrashesRecorded,
-    List<String> openLists) {
+    RunControl controlRequest) {
   /** Returns a copy with other facts. */
   public Execution with(RecordedFacts newFacts) {
-    return new Execution(history, newFacts, trusted, error, areCrashesRecorded, openLists);
+    return new Execution(history, newFacts, trusted, error, areCrashesRecorded, controlRequest);
   }
 
   /** Returns a copy with a longer history. */
   public Execution with(History longer) {
-    return new Execution(longer, facts, trusted, error, areCrashesRecorded, openLists);
+    return new Execution(longer, facts, trusted, error, areCrashesRecorded, controlRequest);
   }
 }

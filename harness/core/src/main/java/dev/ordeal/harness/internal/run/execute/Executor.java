@@ -111,7 +111,7 @@ public final class Executor {
       error = Optional.of(failure);
     }
     return new Execution(
-        history, facts, trusted, error, driver.areCrashesRecorded(), driver.openLists());
+        history, facts, trusted, error, driver.areCrashesRecorded(), driver.controlRequest());
   }
 
   /** If the measurement fails, the obligations of the links stay open. */

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
+import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.history.History;
@@ -38,6 +39,6 @@ final class FailedFirstStart {
         Optional.empty(),
         Optional.empty(),
         true,
-        List.of());
+        RunControl.PLAIN);
   }
 }

@@ -142,8 +142,7 @@ final class LinkAudit implements AutoCloseable {
         new UndetectableSilences(
             traffic.stream()
                 .flatMap(seen -> seen.undetectablySilent().stream())
-                .map(link -> new FaultTargets.Link(link.from(), link.to()).name())
-                .sorted()
+                .map(link -> new FaultTargets.Link(link.from(), link.to()))
                 .toList());
     var links =
         monitor.finish(services).with(traffic.isPresent() ? silenced(traffic.get()) : List.of());

@@ -48,7 +48,7 @@ final class LoadDeadline {
   private long start;
   private long granted;
   private int openAgendas;
-  private int openLists;
+  private int openExperimentLists;
   private boolean hasSucceeded;
   private boolean hasPlanEnded;
 
@@ -74,7 +74,7 @@ final class LoadDeadline {
   }
 
   private long end() {
-    if (openLists > 0) {
+    if (openExperimentLists > 0) {
       return Long.MAX_VALUE / 2;
     }
     return start + (hasSucceeded && openAgendas > 0 ? Extension.BUSY_MACHINE.cap * time : granted);
@@ -111,10 +111,10 @@ final class LoadDeadline {
       RunEvent mark = EventCodec.decode(event);
       if (mark instanceof RunEvent.Agenda begun && begun.mayOverrun()) {
         openAgendas++;
-        openLists += begun.isStepwise() ? 1 : 0;
+        openExperimentLists += begun.isStepwise() ? 1 : 0;
       } else if (mark instanceof AgendaEnd ended && ended.mayOverrun()) {
         openAgendas--;
-        openLists -= ended.isStepwise() ? 1 : 0;
+        openExperimentLists -= ended.isStepwise() ? 1 : 0;
       }
     }
   }

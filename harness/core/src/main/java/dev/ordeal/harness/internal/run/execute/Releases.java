@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.events.EndedCall;
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.Stall;
@@ -95,8 +96,8 @@ final class Releases {
   }
 
   private boolean isHarmless(EndedCall one) {
-    String link = serviceOf(one.call().from()) + "->" + serviceOf(one.call().to());
-    return HangRule.isHarmless(one, link, new Waivers(settings.waivers()));
+    var link = new Link(serviceOf(one.call().from()), serviceOf(one.call().to()));
+    return HangRule.isHarmless(one, link.name(), new Waivers(settings.waivers()));
   }
 
   private String serviceOf(String node) {

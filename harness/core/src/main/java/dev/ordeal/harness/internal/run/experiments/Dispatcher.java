@@ -108,7 +108,7 @@ final class Dispatcher {
 
   /** Only links and applications have experiments that a run discovers. */
   private static boolean mayHaveEvents(Experiment one) {
-    return one.target().contains("->") || one.repair() == Repair.RESTART;
+    return one.isOfLink() || one.repair() == Repair.RESTART;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.experiments;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import java.util.List;
@@ -31,7 +32,7 @@ record OldState(Stacks stacks, Control control) {
     if (!session.hasAnomalies()) {
       return isUnusable(session);
     }
-    return session.anomalies().stream().noneMatch(one -> one.name().equals("failed-restart"))
+    return session.anomalies().stream().noneMatch(one -> one.name().equals(FailedRestarts.ANOMALY))
         && (stacks.mayMisreadOldData() || (session.hasFailedEarly() && !stacks.isIndependent()));
   }
 

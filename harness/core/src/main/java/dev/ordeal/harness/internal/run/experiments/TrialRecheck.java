@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run.experiments;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Execution;
@@ -67,7 +68,7 @@ public final class TrialRecheck {
             Optional.empty(),
             Optional.empty(),
             false,
-            List.of());
+            RunControl.PLAIN);
     return new TrialRun.Result(settings.faults(), execution, end.verdict().orElseThrow(), report);
   }
 

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.Shard;
@@ -30,6 +31,11 @@ class DispatcherTest {
           kind.equals("kill")
               ? Repair.RESTART
               : kind.equals("silence") ? Repair.NONE : Repair.RESET);
+    }
+
+    @Override
+    public boolean isOfLink() {
+      return Link.parse(target).isPresent();
     }
 
     @Override
