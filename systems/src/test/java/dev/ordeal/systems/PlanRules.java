@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import dev.ordeal.harness.cluster.internal.capabilities.RunShrinker;
 import dev.ordeal.nemesis.NamedPlan;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Trigger;
 import java.util.ArrayList;
+import java.util.ServiceLoader;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -49,5 +52,20 @@ abstract class PlanRules {
             CLASSES
                 .that(JavaClass.Predicates.resideInAPackage("dev.ordeal.nemesis.."))
                 .that(DescribedPredicate.not(facades)));
+  }
+
+  /** Explorations build and run plans. The harness reaches them only through a service. */
+  @Test
+  void plans_do_not_depend_on_explorations() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAPackage("dev.ordeal.nemesis..")
+        .and()
+        .resideOutsideOfPackage("..explore..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.ordeal.nemesis.explore..")
+        .check(CLASSES);
+    assertThat(ServiceLoader.load(RunShrinker.class)).hasSize(1);
   }
 }

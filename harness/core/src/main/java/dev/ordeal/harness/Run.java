@@ -8,6 +8,7 @@ import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.harness.cluster.internal.capabilities.RunShrinker;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -91,7 +93,9 @@ public final class Run {
   static Run of(Trial trial, ExperimentRunner list) {
     Run run =
         observed(trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
-    list.shrinker(run.experiments()).ifPresent(plan -> plan.shrink(run));
+    if (list.needsShrinking(run.experiments())) {
+      ServiceLoader.load(RunShrinker.class).findFirst().ifPresent(shrinker -> shrinker.shrink(run));
+    }
     return run;
   }
 

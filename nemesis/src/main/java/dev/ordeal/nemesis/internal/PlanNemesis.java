@@ -7,7 +7,6 @@ import dev.ordeal.checkers.internal.events.RunEvent.LateProbe;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.Nemesis;
-import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Signals;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
@@ -21,7 +20,6 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Sweep;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.Trigger;
-import dev.ordeal.nemesis.explore.Counterexample;
 import dev.ordeal.nemesis.internal.catalogue.SweepActions;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.injection.Attempts;
@@ -158,11 +156,6 @@ public final class PlanNemesis
     var all = compiled.lists().stream().flatMap(list -> list.events().inventories().stream());
     return all.map(Supplier::get)
         .reduce((some, more) -> Stream.concat(some.stream(), more.stream()).toList());
-  }
-
-  @Override
-  public void shrink(Run failed) {
-    Counterexample.shrink(failed);
   }
 
   @Override

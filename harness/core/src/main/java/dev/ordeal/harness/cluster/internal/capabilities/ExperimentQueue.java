@@ -3,7 +3,6 @@ package dev.ordeal.harness.cluster.internal.capabilities;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
-import dev.ordeal.harness.Run;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
@@ -20,9 +19,6 @@ public interface ExperimentQueue {
 
     /** Returns the inventory of the lists that have run as parts of this plan, if any has. */
     Optional<List<Inventory.Item>> nestedInventory();
-
-    /** Finds and reports a short plan that fails as a random experiment did. */
-    default void shrink(Run failed) {}
   }
 
   /** Returns whether the list is still unknown, so that the baseline must discover it. */

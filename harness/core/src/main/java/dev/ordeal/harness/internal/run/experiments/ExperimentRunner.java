@@ -185,23 +185,19 @@ public final class ExperimentRunner {
     }
   }
 
-  /** Returns the plan if it should shrink the finished run, because only random mixes failed. */
-  public Optional<ExperimentQueue.Source> shrinker(List<ExperimentResult> results) {
+  /** Returns whether the finished run should be shrunk, because only random mixes failed. */
+  public boolean needsShrinking(List<ExperimentResult> results) {
     var random = dispatcher.list().stream().filter(Experiment::isRandom).map(Experiment::name);
     var failed =
         results.stream()
             .filter(one -> one.status() == Status.FAILED)
             .map(ExperimentResult::name)
             .toList();
-    boolean isWanted =
-        !failed.isEmpty()
-            && random.toList().containsAll(failed)
-            && dispatcher.hasFreshStacks()
-            && dispatcher.selection().only().isEmpty()
-            && !settings.isQuiet();
-    return isWanted && settings.faults().nemesis() instanceof ExperimentQueue.Source plan
-        ? Optional.of(plan)
-        : Optional.empty();
+    return !failed.isEmpty()
+        && random.toList().containsAll(failed)
+        && dispatcher.hasFreshStacks()
+        && dispatcher.selection().only().isEmpty()
+        && !settings.isQuiet();
   }
 
   private synchronized void startCopies() {
