@@ -82,7 +82,8 @@ abstract class EventRules {
   void one_class_parses_the_name_of_a_link() {
     var search =
         Pattern.compile(
-            "(contains|split|[iI]ndexOf|startsWith|endsWith|matches)\\(\\s*(\"->\"|[\\w.]*\\bARROW)");
+            "(contains|split|[iI]ndexOf|startsWith|endsWith|matches)"
+ + "\\(\\s*(\"->\"|[\\w.]*\\bARROW)");
 
     assertThat(Library.SOURCES)
         .filteredOn(source -> search.matcher(source.text()).find())
