@@ -1,0 +1,130 @@
+package dev.ordeal.systems.sample;
+
+import static dev.ordeal.nemesis.Fault.corruptFile;
+import static dev.ordeal.nemesis.Fault.deploy;
+import static dev.ordeal.nemesis.Fault.disconnect;
+import static dev.ordeal.nemesis.Fault.dropMessages;
+import static dev.ordeal.nemesis.Fault.failover;
+import static dev.ordeal.nemesis.Fault.holdRequests;
+import static dev.ordeal.nemesis.Fault.httpErrorAfter;
+import static dev.ordeal.nemesis.Fault.kill;
+import static dev.ordeal.nemesis.Fault.loseResponses;
+import static dev.ordeal.nemesis.Fault.partition;
+import static dev.ordeal.nemesis.Fault.pause;
+import static dev.ordeal.nemesis.Fault.powerLoss;
+import static dev.ordeal.nemesis.Fault.silence;
+import static dev.ordeal.nemesis.Shape.HALVES;
+import static dev.ordeal.nemesis.Shape.link;
+import static dev.ordeal.nemesis.Sweep.Action.CRASH;
+import static dev.ordeal.nemesis.Sweep.Action.DELAY;
+import static dev.ordeal.nemesis.Targets.all;
+import static dev.ordeal.nemesis.Targets.it;
+import static dev.ordeal.nemesis.Targets.leader;
+import static dev.ordeal.nemesis.Targets.named;
+import static dev.ordeal.nemesis.Targets.one;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.Experiments;
+import dev.ordeal.nemesis.Failover;
+import dev.ordeal.nemesis.Mix;
+import dev.ordeal.nemesis.Plan;
+import dev.ordeal.nemesis.Trigger;
+import dev.ordeal.workloads.Actions;
+
+/**
+ * Holds the code of the reference of faults and plans, so that it is compiled. The fields stand in
+ * for the reader's own objects.
+ */
+abstract class FaultReferenceFragments {
+  Trial trial;
+  Actions orders;
+  Stack stack;
+  Service app;
+
+  Object quickList() {
+    return Experiments.of(trial.on(stack).workload(orders).quick());
+  }
+
+  Object orderAndTime() {
+    return Experiments.of(trial.on(stack).workload(orders).time(ofMinutes(2)));
+  }
+
+  Object leavingFaultsOut() {
+    return Experiments.of(trial.faults(Plan.everything().without(kill(named("db")))));
+  }
+
+  Object faults() {
+    return trial.faults(partition(HALVES).every(ofSeconds(5)));
+  }
+
+  Object linksInUse() {
+    return partition(HALVES).withoutTraffic();
+  }
+
+  Object messageFaults() {
+    return dropMessages(link("n1", "n2"), "vote", 0.5);
+  }
+
+  Object faultsOfDependencies() {
+    return loseResponses(link("app", "db"), 0.1);
+  }
+
+  Object faultsOfDependencies2() {
+    return httpErrorAfter(link("app", "pay"), 503, 0.2);
+  }
+
+  Object faultsOfDependencies3() {
+    return silence(link("app", "db"));
+  }
+
+  Object faultsOfDependencies4() {
+    return holdRequests(link("app", "db")).atRequest("COMMIT after INSERT orders").atMost(1);
+  }
+
+  Object namedRequests() {
+    return disconnect(link("app", "db")).atRequest("INSERT orders").atMost(1);
+  }
+
+  Object failover2() {
+    return failover(named("db"), Failover.READ_ONLY);
+  }
+
+  Object deployments() {
+    return deploy(named("app"), ofSeconds(5), "v2");
+  }
+
+  Object diskFaultsPowerLossAndFsync() {
+    return trial.on(Stack.of(app.withDisks())).faults(powerLoss().every(ofSeconds(10)));
+  }
+
+  Object damagedFiles() {
+    return corruptFile(one(), "wal/*", 10);
+  }
+
+  Object schedules() {
+    return Plan.when(Trigger.logs(all(), "elected"), kill(it()).once(ofSeconds(1)));
+  }
+
+  Object schedules2() {
+    return Mix.of(1, pause(leader())).or(1, kill(one())).every(ofSeconds(8));
+  }
+
+  Object dependenciesof() {
+    return trial.faults(Plan.dependenciesOf("app")).time(ofMinutes(1)).recovery(ofSeconds(45));
+  }
+
+  Object turnoverAndShifts() {
+    return trial.faults(Plan.turnover(ofMillis(600))).time(ofSeconds(45));
+  }
+
+  Object sweeps() {
+    return trial
+        .faults(Plan.sweep().of("app").in("shop.orders").with(CRASH, DELAY))
+        .time(ofMinutes(5));
+  }
+}

@@ -1,0 +1,158 @@
+package dev.ordeal.systems.sample;
+
+import static dev.ordeal.workloads.Effect.exactlyOnce;
+import static java.time.Duration.ofSeconds;
+
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.transactions.Isolation;
+import dev.ordeal.checkers.vocabulary.Shapes;
+import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.Word;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.client.http.Http;
+import dev.ordeal.harness.client.http.HttpSession;
+import dev.ordeal.harness.cluster.running.RunningBackend;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.results.Deadlines;
+import dev.ordeal.workloads.Actions;
+import dev.ordeal.workloads.Appends;
+import dev.ordeal.workloads.Clients;
+import dev.ordeal.workloads.Counters;
+import dev.ordeal.workloads.Elections;
+import dev.ordeal.workloads.HttpJson;
+import dev.ordeal.workloads.Ids;
+import dev.ordeal.workloads.Locks;
+import dev.ordeal.workloads.Registers;
+import dev.ordeal.workloads.Sets;
+import dev.ordeal.workloads.jdbc.Database;
+import dev.ordeal.workloads.jdbc.Sql;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Holds the code of the reference of workloads, clients and checkers, so that it is compiled. The
+ * fields stand in for the reader's own objects.
+ */
+abstract class WorkloadReferenceFragments {
+  Trial trial;
+  Actions orders;
+  Client.Connector connector;
+  Sql sql;
+  HttpSession http;
+  Op op;
+  Http api;
+  History history;
+  HttpJson products;
+  Actions book;
+  Actions pay;
+  Actions ship;
+  Actions cancel;
+  Checker checker;
+
+  Object actionsEffectsAndObservers() {
+    return Actions.of("order", (http, id) -> http.post("/orders/" + id))
+        .eventually(exactlyOnce(sql.ids("select order_id from shipments")));
+  }
+
+  Object actions() {
+    return Actions.of(
+        "order", Http.within(ofSeconds(1)).ok(409), (http, id) -> http.post("/orders/" + id));
+  }
+
+  Object generatedIds() {
+    return Actions.of(
+            "book", (http, n) -> http.post("/bookings").json(Map.of("customer", "customer-" + n)))
+        .generatesId("id")
+        .matchedBy(sql.rows("select id, customer from booking"))
+        .eventually(exactlyOnce(sql.ids("select booking_id from ticket")));
+  }
+
+  Object flows() {
+    return book.thenOneOf(pay.then(ship), cancel);
+  }
+
+  Object finalPhase() {
+    return trial.workload(orders.quietPeriod(ofSeconds(35))).recovery(ofSeconds(90));
+  }
+
+  Object absenceNeedsCalibratedObserver() {
+    return orders.always(products.complete().where("oversold", true).fields("sku"));
+  }
+
+  Object foreignRowNeedsExcuse() {
+    return orders.otherWriters("heartbeat-*", "null");
+  }
+
+  Object workloads() {
+    return Sets.linearizable(
+        api.connector(
+            http ->
+                Client.on("add", op -> http.post("/tags").json(op.value()).complete(op))
+                    .on("read", op -> http.get("/tags").complete(op))));
+  }
+
+  Object stuckOrSlow() {
+    return trial.recovery(ofSeconds(10));
+  }
+
+  Object services() {
+    return Counters.of(connector).named().withinBounds();
+  }
+
+  Object leases() {
+    return Locks.exclusive(connector, ofSeconds(2));
+  }
+
+  Object electionsFailureDetectorsAndRoutes() {
+    return Elections.exclusive(connector, ofSeconds(5));
+  }
+
+  Object databases() {
+    return trial
+        .on(RunningBackend.at("127.0.0.1:5432"))
+        .workload(
+            Appends.of(Database.at("jdbc:postgresql://{node}/test?user=me"))
+                .strictlySerializable());
+  }
+
+  Object causes() {
+    return op.fail(FailureCause.NO_RESPONSE, "read timed out");
+  }
+
+  void http() throws Exception {
+    http.post("/quotes").json(op.value()).readOnly().send();
+    http.post("/orders").json(op.value()).send();
+  }
+
+  Object redirectsAfterWrite() {
+    return http.post("/notes")
+        .body("title=a", "application/x-www-form-urlencoded")
+        .redirectsTo("/notes/*");
+  }
+
+  Object jsonBodies() {
+    return http.post("/orders").json(Map.of("id", 7, "items", List.of("a", "b")));
+  }
+
+  Object adaptersForJdkInterfaces() {
+    return Ids.unique(api.connector(http -> Clients.ids(() -> http.post("/ids").send().value())));
+  }
+
+  Object timeAndMemoryLimits() {
+    return Deadlines.in(ofSeconds(30)).judge(checker, history);
+  }
+
+  Object whatCheckerCanRead() {
+    return Vocabulary.of(
+        "highest-bid",
+        new Word("bid", Shapes.NUMBER, Shapes.DONE),
+        new Word("read", Shapes.NAME, Shapes.NUMBER));
+  }
+
+  Object durability() {
+    return Registers.of(connector).withoutDurability().promising(Isolation.SNAPSHOT);
+  }
+}
