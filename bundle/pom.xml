@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>ordeal</module.name>
+    <!-- Its tests run lists of experiments in real time, and mostly wait. -->
+    <testForks>3</testForks>
   </properties>
 
   <dependencies>
@@ -28,6 +30,14 @@
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -44,5 +44,9 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -67,22 +67,6 @@ class ActionsTest {
   @TempDir private Path store;
   private Connection database;
 
-  private record Direct(String name) implements Node {
-    @Override
-    public HostPort direct(String service, String port) {
-      return new HostPort(service + port, 5432);
-    }
-
-    @Override
-    public InetSocketAddress address() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Rpc rpc() {
-      throw new UnsupportedOperationException();
-    }
-  }
 
   @BeforeEach
   void createTables() throws SQLException {
@@ -241,7 +225,7 @@ class ActionsTest {
     var actions = orders().eventually(exactlyOnce("rows", query)).workload();
     var run = (RunConnector) ((RunConnector) actions.connector()).forRun();
 
-    try (var client = run.connect(new Direct("n1"))) {
+    try (var client = run.connect(new DirectNode("n1"))) {
       client.invoke(new Declaration("rows", Rule.EXACTLY_ONCE, "order").invocation());
     }
 
@@ -389,7 +373,7 @@ class ActionsTest {
     Observer name =
         Sql.at("jdbc:h2:mem:${db.host}_${db.port}_${db.admin.host}").ids("select database()");
 
-    assertThat(name.observe(new Direct("n1"))).singleElement().isEqualTo("DB_5432_DBADMIN");
+    assertThat(name.observe(new DirectNode("n1"))).singleElement().isEqualTo("DB_5432_DBADMIN");
   }
 
   @Test

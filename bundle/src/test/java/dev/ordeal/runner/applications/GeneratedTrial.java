@@ -1,4 +1,4 @@
-package dev.ordeal.systems.applications;
+package dev.ordeal.runner.applications;
 
 import static dev.ordeal.workloads.Effect.exactlyOnce;
 import static java.time.Duration.ofSeconds;
@@ -10,8 +10,8 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.systems.applications.Blueprint.Ids;
-import dev.ordeal.systems.applications.Blueprint.Listing;
+import dev.ordeal.runner.applications.Blueprint.Ids;
+import dev.ordeal.runner.applications.Blueprint.Listing;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.HttpJson;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.applications;
+package dev.ordeal.runner.applications;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -13,7 +13,7 @@ import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
 import dev.ordeal.harness.internal.json.PlainJson;
-import dev.ordeal.systems.applications.Blueprint.Listing;
+import dev.ordeal.runner.applications.Blueprint.Listing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

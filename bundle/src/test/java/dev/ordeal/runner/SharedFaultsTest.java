@@ -1,4 +1,4 @@
-package dev.ordeal.systems.experiments;
+package dev.ordeal.runner;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,6 +1,6 @@
-package dev.ordeal.systems.experiments;
+package dev.ordeal.runner;
 
-import static dev.ordeal.systems.experiments.Warehouses.BOOKS;
+import static dev.ordeal.runner.Warehouses.BOOKS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +16,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
-import dev.ordeal.systems.experiments.Warehouse.Bug;
+import dev.ordeal.runner.Warehouse.Bug;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

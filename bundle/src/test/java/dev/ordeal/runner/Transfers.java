@@ -1,4 +1,4 @@
-package dev.ordeal.systems.experiments;
+package dev.ordeal.runner;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.experiments;
+package dev.ordeal.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,11 +1,11 @@
-package dev.ordeal.systems.applications;
+package dev.ordeal.runner.applications;
 
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.history.Op;
-import dev.ordeal.systems.applications.Blueprint.Background;
-import dev.ordeal.systems.applications.Blueprint.Damage;
-import dev.ordeal.systems.applications.Blueprint.Ids;
-import dev.ordeal.systems.applications.Blueprint.SeedData;
+import dev.ordeal.runner.applications.Blueprint.Background;
+import dev.ordeal.runner.applications.Blueprint.Damage;
+import dev.ordeal.runner.applications.Blueprint.Ids;
+import dev.ordeal.runner.applications.Blueprint.SeedData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.links;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;

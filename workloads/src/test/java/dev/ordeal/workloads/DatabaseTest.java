@@ -1,4 +1,4 @@
-package dev.ordeal.systems.databases;
+package dev.ordeal.workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import dev.ordeal.systems.simulator.NamedNode;
 import dev.ordeal.workloads.jdbc.Database;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -96,9 +95,9 @@ class DatabaseTest {
   void the_clients_of_a_run_share_a_table_that_the_next_run_does_not_see() throws Exception {
     Database database = Database.of(h2);
     var run = database.forRun();
-    run.connect(new NamedNode("n1")).invoke(APPEND);
+    run.connect(new DirectNode("n1")).invoke(APPEND);
     Object there = List.of(List.of("r", "k", List.of(1L)));
-    assertThat(run.connect(new NamedNode("n1")).invoke(READ).value()).isEqualTo(there);
+    assertThat(run.connect(new DirectNode("n1")).invoke(READ).value()).isEqualTo(there);
     assertThat(client(database).invoke(READ).value())
         .isEqualTo(List.of(Arrays.asList("r", "k", null)));
   }
@@ -287,7 +286,7 @@ class DatabaseTest {
   }
 
   private static Client client(Database database) throws Exception {
-    return database.forRun().connect(new NamedNode("n1"));
+    return database.forRun().connect(new DirectNode("n1"));
   }
 
   /**

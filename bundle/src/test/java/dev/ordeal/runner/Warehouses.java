@@ -1,9 +1,9 @@
-package dev.ordeal.systems.experiments;
+package dev.ordeal.runner;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.systems.experiments.Warehouse.Bug;
+import dev.ordeal.runner.Warehouse.Bug;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;

@@ -1,4 +1,4 @@
-package dev.ordeal.systems.applications;
+package dev.ordeal.runner.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
