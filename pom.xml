@@ -108,9 +108,12 @@
 
     <!-- Tests have three levels: no tag, ci and long. This selects those tagged ci: all, or some TestGroups. -->
     <tests.groups/>
-    <!-- Skipped tests are recorded here. One whose reason does not match tests.maySkip fails the build. -->
+    <!-- The tests' results and output are recorded here, for the summaries. -->
     <maven.build.timestamp.format>MMddHHmmss</maven.build.timestamp.format>
-    <tests.skipped>${maven.multiModuleProjectDirectory}/target/skipped-tests/${maven.build.timestamp}</tests.skipped>
+    <buildRecords>${maven.multiModuleProjectDirectory}/target/tests/${maven.build.timestamp}</buildRecords>
+    <!-- Shows what a test prints only if it fails. The profiles that select tests show everything. -->
+    <tests.quiet>true</tests.quiet>
+    <!-- A skipped test whose reason does not match this fails the build. -->
     <tests.maySkip>.*</tests.maySkip>
 
     <!-- The seed is pinned, so that the build does not depend on luck. The profiles trials and real draw fresh ones. -->
@@ -580,7 +583,8 @@
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <tests.groups>${tests.groups}</tests.groups>
-              <tests.skipped>${tests.skipped}</tests.skipped>
+              <tests.records>${buildRecords}/${project.artifactId}/unit-tests</tests.records>
+              <tests.quiet>${tests.quiet}</tests.quiet>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
             </systemPropertyVariables>
@@ -609,7 +613,8 @@
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <tests.groups>${tests.groups}</tests.groups>
-              <tests.skipped>${tests.skipped}</tests.skipped>
+              <tests.records>${buildRecords}/${project.artifactId}/trials</tests.records>
+              <tests.quiet>${tests.quiet}</tests.quiet>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
               <ordeal.again>${ordeal.again}</ordeal.again>
@@ -812,6 +817,7 @@
       <id>trials</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.quiet>false</tests.quiet>
         <tests.groups>all</tests.groups>
         <ordeal.seed/>
         <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
@@ -825,6 +831,7 @@
       <id>real</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.quiet>false</tests.quiet>
         <tests.groups>all</tests.groups>
         <ordeal.seed/>
         <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
@@ -838,6 +845,7 @@
       <id>measurement</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.quiet>false</tests.quiet>
         <tests.groups>all</tests.groups>
         <ordeal.seed/>
         <trials.groups>measurement</trials.groups>
@@ -850,6 +858,7 @@
       <id>benchmark</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.quiet>false</tests.quiet>
         <trials.groups>benchmark</trials.groups>
         <trials.excludedGroups/>
       </properties>
@@ -889,7 +898,73 @@
       </activation>
       <properties>
         <tests.excludedGroups/>
+        <tests.quiet>false</tests.quiet>
       </properties>
+    </profile>
+    <profile>
+      <id>trial-selected-by-name</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <tests.quiet>false</tests.quiet>
+      </properties>
+    </profile>
+    <profile>
+      <!-- .mvn/jvm.config silences Maven, so each module with tests prints their numbers. -->
+      <id>module-with-tests</id>
+      <activation>
+        <file>
+          <exists>src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>summary-of-unit-tests</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipUnitTests}</skip>
+                  <mainClass>dev.ordeal.testing.ModuleSummary</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>${buildRecords}/${project.artifactId}/unit-tests</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument>
+                    <argument>${project.basedir}</argument>
+                    <argument>unit tests</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <!-- This phase comes before the one in which a failed trial ends the build. -->
+              <execution>
+                <id>summary-of-trials</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <mainClass>dev.ordeal.testing.ModuleSummary</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>${buildRecords}/${project.artifactId}/trials</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument>
+                    <argument>${project.basedir}</argument>
+                    <argument>trials</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>without-test-classes</id>

@@ -12,7 +12,7 @@
   <artifactId>ordeal-test-summary</artifactId>
   <packaging>pom</packaging>
   <name>Ordeal test summary</name>
-  <description>Lists the skipped tests and the verdicts of the core trials at the end of the build.</description>
+  <description>Prints the numbers of tests and the verdicts of the core trials at the end of the build.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -37,6 +37,18 @@
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-libraries</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
   </dependencies>
 
   <build>
@@ -56,7 +68,7 @@
               <mainClass>dev.ordeal.testing.BuildSummary</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
-                <argument>${tests.skipped}</argument>
+                <argument>${buildRecords}</argument>
                 <argument>(?s)(?:${tests.maySkip})</argument>
               </arguments>
             </configuration>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ordeal-test-support</artifactId>
   <name>Ordeal test support</name>
-  <description>Selects the optional groups of Ordeal's own tests, and records skipped tests.</description>
+  <description>Selects the optional groups of Ordeal's own tests, and records their results and output.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

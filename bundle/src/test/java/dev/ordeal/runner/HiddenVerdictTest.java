@@ -146,9 +146,7 @@ class HiddenVerdictTest {
                         "junit.jupiter.execution.parallel.mode.default", "concurrent",
                         "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
                         "junit.jupiter.execution.parallel.config.strategy", "fixed",
-                        "junit.jupiter.execution.parallel.config.fixed.parallelism", "7",
-                        // An aborted sample is no skipped test of this build.
-                        "tests.skipped", ""))
+                        "junit.jupiter.execution.parallel.config.fixed.parallelism", "7"))
                 .build(),
             new TestExecutionListener() {
               @Override

@@ -36,6 +36,7 @@ class TidyTest {
           "PortBlocks.java", "two JVMs with one seed must not fight for one port",
           "Sampler.java", "samples the calls of a real node, whose timing no seed repeats",
           "SkewedClock.java", "is the wall clock of a real node",
+          "TestRecorder.java", "times the build's tests across JVMs, outside any trial",
           "Reaper.java", "a last resort against hanging, in a process that nobody waits for");
 
   private static final Pattern PLATFORM_CHECK =

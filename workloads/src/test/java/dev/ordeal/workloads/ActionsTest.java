@@ -19,11 +19,8 @@ import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.cluster.simulated.LatencyDistribution;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
@@ -66,7 +63,6 @@ class ActionsTest {
   private final List<Long> charges = new CopyOnWriteArrayList<>();
   @TempDir private Path store;
   private Connection database;
-
 
   @BeforeEach
   void createTables() throws SQLException {

@@ -71,7 +71,7 @@ class CoreTrial {
     result.assertExpected();
   }
 
-  /** Also prints the table, because a failed build does not reach its summary. */
+  /** Also prints the table, for a run that does not reach the build's summary. */
   @AfterAll
   void report() throws IOException {
     String backend = whyProcesses.isEmpty() ? "containers" : "processes";

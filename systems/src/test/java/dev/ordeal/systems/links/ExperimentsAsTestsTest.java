@@ -130,11 +130,7 @@ class ExperimentsAsTestsTest {
     var results = new HashMap<String, @Nullable Throwable>();
     LauncherFactory.create()
         .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(selector)
-                // An aborted sample is no skipped test of this build.
-                .configurationParameter("tests.skipped", "")
-                .build(),
+            LauncherDiscoveryRequestBuilder.request().selectors(selector).build(),
             new TestExecutionListener() {
               @Override
               public void executionFinished(TestIdentifier test, TestExecutionResult result) {

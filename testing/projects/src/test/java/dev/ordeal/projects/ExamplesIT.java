@@ -35,6 +35,7 @@ class ExamplesIT {
     try (Stream<Path> files = Files.list(Example.ALL)) {
       var names = files.filter(Files::isDirectory).map(f -> "" + f.getFileName());
       return names
+          .filter(name -> !name.startsWith("."))
           .filter(name -> !APPLICATIONS.contains(name) && !TUTORIALS.contains(name))
           .sorted()
           .toList();

@@ -86,17 +86,15 @@ public final class LongTests {
         LauncherDiscoveryRequestBuilder.request()
             .selectors(selectClasspathRoots(Set.of(Path.of("target/test-classes"))));
     return names.equals("UnitTests")
-        ? request
-            .filters(includeClassNamePatterns("[^$]*Test"), TagFilter.excludeTags("long"))
-            .configurationParameter("tests.groups", "")
+        ? request.filters(
+            includeClassNamePatterns("[^$]*Test"), TagFilter.excludeTags("long", "ci"))
         : request.filters(includeClassNamePatterns("(.*\\.)?(" + names.replace(',', '|') + ")"));
   }
 
   private static boolean run(LauncherDiscoveryRequestBuilder request, Path file)
       throws IOException {
     var journal = Journal.resume(file);
-    // Skips belong in the journal, not in the summary of a build that may be running this method.
-    request.filters(journal).configurationParameter(SkipRecorder.DIRECTORY, "");
+    request.filters(journal);
     LauncherFactory.create().execute(request.build(), journal);
     return !journal.hasFailure();
   }

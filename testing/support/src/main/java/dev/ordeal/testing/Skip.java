@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
  * @param reason why they did not run, on one line
  */
 record Skip(String testClass, long tests, String reason) {
+  /** The extension of the files that hold such lines. */
+  static final String FILES = ".skips";
+
   /** What JUnit puts before the reason that a test gives. */
   private static final Pattern JUNIT_PREFIX = Pattern.compile("^(Assumption failed: |.* ==> )");
 

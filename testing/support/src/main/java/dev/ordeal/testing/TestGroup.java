@@ -11,19 +11,20 @@ import java.util.Set;
  * what a test needs, and one without such a tag is only slow.
  */
 enum TestGroup {
-  SWARM("tests on a Docker swarm of two engines"),
-  HOSTS("nodes on three SSH hosts"),
-  FUSE("disk faults on a FUSE file system"),
-  ENGINE("the container backend's own tests"),
-  BROWSER("HTML reports in Chromium"),
-  SERVERS("trials of third-party servers"),
-  SLOW("slow tests");
-
-  private final String description;
-
-  TestGroup(String description) {
-    this.description = description;
-  }
+  /** Tests on a Docker swarm of two engines. */
+  SWARM,
+  /** Nodes on three SSH hosts. */
+  HOSTS,
+  /** Disk faults on a FUSE file system. */
+  FUSE,
+  /** The container backend's own tests. */
+  ENGINE,
+  /** HTML reports in Chromium. */
+  BROWSER,
+  /** Trials of third-party servers. */
+  SERVERS,
+  /** Tests that need only time. */
+  SLOW;
 
   /** Parses {@code all} or a comma-separated list of tags, which may be empty. */
   static Set<TestGroup> parse(String tags) {
@@ -61,10 +62,5 @@ enum TestGroup {
 
   String tag() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns the reason that is reported for a skipped test of this group. */
-  String skipReason() {
-    return description + ": optional; run them with -Dtests.groups=" + tag();
   }
 }
