@@ -45,6 +45,8 @@ final class Build {
     builder.environment().put("JAVA_HOME", System.getProperty("projects.jdk"));
     // Short-lived JVMs take half the CPU time without the optimising compiler.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    // Maven's launcher adds Ordeal's .mvn/jvm.config to this, which would silence the build.
+    builder.environment().remove("MAVEN_OPTS");
     builder.environment().putAll(environment);
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     var process = builder.start();
