@@ -155,7 +155,7 @@ public final class LogLine {
         // The settings of a test, its exceptions and its results all quote ops.
         records.skip(number, Tape.ABSENT);
       } else if (NotationLines.isOp(decoded(text).substring(afterStamps(text)))) {
-        NotationLines.add(number, text.substring(afterStamps(text)), records.importer());
+        NotationLines.add(number, text.substring(afterStamps(text)), records);
       } else {
         addFields(number, text);
       }

@@ -9,6 +9,7 @@ import dev.ordeal.history.formats.internal.mapping.RecordedOp;
 import dev.ordeal.history.formats.internal.syntax.Lines;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +35,7 @@ public final class NotationLines {
     var lines = new Lines(in, records.options().limits());
     for (String line = lines.next(); line != null; line = lines.next()) {
       try {
-        add(lines.number(), line, records.importer());
+        add(lines.number(), line, records);
       } catch (IllegalArgumentException e) {
         throw OpRecords.inLine(lines.number(), e);
       }
@@ -54,7 +55,8 @@ public final class NotationLines {
         && !named.group(2).contains(":");
   }
 
-  static void add(int number, String line, Importer importer) {
+  static void add(int number, String line, OpRecords records) {
+    Importer importer = records.importer();
     importer.readAsOwn();
     Matcher named = NAMED.matcher(line);
     boolean isNamed = named.lookingAt();
@@ -64,6 +66,15 @@ public final class NotationLines {
       return;
     }
     Op op = parsed.get();
+    if (op.error() != null && !op.isNemesis() && !records.options().types().isEmpty()) {
+      // An option may translate the error, as in any other format.
+      Object client = isNamed ? named.group(2) : (Object) (long) op.process();
+      int tuple = records.tape.size();
+      records.tape.add(Arrays.asList(client, op.type().name(), op.f(), op.value(), op.error()));
+      records.addTuple(number, tuple, op.time() == RecordedOp.NONE ? null : op.time());
+      records.tape.truncate(tuple);
+      return;
+    }
     Clients clients = importer.clients();
     int process = isNamed ? clients.of(named.group(2)) : clients.numbered(op.process());
     ArenaWriter values = importer.ops().values();
