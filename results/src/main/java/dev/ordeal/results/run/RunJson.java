@@ -23,72 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class RunJson {
-  /**
-   * The format version of the run directory. Each version changed this:
-   *
-   * <ol>
-   *   <li>The nemesis runs one operation at a time. Later fields may be missing.
-   *   <li>Nemesis operations may overlap, and are paired by the {@code id} in their values. EDN
-   *       exports mark an overlapping invocation with {@code :ordeal {:type "invoke"}}.
-   *   <li>The final {@code heal} and a later {@code node-report} record crashes. A fault that no
-   *       probe can observe has {@code unverified} instead of {@code bit}. {@code verdict.json} has
-   *       {@code note_kinds}; older notes are always shown.
-   *   <li>{@code run.json} lists {@code services}. The nemesis operation {@code agenda} lists the
-   *       faults that a plan must inject.
-   *   <li>{@code node-report} has {@code failed-assertions} and {@code not-covered}. {@code
-   *       messages.json} is added.
-   *   <li>{@code facts.json}, the log index and thread dumps are added. {@code verdict.json} has
-   *       {@code obligations}, and a code and {@code subject} for each finding; the older cause
-   *       {@code other} reads as {@code checker-requirement}. The final {@code heal} may have
-   *       {@code cap-ms} and {@code standbys}, and {@code node-report} {@code extended-ms} and
-   *       {@code slow}. {@code agenda} names its service and auxiliary faults, and {@code points}
-   *       the I/O that the agent missed. Rechecks of older runs keep their notes on links.
-   *   <li>{@code facts.json} has {@code undeclared} servers and each link's {@code stray-traffic}.
-   *       A link of format 6 with direct connections of unknown owner rechecks as {@code
-   *       link-unmeasured}.
-   *   <li>Observations of {@code Actions} may declare flows, states, views, event orders and jobs.
-   *       The final {@code heal} may have {@code timeout-ms}, which is 70,000 in older runs. {@code
-   *       facts.json} has {@code undeclared-http}.
-   *   <li>A history may begin with {@code first-start}, which lists the crashes during the first
-   *       start and the nodes that then failed to start. It may have marks of steps, and its final
-   *       phase may begin with {@code recovery-check} instead of {@code heal}.
-   *   <li>Replaced verdicts are kept, {@code stats} may have {@code confirmed-by}, and the option
-   *       {@code custom-checker} marks a custom checker that has a registered name. If an earlier
-   *       {@code recheck --write} turned a run of format 9 into {@code interrupted}, another one
-   *       restores its outcome.
-   *   <li>{@code facts.json} may have {@code link-proofs} and {@code disturbed-links}. An older run
-   *       has neither, and keeps its {@code link-unmeasured}.
-   *   <li>A run may have {@code experiments.json} and {@code sessions/}; an older run of the
-   *       default plan stays one history with one verdict. A {@code delta} may replace a {@code
-   *       value}. The nemesis operation {@code step-missed} marks an experiment without effect, and
-   *       the ids of an experiment's faults contain {@code experiment}. A {@code node-report} with
-   *       {@code slow} and an {@code extended-ms} of 0 means that a certain violation ended the
-   *       final phase. Another check or final {@code heal} may follow {@code release-hangs}.
-   *   <li>A check or final {@code heal} may list {@code known} symptoms, and be {@code isolated}.
-   *       Observations may declare {@code deletes}, {@code other-writers}, {@code permanent} and
-   *       the rule {@code content}. An offending item may be wrapped with {@code sent-by}.
-   *   <li>A check or final {@code heal} may list {@code background} rows; without that list, the
-   *       run had no control session.
-   *   <li>A run may have {@code controls/}, a history may end with {@code control-run}, and a
-   *       session may have {@code failed_control}. Observations may declare {@code other-rows}, and
-   *       a fault may name the {@code tmpfs} mounts that it emptied. {@code facts.json} may have
-   *       {@code inventory}, {@code nested-list}, {@code packet-use}, {@code queried-words} and
-   *       {@code unused-custom-links}, and a run {@code leaders.txt}. A check under load may be
-   *       followed by one with only reads. {@code isolated} and {@code background} are no longer
-   *       written. In a recheck of an older run, a foreign row after the first fault is
-   *       inconclusive, unless its {@code background} list shows that the control sessions had
-   *       none.
-   *   <li>Attempts of one session have the same {@code position} if they shared a fault or a check.
-   *       An experiment may be {@code omitted} as {@code not-quick}; its {@code because} is then
-   *       its form. An ended call may name its {@code client}. An HTTP acknowledgement whose status
-   *       or fields differ from those of the first has a map as its result, with {@code status},
-   *       {@code body}, {@code fields}, {@code first} and any generated {@code id}. An older run
-   *       has none of these.
-   *   <li>{@code node-report} may have {@code forbidden-lines} and {@code searched-logs}, and the
-   *       completion of {@code recovered} may have {@code forbidden-lines}. Four kinds of fault
-   *       damage files. An older run forbids no line.
-   * </ol>
-   */
+  /** The format version of the run directory. {@code docs/results.md} lists the versions. */
   static final int VERSION = 17;
 
   private static final int INFO_BYTES = 4 << 20;
