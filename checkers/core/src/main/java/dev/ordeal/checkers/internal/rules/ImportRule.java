@@ -6,7 +6,9 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
@@ -123,7 +125,7 @@ public final class ImportRule {
             history.stream()
                 .map(
                     op ->
-                        op.isNemesis() && op.f().equals("heal")
+                        op.isNemesis() && EventCodec.mayHold(op.f(), RunEvent.HealAll.class)
                             ? new Op(
                                 op.index(),
                                 op.time(),
