@@ -83,7 +83,7 @@ abstract class EventRules {
     var search =
         Pattern.compile(
             "(contains|split|[iI]ndexOf|startsWith|endsWith|matches)"
- + "\\(\\s*(\"->\"|[\\w.]*\\bARROW)");
+                + "\\(\\s*(\"->\"|[\\w.]*\\bARROW)");
 
     assertThat(Library.SOURCES)
         .filteredOn(source -> search.matcher(source.text()).find())
@@ -96,5 +96,29 @@ abstract class EventRules {
     return Stream.of(RunEvent.Request.class.getPermittedSubclasses())
         .filter(type -> type != FaultRequest.class)
         .map(type -> EventCodec.function(type.asSubclass(RunEvent.Request.class)));
+  }
+
+  /**
+   * A timeline is read where a history enters, and is handed on from there. Each checker reads its
+   * own, because {@code Checker.check} receives only the history.
+   */
+  @Test
+  void only_entry_points_read_a_timeline() {
+    var reading = Pattern.compile("FaultTimeline(\\.|::)(of|inferred)\\b");
+    // Public methods that take a history.
+    String api =
+        "AvailabilityOf EndPhase EvidenceOf FaultSpan NodeFault RecoveryOf SequenceDiagram";
+    // Runs, files and their reports. The last two read a history of their own making.
+    String runs =
+        "TrialSettings Run Settling Recheck RunEvidence FaultSummary Injections Observation"
+            + " FailedRestarts ImportRule";
+    String checkers =
+        "ActionHistory ActiveFault ActiveNodes Crashes DamagedNodes ElectionCheckers"
+            + " EndedHolders HiddenErrors LateMessages";
+
+    assertThat(Library.SOURCES)
+        .filteredOn(source -> reading.matcher(source.text()).find())
+        .extracting(Library.Source::simpleName)
+        .containsExactlyInAnyOrder(String.join(" ", api, runs, checkers).split(" "));
   }
 }

@@ -358,10 +358,7 @@ public final class Run {
   List<String> unexplainedCrashes() {
     return Crash.sentences(
         sessions.stream()
-            .flatMap(
-                one ->
-                    Crash.in(FaultTimeline.of(one.execution().history(), trial.faults().kinds()))
-                        .stream())
+            .flatMap(one -> Crash.in(timeline(one.execution().history())).stream())
             .filter(crash -> crash.cause().isEmpty())
             .toList());
   }
@@ -423,7 +420,10 @@ public final class Run {
    */
   public Run assertNoViolation() {
     assertions.any = true;
-    var timeline = FaultTimeline.of(history, trial.faults().kinds());
-    return VerdictPolicy.showsNoViolation(verdict, timeline) ? this : assertValid();
+    return VerdictPolicy.showsNoViolation(verdict, timeline(history)) ? this : assertValid();
+  }
+
+  private FaultTimeline timeline(History recorded) {
+    return FaultTimeline.of(recorded, trial.faults().kinds());
   }
 }

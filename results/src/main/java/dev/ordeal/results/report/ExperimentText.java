@@ -168,7 +168,7 @@ public final class ExperimentText {
     int end = screen.height() + room;
     Anomaly anomaly = group.anomaly();
     SessionRun session = run.sessions().apply(group.blame().session().number());
-    FaultTimeline timeline = new FaultSummary(session.info(), session.history()).timeline();
+    FaultTimeline timeline = FaultSummary.timelineOf(session.info(), session.history());
     var diagnosis = NodeDiagnosis.ofStuck(session);
     screen.cause("", group.symptom() + ": " + anomaly.because());
     var below = new Screen();

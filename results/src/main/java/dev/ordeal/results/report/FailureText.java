@@ -128,7 +128,7 @@ public final class FailureText {
     if (anomalies.size() < 2) {
       return "";
     }
-    var timeline = new FaultSummary(info, history).timeline();
+    var timeline = FaultSummary.timelineOf(info, history);
     var responses = new OddResponses(history, anomalies);
     var diagnosis = NodeDiagnosis.ofStuck(info, history, conclusion, dir);
     var kinds = new HashSet<>(Set.of(Symptom.of(anomalies.get(0))));

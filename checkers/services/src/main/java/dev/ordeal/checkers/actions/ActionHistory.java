@@ -17,6 +17,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -41,6 +42,7 @@ final class ActionHistory {
   private final Map<String, Observed> observers = new LinkedHashMap<>();
   private final List<String> objections = new ArrayList<>();
   private final Optional<FinalWindow> end;
+  private @Nullable FaultTimeline timeline;
   private @Nullable FaultContext faults;
   private @Nullable RecordedControl control;
   private @Nullable Long firstFault;
@@ -262,9 +264,16 @@ final class ActionHistory {
     return faults().lastPassedCheck(Long.MAX_VALUE);
   }
 
+  FaultTimeline timeline() {
+    if (timeline == null) {
+      timeline = FaultTimeline.inferred(history);
+    }
+    return timeline;
+  }
+
   FaultContext faults() {
     if (faults == null) {
-      faults = new FaultContext(history);
+      faults = new FaultContext(timeline());
     }
     return faults;
   }
@@ -272,7 +281,7 @@ final class ActionHistory {
   /** Returns the time of the first fault, or {@link Long#MAX_VALUE}. */
   long firstFault() {
     if (firstFault == null) {
-      firstFault = RowChanges.firstFault(history);
+      firstFault = RowChanges.firstFault(timeline());
     }
     return firstFault;
   }

@@ -26,10 +26,10 @@ final class FaultContext {
   private final List<AppliedFault> faults;
   private final List<AppliedFault> lasting;
 
-  FaultContext(History history) {
+  FaultContext(FaultTimeline timeline) {
+    history = timeline.history();
     checks = PassedCheck.in(history);
-    this.history = history;
-    faults = FaultTimeline.inferred(history).faults();
+    faults = timeline.faults();
     lasting =
         faults.stream()
             .filter(fault -> !fault.has(FaultTrait.MOMENTARY))

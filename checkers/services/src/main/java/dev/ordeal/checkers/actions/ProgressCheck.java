@@ -70,7 +70,7 @@ final class ProgressCheck {
     var liveness = new Liveness(all, Legal.REJECTIONS, end.heal(), Optional.of(end));
     if (require(liveness, kind, "", all)) {
       List<String> nodes = end.settings().nodes();
-      var damaged = DamagedNodes.in(run.history());
+      var damaged = DamagedNodes.in(run.timeline());
       for (int node = 0; node < nodes.size(); node++) {
         if (active.isActive(node, kind) && !damaged.isOutOfService(nodes.get(node))) {
           require(liveness, kind, nodes.get(node), all.to(node));

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.actions.internal.RowChanges;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
@@ -95,7 +96,9 @@ final class Ledger {
     this.latest = latest;
   }
 
-  static Ledger of(Flows flows, List<Declaration> observers, History history, FinalWindow window) {
+  static Ledger of(
+      Flows flows, List<Declaration> observers, FaultTimeline timeline, FinalWindow window) {
+    History history = timeline.history();
     var attempts =
         history
             .invocations()
@@ -117,7 +120,7 @@ final class Ledger {
             observers,
             baseline,
             !PassedCheck.in(history).isEmpty(),
-            RowChanges.firstFault(history),
+            RowChanges.firstFault(timeline),
             history.size(),
             history,
             window),

@@ -65,6 +65,7 @@ public record Settling(
       FinalWindow window = schedule.window();
       boolean isTentative = FinalHeal.isTentative(history, window.heal());
       var checks = PassedCheck.in(history);
+      var timeline = FaultTimeline.inferred(history);
       var polls = new ArrayList<ObserverPoll>();
       for (Declaration one : observers) {
         long pause =
@@ -79,19 +80,18 @@ public record Settling(
       return new Settling(
           isTentative ? Mode.CHECK : Mode.FINAL,
           quietPeriod,
-          Ledger.of(ActionKind.flows(kinds), observers, history, window),
+          Ledger.of(ActionKind.flows(kinds), observers, timeline, window),
           polls,
           actions,
-          isTentative || hasUncheckedFault(history, checks)
+          isTentative || hasUncheckedFault(timeline, checks)
               ? IdleRound.of(actions)
               : IdleRound.NONE,
           NEVER);
     }
 
-    private static boolean hasUncheckedFault(History history, List<PassedCheck> checks) {
+    private static boolean hasUncheckedFault(FaultTimeline timeline, List<PassedCheck> checks) {
       int checked = checks.isEmpty() ? -1 : checks.get(checks.size() - 1).ended();
-      return FaultTimeline.inferred(history).faults().stream()
-          .anyMatch(fault -> fault.began().position() > checked);
+      return timeline.faults().stream().anyMatch(fault -> fault.began().position() > checked);
     }
   }
 

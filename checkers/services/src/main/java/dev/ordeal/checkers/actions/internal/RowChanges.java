@@ -210,11 +210,11 @@ public final class RowChanges {
    * Returns the time of a history's first fault: 0 if its cluster crashed during the first start,
    * and {@link Long#MAX_VALUE} if it has none.
    */
-  public static long firstFault(History history) {
-    return Events.all(history, RunEvent.FirstStart.class)
+  public static long firstFault(FaultTimeline timeline) {
+    return Events.all(timeline.history(), RunEvent.FirstStart.class)
             .anyMatch(one -> !one.event().report().crashes().isEmpty())
         ? 0
-        : FaultTimeline.inferred(history).faults().stream()
+        : timeline.faults().stream()
             .mapToLong(one -> one.began().time())
             .min()
             .orElse(Long.MAX_VALUE);

@@ -167,7 +167,7 @@ public final class PageExperiments {
   private void read(SessionRun session) {
     var rows = rowsOf(session.number());
     var logs = AttemptLogs.of(session, rows);
-    var timeline = new FaultSummary(session.info(), session.history()).timeline();
+    var timeline = FaultSummary.timelineOf(session.info(), session.history());
     var ofSession =
         session.conclusion().flatMap(Conclusion::verdict).stream()
             .flatMap(one -> one.anomalies().stream())

@@ -40,16 +40,20 @@ public final class FaultSummary {
   private final FaultTimeline timeline;
   private final List<String> nodes;
 
-  /** Reads the fault timeline of a run, in the same way as its evidence did. */
+  /** Reads the faults of a run. */
   public FaultSummary(RunInfo info, History history) {
-    boolean isImported = info.cluster().backend().isEmpty();
-    this.timeline =
-        isImported
-            ? FaultTimeline.inferred(history)
-            : FaultTimeline.of(history, info.faults().kinds());
+    this.timeline = timelineOf(info, history);
     this.isSimulated = info.cluster().backend().equals("simulated");
     this.nodes = info.cluster().clientsAt();
     this.isEverything = info.faults().plan().startsWith("everything");
+  }
+
+  /** Reads the fault timeline of a run, in the same way as its evidence did. */
+  public static FaultTimeline timelineOf(RunInfo info, History history) {
+    boolean isImported = info.cluster().backend().isEmpty();
+    return isImported
+        ? FaultTimeline.inferred(history)
+        : FaultTimeline.of(history, info.faults().kinds());
   }
 
   public FaultTimeline timeline() {

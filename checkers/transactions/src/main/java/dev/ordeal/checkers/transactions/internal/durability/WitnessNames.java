@@ -41,11 +41,13 @@ public final class WitnessNames {
   private final History history;
   private final ReadIndex index;
   private final CommittedWrites committed;
+  private final Crashes crashes;
 
   private WitnessNames(History history) {
     this.history = history;
     index = new ReadIndex(history);
     committed = index.committed;
+    crashes = new Crashes(history);
   }
 
   /**
@@ -143,9 +145,7 @@ public final class WitnessNames {
         .filter(
             seen ->
                 !index.isAbsent(kept)
-                    && new Crashes(history)
-                        .between(showing.get(showing.size() - 1).txn(), last.txn())
-                        .isEmpty())
+                    && crashes.between(showing.get(showing.size() - 1).txn(), last.txn()).isEmpty())
         .map(
             seen ->
                 anomaly(

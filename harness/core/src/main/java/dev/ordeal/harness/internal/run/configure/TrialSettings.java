@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.run.configure;
 
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Backend;
@@ -9,6 +10,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.history.History;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import java.nio.file.Path;
@@ -219,5 +221,10 @@ public record TrialSettings(
                 all.isEmpty()
                     || all.stream().anyMatch(one -> Services.nodesNamed(open, one).contains(node)))
         .isPresent();
+  }
+
+  /** Returns the faults of a history that was recorded with these settings. */
+  public FaultTimeline timeline(History history) {
+    return FaultTimeline.of(history, faults().kinds());
   }
 }

@@ -6,7 +6,6 @@ import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
-import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
@@ -80,7 +79,7 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
             Optional.empty());
     return Judge.coverage(
         new RunFacts(
-            FaultTimeline.of(soFar, settings.faults().kinds()),
+            settings.timeline(soFar),
             settings.workload().expected(),
             List.of(),
             Duration.ZERO,

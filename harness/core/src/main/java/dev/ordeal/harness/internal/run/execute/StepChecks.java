@@ -125,7 +125,7 @@ final class StepChecks {
   }
 
   FaultTimeline timeline() {
-    return FaultTimeline.of(history.build(), settings.faults().kinds());
+    return settings.timeline(history.build());
   }
 
   RecoveryCheck begin(long now, boolean isRereading) {
@@ -170,7 +170,7 @@ final class StepChecks {
     History ended = followedBy(RunEvent.ReportNodes.class, report.value());
     var facts =
         new RunFacts(
-            FaultTimeline.of(ended, settings.faults().kinds()),
+            settings.timeline(ended),
             settings.workload().expected(),
             serving,
             settings.recovery(),

@@ -5,7 +5,6 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.judge.Judge;
-import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Bounded;
 import dev.ordeal.harness.internal.run.execute.Execution;
@@ -28,7 +27,7 @@ public final class Checking {
       TrialSettings settings, Execution execution, List<String> nodes) throws Exception {
     History whole = execution.history();
     History history = execution.trusted().map(part -> part.in(whole)).orElse(whole);
-    var timeline = FaultTimeline.of(history, settings.faults().kinds());
+    var timeline = settings.timeline(history);
     Function<RecordedFacts, RunFacts> facts =
         recorded ->
             new RunFacts(
