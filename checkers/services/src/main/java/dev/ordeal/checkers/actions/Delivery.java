@@ -74,10 +74,8 @@ final class Delivery {
   }
 
   private long backlog(Op result) {
-    return observer.counts(result).keySet().stream()
-        .filter(this::mayBeAhead)
-        .mapToLong(id -> run.entities().isDeleted(observer.declared(), id) ? 1 : -1)
-        .sum();
+    var ids = observer.counts(result).keySet().stream().filter(this::mayBeAhead);
+    return run.entities().backlog(observer.declared(), ids);
   }
 
   /** Returns whether an entity may be of the load, or queued before the first missing action. */
@@ -164,7 +162,7 @@ final class Delivery {
     var arrivals = Trend.improvements(observer, end, this::backlog);
     return Optional.of(
         ("%s %d of the %d actions acknowledged since %s lack it, and that backlog has not shrunk"
-             + " since %s. The first of them ran %s%s")
+                + " since %s. The first of them ran %s%s")
             .formatted(
                 isTotal ? "The effect has stalled:" : "The effect has stalled in part:",
                 missing,

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Declaration;
+import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.Entities.Unmatched;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entities that the clients of one run have requested so far, for the observers that depend on
  * them. Thread-safe.
+ *
+ * <p>The checker's {@link Entities} cannot serve here. They are built from all attempts at once and
+ * go by their outcomes, whereas an observer runs beside requests in flight: it must already ask for
+ * an entity whose creation is pending, and cannot expect one whose delete was requested.
  */
 final class IssuedIds {
   /** One entity. */
@@ -83,10 +88,7 @@ final class IssuedIds {
     entry.sent -= cause.equals(Optional.of(FailureCause.NOT_SENT)) ? 1 : 0;
     if (result != null && result.type() == Op.Type.OK) {
       acknowledged.computeIfAbsent(op.f(), any -> new ArrayList<>()).add(entry);
-      new Action.Attempt(op, result)
-          .generatedId()
-          .filter(any -> flows.kind(op.f()).generatesId())
-          .ifPresent(id -> identify(entry, id));
+      flows.generatedId(new Action.Attempt(op, result)).ifPresent(id -> identify(entry, id));
     }
   }
 

@@ -454,27 +454,17 @@ final class Ledger {
           ? state(observer).values().stream().mapToLong(count -> count).sum()
           : 0;
     }
-    boolean isDeletable = start.flows.isDeletable(observer.subject());
-    boolean isCounted = entities().isCounted(entities().flow(observer));
+    var ids = state(observer).keySet();
+    var known = ids.stream().flatMap(id -> entities().entity(id).stream()).toList();
     // An unknown id may be of a failing action, once the consumer has reached the final phase.
-    boolean isPastLoad = false;
-    long unknown = 0;
-    long done = 0;
-    for (Object id : state(observer).keySet()) {
-      Entity entity = entities().entity(id).orElse(null);
-      if (entity == null) {
-        unknown++;
-        continue;
-      }
-      isPastLoad |= isCounted && entity.first().filter(one -> !isOfLoad(one)).isPresent();
-      for (Action action : entity.actions().values()) {
-        if (isFinite(action)) {
-          done += isDeletable && entities().isDeleted(observer, id) ? -1 : 1;
-          break;
-        }
-      }
-    }
-    return -done - (isPastLoad ? start.history.size() : Math.min(start.history.size(), unknown));
+    boolean isPastLoad =
+        entities().isCounted(entities().flow(observer))
+            && known.stream().flatMap(one -> one.first().stream()).anyMatch(one -> !isOfLoad(one));
+    int most = start.history.size();
+    int unknown = isPastLoad ? most : Math.min(most, ids.size() - known.size());
+    var finite =
+        known.stream().filter(one -> one.actions().values().stream().anyMatch(this::isFinite));
+    return entities().backlog(observer, finite.map(Entity::id)) - unknown;
   }
 
   /** Returns whether an action is of the load, or is a probe or tracer that was acknowledged. */

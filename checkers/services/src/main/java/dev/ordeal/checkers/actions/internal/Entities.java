@@ -103,12 +103,7 @@ public final class Entities {
       return Optional.empty();
     }
     entities.putIfAbsent(input, new Entity(input, flow, new LinkedHashMap<>(), new ArrayList<>()));
-    Object id =
-        attempt
-            .generatedId()
-            .filter(any -> kind.generatesId())
-            .map(ObservedIds::normalized)
-            .orElse(null);
+    Object id = flows.generatedId(attempt).map(ObservedIds::normalized).orElse(null);
     if (id != null && flows.isDeletable(flow)) {
       holders
           .computeIfAbsent(new Unmatched(flow, id), any -> new TreeMap<>())
@@ -332,6 +327,15 @@ public final class Entities {
   /** Returns whether an acknowledged delete has to remove an effect of the entity with an id. */
   public boolean isDeleted(Declaration effect, Object id) {
     return deletion(effect, id).filter(step -> step.outcome() == Op.Type.OK).isPresent();
+  }
+
+  /**
+   * Returns the size of an effect's backlog, up to a constant, given some ids in a result. Each is
+   * work that is done, unless an acknowledged delete has yet to remove it.
+   */
+  public long backlog(Declaration effect, Stream<Object> ids) {
+    boolean isDeletable = flows.isDeletable(effect.subject());
+    return ids.mapToLong(id -> isDeletable && isDeleted(effect, id) ? 1 : -1).sum();
   }
 
   /**

@@ -221,6 +221,11 @@ public record Flows(List<Kind> kinds) {
         && all.stream().noneMatch(one -> one.rule() == Rule.IDENTITY && one.subject().equals(name));
   }
 
+  /** Returns the id in an attempt's response, as it is written, if its kind generates ids. */
+  public Optional<Object> generatedId(Action.Attempt attempt) {
+    return kind(attempt.kind()).generatesId() ? attempt.generatedId() : Optional.empty();
+  }
+
   /** Returns whether a delete can follow a kind, directly or not. */
   public boolean isDeletable(String name) {
     return stepsAfter(name).map(this::kind).anyMatch(Kind::deletes);
