@@ -2,8 +2,6 @@ package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.internal.hosts.HostSettings;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -49,15 +47,7 @@ public final class SshHosts {
    * Returns a copy that uses this file in place of {@code ~/.ssh/config}, as {@code ssh -F} does.
    */
   public SshHosts config(Path file) {
-    var old = settings;
-    return new SshHosts(
-        new HostSettings(
-            old.names(),
-            Optional.of(file),
-            old.addresses(),
-            old.folder(),
-            old.uploads(),
-            old.install()));
+    return new SshHosts(settings.withConfig(file));
   }
 
   /**
@@ -67,16 +57,7 @@ public final class SshHosts {
    * @throws IllegalArgumentException if the host is not one of these
    */
   public SshHosts address(String host, String address) {
-    var old = settings;
-    if (!old.names().contains(host)) {
-      throw new IllegalArgumentException(
-          "host must be one of " + old.names() + ", but was " + host);
-    }
-    var all = new HashMap<>(old.addresses());
-    all.put(host, address);
-    return new SshHosts(
-        new HostSettings(
-            old.names(), old.config(), all, old.folder(), old.uploads(), old.install()));
+    return new SshHosts(settings.withAddress(host, address));
   }
 
   /**
@@ -84,10 +65,7 @@ public final class SshHosts {
    * exist, and allow programs to run. The default is {@code /var/tmp}.
    */
   public SshHosts folder(String folder) {
-    var old = settings;
-    return new SshHosts(
-        new HostSettings(
-            old.names(), old.config(), old.addresses(), folder, old.uploads(), old.install()));
+    return new SshHosts(settings.withFolder(folder));
   }
 
   /**
@@ -98,17 +76,7 @@ public final class SshHosts {
    * @throws IllegalArgumentException if another upload has the same last name
    */
   public SshHosts upload(Path local) {
-    var old = settings;
-    Path path = local.toAbsolutePath().normalize();
-    if (path.getFileName() == null
-        || old.uploads().stream().anyMatch(one -> one.endsWith(path.getFileName()))) {
-      throw new IllegalArgumentException(
-          "each upload needs a last name of its own, but " + path + " has none");
-    }
-    var all = Stream.concat(old.uploads().stream(), Stream.of(path)).toList();
-    return new SshHosts(
-        new HostSettings(
-            old.names(), old.config(), old.addresses(), old.folder(), all, old.install()));
+    return new SshHosts(settings.withUpload(local));
   }
 
   /**
@@ -117,11 +85,7 @@ public final class SshHosts {
    * minutes. Ordeal does not undo what it changes elsewhere. A failure is a setup failure.
    */
   public SshHosts install(String script) {
-    var old = settings;
-    var all = Stream.concat(old.install().stream(), Stream.of(script)).toList();
-    return new SshHosts(
-        new HostSettings(
-            old.names(), old.config(), old.addresses(), old.folder(), old.uploads(), all));
+    return new SshHosts(settings.withInstall(script));
   }
 
   HostSettings settings() {

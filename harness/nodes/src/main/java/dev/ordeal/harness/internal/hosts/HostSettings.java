@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.hosts;
 
 import dev.ordeal.results.internal.environment.Setting;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,44 @@ public record HostSettings(
                     hosts.folder,
                     hosts.uploads,
                     hosts.install));
+  }
+
+  /** Returns a copy with a configuration file. */
+  public HostSettings withConfig(Path file) {
+    return new HostSettings(names, Optional.of(file), addresses, folder, uploads, install);
+  }
+
+  /** Returns a copy with the address of a host, which must be one of these. */
+  public HostSettings withAddress(String host, String address) {
+    if (!names.contains(host)) {
+      throw new IllegalArgumentException("host must be one of " + names + ", but was " + host);
+    }
+    var all = new HashMap<>(addresses);
+    all.put(host, address);
+    return new HostSettings(names, config, all, folder, uploads, install);
+  }
+
+  /** Returns a copy with another folder. */
+  public HostSettings withFolder(String other) {
+    return new HostSettings(names, config, addresses, other, uploads, install);
+  }
+
+  /** Returns a copy with a further upload, whose last name must be new. */
+  public HostSettings withUpload(Path local) {
+    Path path = local.toAbsolutePath().normalize();
+    if (path.getFileName() == null
+        || uploads.stream().anyMatch(one -> one.endsWith(path.getFileName()))) {
+      throw new IllegalArgumentException(
+          "each upload needs a last name of its own, but " + path + " has none");
+    }
+    var all = Stream.concat(uploads.stream(), Stream.of(path)).toList();
+    return new HostSettings(names, config, addresses, folder, all, install);
+  }
+
+  /** Returns a copy with a further script. */
+  public HostSettings withInstall(String script) {
+    var all = Stream.concat(install.stream(), Stream.of(script)).toList();
+    return new HostSettings(names, config, addresses, folder, uploads, all);
   }
 
   /** Returns a phrase for the description of a backend. */

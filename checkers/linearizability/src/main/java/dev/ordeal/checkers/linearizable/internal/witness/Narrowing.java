@@ -9,6 +9,7 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -127,11 +128,7 @@ final class Narrowing<S> {
     if (order == null || !(oracle.decide(problem.until(count + 1)) instanceof Refuted)) {
       return Optional.empty();
     }
-    S state = model.initial();
-    for (int one : order) {
-      state = ((To<S>) model.step(state, before.call(one))).state();
-    }
-    return model.step(state, calls[last]) instanceof Illegal<S> rule
+    return model.step(stateAfter(order, before::call), calls[last]) instanceof Illegal<S> rule
         ? Optional.of(new Break<>(last, before, order, rule))
         : Optional.empty();
   }
@@ -166,11 +163,16 @@ final class Narrowing<S> {
       return true;
     }
     oracle.replayed(order.length);
+    return wanted.equals(model.step(stateAfter(order, one -> calls[one]), calls[culprit]));
+  }
+
+  /** Replays an order of operations, each of which must be legal. */
+  private S stateAfter(int[] order, IntFunction<Call> call) {
     S state = model.initial();
     for (int one : order) {
-      state = ((To<S>) model.step(state, calls[one])).state();
+      state = ((To<S>) model.step(state, call.apply(one))).state();
     }
-    return wanted.equals(model.step(state, calls[culprit]));
+    return state;
   }
 
   private int[] narrow() {

@@ -23,13 +23,13 @@ final class ReadsUnderFault {
 
   private final FinalPhase phase;
   private final Set<Integer> inFlight = new HashSet<>();
-  private Generator reads;
+  private final SteppedGenerator reads;
   private long lastServed;
   private boolean hasFailed;
   private boolean isOver;
 
   ReadsUnderFault(Generator reads, History history, long now, Duration limit) {
-    this.reads = reads.onClients();
+    this.reads = new SteppedGenerator(reads.onClients());
     this.phase = new FinalPhase(history, now + limit.toNanos());
     this.lastServed = now;
   }
@@ -49,13 +49,11 @@ final class ReadsUnderFault {
     long end = hasFailed ? Math.min(lastServed + IDLE_TIMEOUT, phase.deadline()) : phase.deadline();
     Next next = isOver || context.time() >= end ? new Exhausted() : reads.next(inPhase(context));
     if (next instanceof Emit emit && emit.op().time() <= context.time()) {
-      reads = emit.rest();
       inFlight.add(emit.op().process());
       return Optional.of(new Emit(emit.op(), rest));
     } else if (next instanceof Emit later) {
       return Optional.of(new Pending(Math.min(end, later.op().time()), rest));
     } else if (next instanceof Pending pending) {
-      reads = pending.rest();
       return Optional.of(new Pending(Math.min(end, pending.wake()), rest));
     }
     isOver = true;
@@ -67,7 +65,7 @@ final class ReadsUnderFault {
     if (!inFlight.contains(event.process())) {
       return false;
     }
-    reads = reads.update(inPhase(context), event);
+    reads.update(inPhase(context), event);
     lastServed = event.type() == Op.Type.OK ? event.time() : lastServed;
     if (event.type().completes()) {
       inFlight.remove(event.process());

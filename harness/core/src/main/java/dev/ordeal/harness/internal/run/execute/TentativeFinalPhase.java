@@ -11,29 +11,22 @@ import dev.ordeal.history.Op;
  */
 final class TentativeFinalPhase implements RecoveryCheck {
   private final FinalDeadline deadline;
-  private Generator generator;
+  private final SteppedGenerator generator;
   private boolean wasServed;
 
   TentativeFinalPhase(FinalDeadline deadline, Generator finalGenerator) {
     this.deadline = deadline;
-    this.generator = deadline.limit(finalGenerator).onClients();
+    this.generator = new SteppedGenerator(deadline.limit(finalGenerator).onClients());
   }
 
   @Override
   public Generator.Next next(Context context) {
-    Generator.Next next = generator.next(context);
-    if (next instanceof Generator.Emit emit) {
-      // The interpreter asks again for an op that is not due yet.
-      generator = emit.op().time() <= context.time() ? emit.rest() : generator;
-    } else if (next instanceof Generator.Pending pending) {
-      generator = pending.rest();
-    }
-    return next;
+    return generator.next(context);
   }
 
   @Override
   public Context update(Context context, Op event) {
-    generator = generator.update(context, event);
+    generator.update(context, event);
     wasServed |= event.type() == Op.Type.OK;
     return deadline.inPhase(context);
   }
