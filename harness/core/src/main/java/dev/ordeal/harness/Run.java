@@ -94,7 +94,9 @@ public final class Run {
     Run run =
         observed(trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
     if (list.needsShrinking(run.experiments())) {
-      ServiceLoader.load(RunShrinker.class).findFirst().ifPresent(shrinker -> shrinker.shrink(run));
+      ServiceLoader.load(RunShrinker.class, RunShrinker.class.getClassLoader())
+          .findFirst()
+          .ifPresent(shrinker -> shrinker.shrink(run));
     }
     return run;
   }

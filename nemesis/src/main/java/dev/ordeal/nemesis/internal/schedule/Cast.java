@@ -9,18 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Assigns nodes to the roles of an experiment, whose faults are written as if the first node of its
  * service had the role. This class is mutable.
  */
 final class Cast {
-  /** What separates names in targets and shapes. */
-  private static final String SEPARATOR = "[,+|&]|->";
-
   /** A permutation of the service's nodes, once one has a role. */
   private final Map<String, String> nodes = new HashMap<>();
 
@@ -54,15 +48,8 @@ final class Cast {
     }
     var aim = new LinkedHashMap<>(written.aim());
     for (String key : List.of(Parameters.TARGETS, Parameters.SHAPE)) {
-      aim.computeIfPresent(key, (any, text) -> renamed(text));
+      aim.computeIfPresent(key, (any, text) -> NodeNames.replaced(text, nodes));
     }
     return new Fault(written.inject(), written.heal(), aim);
-  }
-
-  private String renamed(String text) {
-    String names = nodes.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
-    return Pattern.compile("(?<=^|%s)(?:%s)(?=$|%s)".formatted(SEPARATOR, names, SEPARATOR))
-        .matcher(text)
-        .replaceAll(role -> Matcher.quoteReplacement(nodes.getOrDefault(role.group(), "")));
   }
 }

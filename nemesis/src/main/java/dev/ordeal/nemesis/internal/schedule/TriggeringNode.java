@@ -6,14 +6,10 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the word {@code it} in a fault with the node that fired a trigger. */
 public final class TriggeringNode {
-  private static final Pattern IT = Pattern.compile("(?<=^|[|>+,])it(?=$|[|+,]|->)");
-
   private TriggeringNode() {}
 
   /** Returns the node that a {@code hit} operation names, if any. */
@@ -37,6 +33,6 @@ public final class TriggeringNode {
 
   /** Returns a shape with the node in place of {@code it}. */
   public static String inShape(String shape, String node) {
-    return IT.matcher(shape).replaceAll(Matcher.quoteReplacement(node));
+    return NodeNames.replaced(shape, Map.of("it", node));
   }
 }
