@@ -204,6 +204,19 @@ class ClusterListTest {
   }
 
   @Test
+  @Tag("long")
+  void a_run_in_which_only_a_mix_fails_is_shrunk() {
+    var programs = Systems.named("raft", Map.of());
+    Trial loud = Trial.named("list").seed(1).store(RunStore.at(folder).withoutReports());
+    Trial mix = only(ExampleCluster.simulated("raft", loud), "cluster: random mix 1");
+
+    Run run = mix.on(Clusters.simulated(3, () -> new StartingOnce(programs.get()))).run();
+
+    run.assertAnomaly("failed-restart");
+    assertThat(run.directory().resolve("shrunk.txt")).content().contains("regression test");
+  }
+
+  @Test
   void a_list_does_not_keep_the_nodes_of_its_ended_sessions() {
     var programs = Systems.named("raft", Map.of());
     var nodes = new ArrayList<WeakReference<NodeProgram>>();
