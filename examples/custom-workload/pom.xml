@@ -19,6 +19,13 @@
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only for RingTest. -->
+    <dependency>
+      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-systems</artifactId>
       <version>0.1.0-SNAPSHOT</version>
       <scope>test</scope>

@@ -18,12 +18,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ComposeIT {
   @Test
   void the_correct_shop_keeps_its_invariants(Trial trial) {
-    ShopTrial.of(trial, stack(Bug.NONE)).time(ofSeconds(60)).run().assertValid();
+    trial
+        .on(stack(Bug.NONE))
+        .workload(ShopInvariants.ORDERS)
+        .allExperiments()
+        .time(ofSeconds(60))
+        .run()
+        .assertValid();
   }
 
   @Test
   void a_dual_write_loses_shipments(Trial trial) {
-    ShopTrial.of(trial, stack(Bug.DUAL_WRITE))
+    trial
+        .on(stack(Bug.DUAL_WRITE))
+        .workload(ShopInvariants.ORDERS)
+        .allExperiments()
         .failFast()
         .run()
         .assertAnomaly(Set.of("lost-effect", "partial-effect"));
@@ -33,7 +42,7 @@ class ComposeIT {
     return Compose.file(Path.of("compose.yaml"))
         .environment("SHOP_BUG", bug.name())
         .stack("app")
-        .with("app", app -> app.dependsOn(ShopTrial.PAY).readyAt("/health"))
+        .with("app", app -> app.dependsOn(ShopServices.PAY).readyAt("/health"))
         .with("app", app -> app.environment("SHOP_PAYMENTS", "http://${pay.address}"));
   }
 }

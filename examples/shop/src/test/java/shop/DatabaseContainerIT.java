@@ -18,7 +18,13 @@ class DatabaseContainerIT {
   void the_shop_works_with_a_database_container(Trial trial) {
     PostgreSQLContainer postgres = Containers.postgres();
     var db = Service.container("db", postgres);
-    var stack = ShopTrial.stack(db, Service.redis("redis"), Bug.NONE);
-    ShopTrial.of(trial, stack).time(ofSeconds(60)).run().assertValid();
+    var stack = ShopServices.stack(Bug.NONE).with(db);
+    trial
+        .on(stack)
+        .workload(ShopInvariants.ORDERS)
+        .allExperiments()
+        .time(ofSeconds(60))
+        .run()
+        .assertValid();
   }
 }

@@ -9,7 +9,6 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;
@@ -86,7 +85,7 @@ class DetectionTable {
   private static Result run(Bug bug, long seed) {
     try {
       Trial trial = Trial.named("shop-" + bug).seed(seed).quiet();
-      Run run = SWEEPS ? sweep(trial, bug) : ShopTest.run(trial, bug);
+      Run run = SWEEPS ? sweep(trial, bug) : ShopTest.shop(trial, bug).allExperiments().run();
       boolean expected =
           bug == Bug.NONE
               ? run.outcome() == Outcome.VALID
@@ -101,10 +100,10 @@ class DetectionTable {
   }
 
   private static Run sweep(Trial trial, Bug bug) {
-    var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), bug);
+    var stack = ShopServices.stack(bug);
     // Two replicas relay most messages twice, which often hides the loss of one.
     var single = stack.with("app", app -> app.replicas(1));
-    var sweep = trial.on(single).workload(ShopTrial.orders()).faults(Plan.sweep());
+    var sweep = trial.on(single).workload(ShopInvariants.ORDERS).faults(Plan.sweep());
     // A violation needs no complete sweep, but a valid verdict does.
     int minutes = bug == Bug.NONE ? 25 : bug == Bug.NO_COMPENSATION ? 5 : 3;
     return sweep.pace(0.3).time(ofMinutes(minutes)).run();

@@ -2,32 +2,33 @@ package shop;
 
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
-import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.harness.junit.OrdealExtension;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Runs the shop, PostgreSQL and Redis as processes. {@link DetectionTable} runs every bug. */
 @ExtendWith(OrdealExtension.class)
 @Execution(CONCURRENT)
 class ShopTest {
-  @Test
-  void the_correct_shop_keeps_its_invariants(Trial trial) {
-    run(trial, Bug.NONE).assertValid();
+  static Trial shop(Trial trial, Bug bug) {
+    return trial.on(ShopServices.stack(bug)).workload(ShopInvariants.ORDERS).failFast();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> the_correct_shop_keeps_its_invariants(Trial trial) {
+    return Experiments.of(shop(trial, Bug.NONE));
   }
 
   @Test
   void a_dual_write_loses_shipments(Trial trial) {
     // The anomaly depends on whether the order was acknowledged before the crash.
-    run(trial, Bug.DUAL_WRITE).assertAnomaly(Set.of("lost-effect", "partial-effect"));
-  }
-
-  static Run run(Trial trial, Bug bug) {
-    var stack = ShopTrial.stack(Service.postgres("db"), Service.redis("redis"), bug);
-    return ShopTrial.of(trial, stack).failFast().run();
+    var anomalies = Set.of("lost-effect", "partial-effect");
+    shop(trial, Bug.DUAL_WRITE).allExperiments().run().assertAnomaly(anomalies);
   }
 }

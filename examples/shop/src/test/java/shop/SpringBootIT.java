@@ -49,7 +49,7 @@ class SpringBootIT {
   void the_shop_survives_faults_of_its_database(Trial trial, @LocalServerPort int port) {
     var app = Service.running("app", () -> "127.0.0.1:" + port).dependsOn(TO_DB);
     var stack = Stack.of(app.readyAt("/health"), Service.container("redis", REDIS));
-    var orders = ShopTrial.orders(node -> stub);
+    var orders = ShopInvariants.orders(node -> stub);
     trial.on(stack).workload(orders).allExperiments().time(ofSeconds(60)).run().assertValid();
   }
 

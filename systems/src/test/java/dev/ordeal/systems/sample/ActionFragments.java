@@ -8,7 +8,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.nemesis.Plan;
@@ -22,7 +21,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Holds the code fragments of the manual's page on business invariants, so that they compile. */
+/**
+ * Holds the code fragments of the manual's pages on actions and experiments, so that they compile.
+ */
 final class ActionFragments {
   private ActionFragments() {}
 
@@ -40,15 +41,6 @@ final class ActionFragments {
 
   interface Mailbox {
     List<String> ids(HostPort server);
-  }
-
-  static void oneAction(Trial trial, Stub stub) {
-    var sql = Sql.at("jdbc:postgresql://${db.address}/shop?user=shop");
-    trial.workload(
-        Actions.of("order", (http, id) -> http.post("/orders/" + id))
-            .always(sql.noRows("select sku from stock where units < 0"))
-            .eventually(
-                exactlyOnce(stub::charges), exactlyOnce(sql.ids("select id from shipments"))));
   }
 
   abstract static class DefaultPlan {
@@ -95,16 +87,6 @@ final class ActionFragments {
         .where("/response/status", 201)
         .distinctBy("/request/headers/Idempotency-Key")
         .fields("/request/body/bookingId");
-  }
-
-  static Trial withWorker(Trial trial, Service api, Service db, Service pay, Class<?> main) {
-    var worker =
-        Service.java("worker", main)
-            .withoutPort()
-            .dependsOn(db, pay)
-            .arguments("--db=${db.address}", "--pay=${pay.address}");
-    var faults = Plan.together(Plan.dependenciesOf(api), Plan.dependenciesOf(worker));
-    return trial.on(Stack.of(api, worker)).faults(faults);
   }
 
   static void severalActions(Trial trial, Stub stub, Shop shop, Mailbox mailbox) {

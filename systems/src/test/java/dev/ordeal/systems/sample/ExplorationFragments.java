@@ -19,10 +19,6 @@ import java.util.List;
 final class ExplorationFragments {
   private ExplorationFragments() {}
 
-  static void search(Trial trial, Workload store) {
-    Exploration.of(trial.workload(store)).run(ofMinutes(2)).assertValid();
-  }
-
   static void options(Trial trial, Workload store, SimulatedNode.Factory replica) {
     Exploration.of(trial.workload(store))
         .tolerating(FaultModel.standard().with(CLOCK_SKEW).atMost(1, DISK_LOSS))

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,16 +32,31 @@ class ReadmeTest {
   private static final Pattern LINK =
       Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
+  /** Matches a block that quotes a Java file, a Compose file, a Dockerfile or a properties file. */
+  private static final Pattern FILE =
+      Pattern.compile("```(java\n(package|import) |yaml\nservices:|dockerfile\n|properties\n)");
+
   /**
    * All sources of the systems modules and of the examples, without whitespace, because a page may
    * break lines differently.
    */
   private static final String COMPILED =
-      Stream.of("src", "findings/src", "libraries/src", "../examples")
-          .flatMap(folder -> below(MODULE.resolve(folder), ".java"))
-          .map(ReadmeTest::read)
-          .map(ReadmeTest::withoutSpaces)
-          .collect(Collectors.joining("\n"));
+      files(".java").map(ReadmeTest::withoutSpaces).collect(Collectors.joining("\n"));
+
+  /** The files that a guide may quote. It may leave out the package and the comment of a class. */
+  private static final Set<String> WHOLE_FILES =
+      files(".java", "compose.yaml", "Dockerfile", "application.properties")
+          .flatMap(file -> Stream.of(file, withoutPackage(file)))
+          .collect(Collectors.toSet());
+
+  /** Returns the pages that teach a task. The concepts and the ways to tolerate are overviews. */
+  static List<Path> guides() {
+    return Stream.of("start", "writing", "extending", "running")
+        .flatMap(folder -> below(ROOT.resolve("docs").resolve(folder), ".md"))
+        .filter(page -> !page.endsWith("tolerating.md") && !page.endsWith("concepts.md"))
+        .sorted()
+        .toList();
+  }
 
   /** Returns the pages to check. Avoids directories that other tests write to concurrently. */
   static List<Path> pages() {
@@ -64,7 +80,7 @@ class ReadmeTest {
   void java_code_compiles_in_this_module(Path page) {
     assertThat(java(page))
         .as(
-            "code that compiles nowhere: %s shows it, so put it into Fragments, or into a test",
+            "code that compiles nowhere: %s shows it, so put it into a *Fragments, or into a test",
             page)
         .allMatch(code -> COMPILED.contains(withoutSpaces(code)));
   }
@@ -95,30 +111,38 @@ class ReadmeTest {
         .isEqualToIgnoringWhitespace(read(original.resolve(file)).replaceFirst("package .*;", ""));
   }
 
+  @ParameterizedTest
+  @MethodSource("guides")
+  void a_guide_begins_with_a_whole_file(Path guide) {
+    assertThat(java(guide).limit(1))
+        .as("the first Java block of %s must be a whole source file, imports included", guide)
+        .allMatch(WHOLE_FILES::contains);
+  }
+
+  @ParameterizedTest
+  @MethodSource("guides")
+  void a_quoted_file_is_whole(Path guide) {
+    assertThat(CODE.matcher(read(guide)).results())
+        .as("the files that %s quotes", guide)
+        .filteredOn(code -> FILE.matcher(code.group()).lookingAt())
+        .extracting(code -> code.group(2))
+        .allMatch(WHOLE_FILES::contains);
+  }
+
+  /** The README states this length. */
   @Test
-  void the_custom_workload_is_shown_whole_and_has_at_most_35_lines() {
+  void the_workload_of_a_reference_system_has_at_most_35_lines() {
     String file = read(ROOT.resolve("examples/custom-workload/src/test/java/RingTest.java"));
     assertThat(file.lines()).hasSizeLessThanOrEqualTo(35);
     assertThat(java(ROOT.resolve("docs/extending/workloads.md"))).contains(file);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "test/java/orders/OrdersTest.java",
-        "test/java/orders/WarehouseStub.java",
-        "main/resources/application.properties"
-      })
-  void the_spring_boot_guide_shows_whole_files(String file) {
-    assertThat(CODE.matcher(read(ROOT.resolve("docs/writing/spring-boot.md"))).results())
-        .extracting(code -> code.group(2))
-        .contains(read(ROOT.resolve("examples/spring-boot/src").resolve(file)));
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "start/cluster.md, cluster",
     "start/first-trial.md, orders",
+    "writing/clients.md, client",
+    "writing/compose.md, orders",
     "writing/spring-boot.md, spring-boot",
     "extending/workloads.md, custom-workload"
   })
@@ -152,6 +176,17 @@ class ReadmeTest {
         .results()
         .filter(code -> code.group(1).equals("java"))
         .map(code -> code.group(2));
+  }
+
+  /** Returns the text of each file of the systems modules and the examples with such an ending. */
+  private static Stream<String> files(String... endings) {
+    return Stream.of("src", "findings/src", "libraries/src", "../examples")
+        .flatMap(folder -> Stream.of(endings).flatMap(end -> below(MODULE.resolve(folder), end)))
+        .map(ReadmeTest::read);
+  }
+
+  private static String withoutPackage(String file) {
+    return file.replaceFirst("^package .*;\n\n", "").replaceFirst("(?ms)^/\\*\\*.*?\\*/\n", "");
   }
 
   private static String withoutSpaces(String code) {

@@ -1,17 +1,11 @@
 package dev.ordeal.systems.sample;
 
 import dev.ordeal.checkers.transactions.Isolation;
-import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Bank;
-import dev.ordeal.workloads.Clients;
-import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.jdbc.Database;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -36,10 +30,6 @@ final class WorkloadFragments {
     boolean write(long token, long value);
   }
 
-  void counter(Client.Connector connector) {
-    Workload workload = Counters.of(connector).exact();
-  }
-
   Client fencedLock(Lock lock, Resource resource) {
     return Client.on(
             "acquire",
@@ -60,48 +50,6 @@ final class WorkloadFragments {
         .on("release", op -> lock.unlock("p" + op.process()) ? op.ok() : op.fail("not mine"));
   }
 
-  Client store(Map<Object, Object> store) {
-    return Client.on(
-            "write",
-            op -> {
-              List<?> pair = (List<?>) op.value();
-              store.put(pair.get(0), pair.get(1));
-              return op.ok();
-            })
-        .on(
-            "read",
-            op -> {
-              Object key = ((List<?>) op.value()).get(0);
-              return op.ok(Arrays.asList(key, store.get(key)));
-            });
-  }
-
-  interface Admin {
-    String leader(Node node);
-
-    List<String> suspects(Node node);
-
-    List<String> trace(Node from, Object to);
-  }
-
-  Client.Connector members(Admin admin) {
-    return node ->
-        Clients.leader(node, () -> admin.leader(node))
-            .on(
-                "suspects",
-                op -> op.ok(Map.of("node", node.name(), "suspects", admin.suspects(node))));
-  }
-
-  Client.Connector routes(Admin admin) {
-    return node ->
-        Client.on(
-            "reach",
-            op -> {
-              Object to = ((Map<?, ?>) op.value()).get("to");
-              return op.ok(Map.of("way", admin.trace(node, to)));
-            });
-  }
-
   void transactions(Client.Connector connector) {
     Appends.of(connector).strictlySerializable();
     Appends.of(connector).pace(100).keys(12, 0).strictlySerializable();
@@ -113,9 +61,5 @@ final class WorkloadFragments {
     Appends.of(database).promising(Isolation.SNAPSHOT);
     Registers.of(connector).promising(Isolation.named("PostgreSQL repeatable read").orElseThrow());
     Bank.of(connector).promising(Isolation.SERIALIZABLE);
-  }
-
-  void levelWithoutDurability(Database database) {
-    Appends.of(database).withoutDurability().promising(Isolation.SNAPSHOT);
   }
 }

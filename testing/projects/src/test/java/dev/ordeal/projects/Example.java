@@ -79,9 +79,9 @@ record Example(Path folder, BuildTool tool) {
     assertThat(build.output()).contains("BUILD SUCCESS");
   }
 
-  /** Runs the tests once with an additional argument, and returns their failure messages. */
-  List<String> failures(String argument) throws IOException, InterruptedException {
-    var command = Stream.concat(tool.test().stream(), Stream.of(argument)).toList();
+  /** Runs the tests once with additional arguments, and returns their failure messages. */
+  List<String> failures(String... arguments) throws IOException, InterruptedException {
+    var command = Stream.concat(tool.test().stream(), Stream.of(arguments)).toList();
     var results = new Build(folder, tool, System.getProperty("ordeal.seed", "")).run(command);
     return results.values().stream().filter(failure -> !failure.isEmpty()).toList();
   }
@@ -143,10 +143,7 @@ record Example(Path folder, BuildTool tool) {
         .isNotEmpty()
         .hasSize((int) tests);
     if (sources(suffix).contains("@TestFactory")) {
-      String experiment =
-          sources(suffix).contains("Etcd.CLUSTER")
-              ? "etcd: isolate the leader"
-              : "app->db: lose the response to COMMIT";
+      String experiment = typicalExperiment(sources(suffix));
       assertThat(failures.keySet()).anyMatch(name -> name.contains(experiment));
     }
     assertThat(failures)
@@ -156,6 +153,15 @@ record Example(Path folder, BuildTool tool) {
                     .as(test)
                     .matches(EXPERIMENT.matcher(test).find() ? "(?s)(skipped: .*)?" : ""));
     assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
+  }
+
+  /** Returns a part of the name of an experiment that the given tests must report. */
+  private static String typicalExperiment(String tests) {
+    if (tests.contains("Etcd.CLUSTER")) {
+      return "etcd: isolate the leader";
+    }
+    boolean hasDatabase = tests.contains("Sql.at") || tests.contains("ShopInvariants");
+    return hasDatabase ? "app->db: lose the response to COMMIT" : ": kill";
   }
 
   /**

@@ -50,7 +50,7 @@ class ExamplesIT {
 
   @Test
   void the_custom_workload_fails_on_the_buggy_ring() throws IOException, InterruptedException {
-    assertThat(Example.copy("custom-workload").failures("-Dring=ring-sloppy"))
+    assertThat(Example.copy("custom-workload").failures("-Dtest=RingTest", "-Dring=ring-sloppy"))
         .singleElement()
         .asString()
         .contains("ring is INVALID", "stale-read");
@@ -64,10 +64,19 @@ class ExamplesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cluster", "counter", "shop"})
+  @ValueSource(strings = {"client", "cluster", "counter", "notes", "shop", "spring-boot"})
   void an_example_that_the_guide_quotes_compiles(String name)
       throws IOException, InterruptedException {
     Example.copy(name).assertCompiles();
+  }
+
+  @Test
+  @Tag("long")
+  void the_trial_of_the_compose_guide_passes() throws IOException, InterruptedException {
+    Programs.assumeInstalled();
+    ContainerEngine.problem().ifPresent(Assumptions::abort);
+    Example.copy("orders", "orders in compose")
+        .assertIntegrationTestsPass(LocalImages.environment());
   }
 
   private static void assertPasses(String name) throws IOException, InterruptedException {

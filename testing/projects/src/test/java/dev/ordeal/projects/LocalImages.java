@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * Builds stand-ins for the shop's official images from Debian's programs on this machine, so that
- * no registry is needed.
+ * Builds stand-ins for the examples' official images from Debian's programs on this machine, so
+ * that no registry is needed.
  */
 final class LocalImages {
+  private static final String PREFIX = "localhost/ordeal-test/";
+
   /** Like the official image, this starts a temporary server first. Testcontainers expects that. */
   private static final String POSTGRES_ENTRY =
       """
@@ -30,14 +32,24 @@ final class LocalImages {
 
   private LocalImages() {}
 
-  /** Returns the environment variables that make the shop use the stand-ins. */
+  /** Returns the environment variables that select the stand-ins in a Compose file. */
   static Map<String, String> environment() throws IOException {
-    var jre = JavaImage.holding(LocalImages.class).modules("java.se");
+    var jre = JavaImage.holding(LocalImages.class).modules("java.se", "jdk.httpserver");
     return Map.of("POSTGRES_IMAGE", postgres(), "REDIS_IMAGE", redis(), "JRE_IMAGE", jre.build());
   }
 
+  /**
+   * Returns the environment variables that make Testcontainers use the stand-in for {@code
+   * postgres:17}. Ryuk has no stand-in, so the caller's containers must end by other means.
+   */
+  static Map<String, String> substitution() throws IOException {
+    postgres();
+    return Map.of(
+        "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", PREFIX, "TESTCONTAINERS_RYUK_DISABLED", "true");
+  }
+
   private static String redis() throws IOException {
-    return image("redis", Stream.of(Path.of("/usr/bin/redis-server")))
+    return image("redis:7", Stream.of(Path.of("/usr/bin/redis-server")))
         .withFileFromString("Dockerfile", "FROM scratch\nCOPY root /\nWORKDIR /data\n")
         .get();
   }
@@ -63,7 +75,7 @@ final class LocalImages {
         ENTRYPOINT ["/bin/sh", "/entry.sh"]
         CMD ["postgres"]
         """;
-    var image = image("postgres", programs);
+    var image = image("postgres:17", programs);
     for (String folder : new String[] {share, "/usr/share/zoneinfo"}) {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -81,7 +93,7 @@ final class LocalImages {
 
   /** Returns an image whose folder {@code root} holds the programs and their shared libraries. */
   private static ImageFromDockerfile image(String name, Stream<Path> programs) throws IOException {
-    var image = new ImageFromDockerfile("localhost/ordeal-test/" + name + ":1", false);
+    var image = new ImageFromDockerfile(PREFIX + name, false);
     for (Path file : SharedLibraries.with(programs)) {
       image.withFileFromPath("root" + file, file.toRealPath());
     }

@@ -1,12 +1,14 @@
 package dev.ordeal.projects;
 
+import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs the trial of the Spring Boot guide. It runs alone, because it has two Spring stacks. */
+/** Runs the trials of the Spring Boot guide. They run alone, because one has two Spring stacks. */
 @Isolated
 @Tag("long")
 class SpringBootExampleIT {
@@ -14,5 +16,13 @@ class SpringBootExampleIT {
   void the_service_of_the_guide_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
     Example.copy("spring-boot").assertTestsPass(Map.of());
+  }
+
+  @Test
+  void the_spring_boot_test_of_the_guide_passes() throws IOException, InterruptedException {
+    Programs.assumeInstalled();
+    ContainerEngine.problem().ifPresent(Assumptions::abort);
+    Example.copy("spring-boot", "spring-boot in process")
+        .assertIntegrationTestsPass(LocalImages.substitution());
   }
 }
