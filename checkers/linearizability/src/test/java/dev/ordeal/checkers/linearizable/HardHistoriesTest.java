@@ -108,21 +108,4 @@ class HardHistoriesTest {
     var history = History.parse(text + "p99 invoke dequeue\np99 ok dequeue 77\n");
     assertThat(check(new FifoQueue(), history).anomalies().get(0).witness()).hasSize(2);
   }
-
-  @Test
-  void transfers_preserve_the_total() {
-    forbids(
-        new Bank(),
-        "wrong-total",
-        2,
-        History.parse(
-            """
-            p0 invoke open a 10 b 0
-            p0 ok open a 10 b 0
-            p1 invoke transfer from a to b amount 3
-            p1 info transfer from a to b amount 3
-            p0 invoke read [a b]
-            p0 ok read a 7 b 2
-            """));
-  }
 }

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.linearizable.Linearizable;
+import dev.ordeal.checkers.models.Bank;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import java.util.List;
 import java.util.Map;
@@ -233,5 +236,25 @@ class BankTest {
 
   private static Verdict bank(String text) {
     return judge(TransactionCheckers.bank(), text);
+  }
+
+  @Test
+  void transfers_preserve_the_total() {
+    var history =
+        History.parse(
+            """
+            p0 invoke open a 10 b 0
+            p0 ok open a 10 b 0
+            p1 invoke transfer from a to b amount 3
+            p1 info transfer from a to b amount 3
+            p0 invoke read [a b]
+            p0 ok read a 7 b 2
+            """);
+
+    Verdict verdict = Linearizable.of(new Bank()).budget(1_000).check(history);
+
+    assertThat(verdict.validity()).as(verdict.reason()).isEqualTo(Validity.INVALID);
+    assertThat(names(verdict)).containsExactly("wrong-total");
+    assertThat(verdict.anomalies().get(0).witness()).hasSize(2);
   }
 }
