@@ -75,12 +75,9 @@ public final class VerdictText {
 
   /** Returns the end of the headline of a trial that has no plan, or else an empty text. */
   private static String withoutFaults(RunInfo info) {
-    if (!info.faults().plan().equals("no faults")) {
-      return "";
-    }
-    boolean isStack = info.cluster().backend().equals("services");
-    return "; no fault was injected: add "
-        + (isStack ? ".allExperiments()" : ".faults(Plan.everything())");
+    return info.faults().plan().equals("no faults")
+        ? "; no fault was injected: run it with Experiments.of(trial)"
+        : "";
   }
 
   /** Returns the verdict text, with all notes and statistics even if the run is valid. */

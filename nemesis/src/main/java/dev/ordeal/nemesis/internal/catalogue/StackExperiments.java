@@ -76,7 +76,7 @@ public record StackExperiments(
     var single = catalogue.withoutFailover();
     if (!single.isEmpty()) {
       leftOut.accept(
-          "A failover of %s was left out: declare it with .failsOver() if production has a standby."
+          "Failovers were left out for %s: declare .failsOver() where production has a standby."
               .formatted(String.join(", ", single)));
     }
     var leaderless = catalogue.withoutLeader();

@@ -65,16 +65,22 @@ public final class ListLimits {
   public static void addWholeList(Screen screen, ExperimentLog log, int most) {
     var forms =
         log.entries().stream()
-            .flatMap(one -> one.omission().stream())
-            .filter(one -> one.reason() == ExperimentLog.Reason.NOT_QUICK)
-            .collect(
-                Collectors.groupingBy(
-                    ExperimentLog.Omission::text, LinkedHashMap::new, Collectors.counting()))
+            .flatMap(
+                one ->
+                    one.omission().stream()
+                        .filter(why -> why.reason() == ExperimentLog.Reason.NOT_QUICK)
+                        .map(why -> form(one.name(), why.text())))
+            .collect(Collectors.groupingBy(form -> form, LinkedHashMap::new, Collectors.counting()))
             .entrySet()
             .stream()
             .map(form -> form.getValue() + " x " + form.getKey())
             .collect(Collectors.joining(", "));
     screen.paragraph("whole list:  ", forms, most);
+  }
+
+  /** The form of an experiment at an event lacks that event, as in "lose the response to". */
+  private static String form(String name, String form) {
+    return name.endsWith(form) ? form : form + " ...";
   }
 
   /** Adds the notes of the experiments that have not failed. */
