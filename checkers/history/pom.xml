@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>ordeal.checkers.history</module.name>
-    <testForks>1</testForks>
   </properties>
 
   <dependencies>
