@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,29 +130,40 @@ class MinimalWitnessTest {
           .allMatch(one -> anomaly.because().contains("p" + one.process()));
       return true;
     }
-    Set<Operation> support =
-        witness.stream()
-            .filter(one -> !BruteForce.hasOrder(witness, Set.of(one), model))
-            .collect(Collectors.toSet());
-    assertThat(BruteForce.hasOrder(witness, support, model)).as(context).isFalse();
     assertThat(anomaly.argument()).as(context).isNotEmpty();
     String argument = String.join("\n", anomaly.argument());
     for (Operation one : witness) {
       assertThat(argument).as(context).contains("p" + one.process() + "'s " + one.f());
     }
-    for (Operation one : witness) {
-      if (!support.contains(one)) {
-        var relaxed = new HashSet<>(support);
-        relaxed.add(one);
-        assertThat(BruteForce.hasOrder(witness, relaxed, model)).as(context + one).isTrue();
-      }
-    }
-    for (Operation one : support) {
-      assertThat(isNeeded(one, witness, support, model) || givesTheName(one, anomaly, model))
-          .as(context + one)
-          .isTrue();
-    }
-    return support.isEmpty();
+    List<Set<Operation>> supports = supports(witness, Set.of(), model).distinct().toList();
+    assertThat(supports)
+        .as(context)
+        .anyMatch(
+            support ->
+                support.stream()
+                    .allMatch(
+                        one ->
+                            isNeeded(one, witness, support, model)
+                                || givesTheName(one, anomaly, model)));
+    return supports.contains(Set.of());
+  }
+
+  /**
+   * Returns the sets of operations that can be relaxed together without permitting an order, and to
+   * which no other can be added. There are several if either of two operations can be relaxed, but
+   * not both, as with a write of 1 and a cas from 1.
+   */
+  private static <S> Stream<Set<Operation>> supports(
+      List<Operation> witness, Set<Operation> relaxed, Model<S> model) {
+    var larger =
+        witness.stream()
+            .filter(one -> !relaxed.contains(one))
+            .map(one -> Stream.concat(relaxed.stream(), Stream.of(one)).collect(Collectors.toSet()))
+            .filter(more -> !BruteForce.hasOrder(witness, more, model))
+            .toList();
+    return larger.isEmpty()
+        ? Stream.of(relaxed)
+        : larger.stream().flatMap(more -> supports(witness, more, model));
   }
 
   /** Returns whether removing this operation would make another one in the witness redundant. */
