@@ -1,7 +1,6 @@
 package dev.ordeal.harness.failures;
 
 import static dev.ordeal.harness.failures.Ending.HARNESS_FAILURE;
-import static dev.ordeal.harness.failures.Ending.INCONCLUSIVE;
 import static dev.ordeal.harness.failures.Ending.SETUP_FAILURE;
 import static dev.ordeal.harness.failures.Ending.VALID_AND_REPORTED;
 
@@ -125,9 +124,9 @@ class ProcessFailuresTest extends Matrix {
             "the Toxiproxy server at 127.0.0.1"),
         Failure.of(
             "the proxies' server dies in mid-run",
-            INCONCLUSIVE,
+            HARNESS_FAILURE,
             (healthy, bench) -> pings(healthy).faults(once(ProcessFailuresTest::closeProxies)),
-            "No read operation succeeded in the whole run",
+            "the Toxiproxy server at 127.0.0.1",
             "Connection refused"));
   }
 
