@@ -26,7 +26,7 @@ public final class BuildSummary {
    */
   public static void main(String[] arguments) throws IOException {
     Records records = Records.read(Path.of(arguments[0]));
-    System.out.printf("%n%s%n", records.counts("total"));
+    System.out.printf("%n%s%n", records.total());
     if (!records.verdicts().isEmpty()) {
       System.out.println();
       records.verdicts().forEach(System.out::println);

@@ -72,6 +72,18 @@ final class Records {
         tally.seconds());
   }
 
+  /** Returns the numbers of tests in Surefire's words, which CI servers recognise. */
+  String total() {
+    long skipped = count(skips);
+    return String.format(
+        Locale.ROOT,
+        "Tests run: %d, Failures: %d, Errors: 0, Skipped: %d, Time elapsed: %d s",
+        tally.passed() + tally.failed() + skipped,
+        tally.failed(),
+        skipped,
+        tally.seconds());
+  }
+
   /** Returns each reason for which tests were skipped, followed by their classes. */
   List<String> reasons() {
     return reasons(skips);
