@@ -114,7 +114,7 @@ abstract class EventRules {
             + " FailedRestarts ImportRule";
     String checkers =
         "ActionHistory ActiveFault ActiveNodes Crashes DamagedNodes ElectionCheckers"
-            + " EndedHolders HiddenErrors LateMessages";
+            + " EndedHolders HiddenErrors LateMessages UnobservedKeys";
 
     assertThat(Library.SOURCES)
         .filteredOn(source -> reading.matcher(source.text()).find())

@@ -187,7 +187,7 @@ public final class Linearizable<S> implements Checker {
       return confirmation.defect().withStats(stats);
     }
     return undecided.isEmpty()
-        ? withUncheckedResults(history, valid(parts, confirmation, stats))
+        ? qualified(history, parts.get(0).key() != null, valid(parts, confirmation, stats))
         : unknown(undecided, parts.size(), stats);
   }
 
@@ -195,10 +195,12 @@ public final class Linearizable<S> implements Checker {
     return new Stages(model, budgetSteps, chosen, deadline);
   }
 
-  private Verdict withUncheckedResults(History history, Verdict verdict) {
+  private Verdict qualified(History history, boolean hasKeys, Verdict verdict) {
+    Verdict observed =
+        hasKeys && isCustom(model) ? UnobservedKeys.qualify(history, model, verdict) : verdict;
     return model.structure() instanceof Structure.Counter
-        ? CounterResults.qualify(history, verdict)
-        : verdict;
+        ? CounterResults.qualify(history, observed)
+        : observed;
   }
 
   /** Confirms the orders that were found, if every key has one. */
