@@ -47,9 +47,12 @@ public final class Diagnosis {
     if (own.isPresent()) {
       return own.get().in(history);
     }
+    var flow = new ValueFlow<>(model, true);
     return model.structure() instanceof Structure.Counter counter
         ? new CounterCauses(history, model, counter.initial()).missing(found)
-        : new ValueOrigins(history, new ValueFlow<>(model, true)).missing(found);
+        : new ValueOrigins(history, flow)
+            .missing(found)
+            .or(() -> new ForkedReads(history, flow).in(found));
   }
 
   /** Keeps the algorithm's argument if the witness is unchanged. */

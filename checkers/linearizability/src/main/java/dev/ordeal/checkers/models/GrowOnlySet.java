@@ -63,14 +63,17 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
     if (new HashSet<>(all).size() < all.size()) {
       return Step.illegal("duplicate-element", "a read returns an element twice: " + all);
     }
+    long held = all.stream().filter(set::contains).count();
+    if (held < set.size()) {
+      return Step.illegal(
+          "stale-read",
+          "a read has only " + held + " of the " + set.size() + " elements that were added");
+    }
     for (Object element : all) {
       if (!set.contains(element)) {
         return Step.illegal("unexpected-element", element + " is read before it is added");
       }
     }
-    return all.size() == set.size()
-        ? Step.to(set)
-        : Step.illegal(
-            "stale-read", all.size() + " elements are read although " + set.size() + " were added");
+    return Step.to(set);
   }
 }

@@ -274,4 +274,29 @@ class DiagnosisTest {
     assertThat(found(registers, inTurn("txn [[w x 1]] -> fail", read)).name())
         .isEqualTo("aborted-read");
   }
+
+  @Test
+  void two_concurrent_reads_of_a_set_that_each_miss_an_add_are_a_long_fork() {
+    var history =
+        History.parse(
+            """
+            p2 invoke add 17
+            p2 ok add 17
+            p0 invoke read
+            p1 invoke read
+            p2 invoke add 20
+            p3 invoke add 24
+            p2 ok add 20
+            p3 ok add 24
+            p0 ok read [17 24]
+            p1 ok read [17 20]
+            """);
+
+    Anomaly fork = Linearizable.of(new GrowOnlySet()).check(history).anomalies().get(0);
+
+    assertThat(fork.name()).isEqualTo("long-fork");
+    assertThat(fork.because())
+        .startsWith("p0's read has 24 but not 20, and p1's read has 20 but not 24");
+    assertThat(fork.witness()).hasSize(8);
+  }
 }
