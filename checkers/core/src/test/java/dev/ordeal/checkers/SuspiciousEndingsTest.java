@@ -2,6 +2,7 @@ package dev.ordeal.checkers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -157,5 +158,26 @@ class SuspiciousEndingsTest {
     Op op = Op.invoke(f, value).withProcess(process++);
     ops.add(op.withTime((ops.size() + 1) * 1_000_000L));
     ops.add(ending.apply(op).withTime((ops.size() + 1) * 1_000_000L));
+  }
+
+  @Test
+  void a_number_in_another_field_or_of_an_unsent_request_was_not_read() {
+    String revision =
+        """
+        p0 invoke take [3 64]
+        p0 fail take [3 64]
+        p1 invoke free [3]
+        p1 ok free revision 64
+        """;
+    var unsent = History.builder();
+    unsent.add(Op.invoke("write", 64).withProcess(0).withTime(0));
+    unsent.add(
+        Op.invoke("write", 64).fail(FailureCause.NOT_SENT, "refused").withProcess(0).withTime(1));
+    unsent.add(Op.invoke("read").withProcess(0).withTime(2));
+    unsent.add(Op.invoke("read").ok(64).withProcess(0).withTime(3));
+
+    assertThat(SuspiciousEndings.of(History.parse(revision)))
+        .noneMatch(note -> note.contains("was read"));
+    assertThat(SuspiciousEndings.of(unsent.build())).noneMatch(note -> note.contains("was read"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.endings;
 
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -43,9 +44,9 @@ public final class ReturnedValues {
    */
   private record Source(int invoked, String field) {
 
-    /** Values under different map keys are unrelated: the token 24 is not the value 24. */
+    /** A result under another map key is unrelated: the revision 24 is not the value 24. */
     boolean isCalled(String other) {
-      return field.isEmpty() || other.isEmpty() || field.equals(other);
+      return other.isEmpty() || field.equals(other);
     }
   }
 
@@ -111,7 +112,7 @@ public final class ReturnedValues {
 
   private void collect() {
     for (int at = 0; at < history.size(); at++) {
-      if (isClients(at, Op.Type.FAIL)) {
+      if (isClients(at, Op.Type.FAIL) && history.get(at).cause() != FailureCause.NOT_SENT) {
         int invoked = history.partner(at);
         scalars(
             history.value(invoked),
