@@ -161,9 +161,11 @@ class RunningSystemsTest {
 
   static Stream<Arguments> impossible() {
     return Stream.of(
-        arguments(Fault.kill(Targets.one()), "kill nodes: it did not start them", ".kills("),
+        arguments(
+            Fault.kill(Targets.one()), "kill nodes: Ordeal did not start the nodes", ".kills("),
         arguments(Fault.rollingRestart(Targets.all()), "restart nodes: it did not", ".stops("),
-        arguments(Fault.pause(Targets.one()), "pause nodes: it did not start them", ".pauses("),
+        arguments(
+            Fault.pause(Targets.one()), "pause nodes: Ordeal did not start the nodes", ".pauses("),
         arguments(Fault.partition(Shape.HALVES), "cut links: it did not", "Shape.CLIENTS"),
         arguments(
             Fault.fullDisk(Targets.one()), "fill the disks of nodes: it did", "a ProcessBackend"),

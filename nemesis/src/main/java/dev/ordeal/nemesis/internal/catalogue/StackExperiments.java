@@ -180,7 +180,11 @@ public record StackExperiments(
       if (!nodes.isEmpty()
           && obstacles.isEmpty()
           && cluster.capability(VirtualTime.class).isEmpty()) {
-        String why = cluster.whyNot(JvmPoints.class).orElse("no application is a JVM process");
+        String why =
+            cluster
+                .whyNot(JvmPoints.class)
+                .orElse(
+                    "no application is a JVM process. For a JVM in a container, use Plan.sweep()");
         leftOut.accept("Faults at I/O points were left out: " + why + ".");
       }
       return Optional.empty();

@@ -244,7 +244,8 @@ public final class ExperimentJudge {
         ? row.as(Status.NOT_RUN, "it ran together with a failed one, and was not repeated")
         : row.as(
             Status.INCONCLUSIVE,
-            "its stack had an anomaly of unknown origin, and it was not repeated alone");
+            "an anomaly in its session could not be traced, and this experiment was not repeated"
+                + " alone");
   }
 
   private ExperimentRow failed(Entry entry, List<Blame> blamed) {

@@ -35,7 +35,8 @@ final class UserControlledProcesses {
           case STOP -> ".stops(node -> ..., node -> ...) to stop and restart a node";
           case PAUSE -> ".pauses(node -> ..., node -> ...) to pause and resume a node";
         };
-    return Optional.of("it did not start them and has no action for this fault; add " + hint);
+    return Optional.of(
+        "Ordeal did not start the nodes, and has no action for this fault; add " + hint);
   }
 
   private Way way(Deed operation) {

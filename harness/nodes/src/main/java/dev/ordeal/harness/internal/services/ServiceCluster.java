@@ -350,7 +350,8 @@ public final class ServiceCluster implements Cluster {
     }
     return PER_SERVICE.contains(kind) && !startsNodes()
         ? Optional.of(
-            "it did not start the nodes; start them with a ProcessBackend or a ContainerBackend")
+            "Ordeal did not start the nodes; start them with a ProcessBackend or a"
+                + " ContainerBackend")
         : Optional.empty();
   }
 
