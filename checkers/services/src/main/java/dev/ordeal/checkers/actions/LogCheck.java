@@ -155,7 +155,7 @@ final class LogCheck {
         && since.silence() > Math.max(overdue, end.recovery() / Thresholds.LASTING_DIVISOR)) {
       String because =
           ("%s must run every %s, but finished no run from %s to the end of the recovery time. Its"
-               + " last run was seen %s")
+                  + " last run was seen %s")
               .formatted(
                   name,
                   Notation.moment(job.declared().period()),
