@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fault that most likely caused an anomaly. It is the <em>culprit</em> only if the run had no
- * other fault.
+ * The fault that most likely caused an anomaly. It is the <em>culprit</em> only if no other fault
+ * preceded the violation.
  *
  * @param text names the fault, and the next most likely one
  * @param plan the text of a plan that injects only this fault, if it is known
