@@ -163,14 +163,17 @@ class RunningSystemsTest {
     return Stream.of(
         arguments(
             Fault.kill(Targets.one()), "kill nodes: Ordeal did not start the nodes", ".kills("),
-        arguments(Fault.rollingRestart(Targets.all()), "restart nodes: it did not", ".stops("),
+        arguments(Fault.rollingRestart(Targets.all()), "restart nodes: Ordeal did not", ".stops("),
         arguments(
             Fault.pause(Targets.one()), "pause nodes: Ordeal did not start the nodes", ".pauses("),
-        arguments(Fault.partition(Shape.HALVES), "cut links: it did not", "Shape.CLIENTS"),
+        arguments(Fault.partition(Shape.HALVES), "cut links: Ordeal did not", "Shape.CLIENTS"),
         arguments(
-            Fault.fullDisk(Targets.one()), "fill the disks of nodes: it did", "a ProcessBackend"),
-        arguments(Fault.stall(Targets.one(), ofSeconds(1)), "it did not", "a ProcessBackend"),
-        arguments(Fault.bumpClock(Targets.one(), ofSeconds(1)), "it did not", "ContainerBackend"));
+            Fault.fullDisk(Targets.one()),
+            "fill the disks of nodes: Ordeal did",
+            "a ProcessBackend"),
+        arguments(Fault.stall(Targets.one(), ofSeconds(1)), "Ordeal did not", "a ProcessBackend"),
+        arguments(
+            Fault.bumpClock(Targets.one(), ofSeconds(1)), "Ordeal did not", "ContainerBackend"));
   }
 
   @ParameterizedTest

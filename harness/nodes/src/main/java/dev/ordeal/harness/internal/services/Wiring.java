@@ -118,7 +118,7 @@ public final class Wiring implements Network {
             ? "no proxy carries these links, because Ordeal starts neither of their ends, or"
                 + " because the receiver has no port; connect a running service to its dependency"
                 + " through a FaultLink"
-            : "it did not start the nodes, so only client traffic passes through its proxies;"
+            : "Ordeal did not start the nodes, so only client traffic passes through its proxies;"
                 + " target the clients' links with Shape.CLIENTS, or start the nodes with a"
                 + " ProcessBackend or a ContainerBackend");
   }
