@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.PortBinding;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
@@ -12,12 +13,15 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests fault injection into a container that the user's project starts itself. */
 @NeedsEngine
@@ -25,23 +29,33 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("engine")
 class RunningContainersIT {
 
-  @Test
-  void a_killed_or_paused_container_responds_again_at_its_current_port(@TempDir Path folder)
-      throws Exception {
+  /** The engine chooses the port, or the project names one, which the restart then needs. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_killed_or_paused_container_responds_again_at_its_first_port(
+      boolean isFixed, @TempDir Path folder) throws Exception {
     var image = TestNodes.IMAGE.build();
     var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
-    try (var container = Images.container(image)) {
+    try (var ports = new LoopbackPorts();
+        var container = Images.container(image)) {
+      var binding =
+          PortBinding.parse("127.0.0.1:" + (isFixed ? ports.take().port() : "") + ":7000");
       container
           .withExposedPorts(7000)
+          .withCreateContainerCmdModifier(
+              command -> command.getHostConfig().withPortBindings(binding))
           .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new))
           .start();
+      var first = new HostPort("127.0.0.1", container.getMappedPort(7000));
       var backend = RunningContainers.at(7000, () -> container);
       try (var cluster = backend.open(new Site(1, folder, folder.resolve("data")))) {
         var node = cluster.nodes().get(0);
         var processes = cluster.capability(Processes.class).orElseThrow();
         var probes = cluster.capability(Probes.class).orElseThrow();
         processes.kill(node);
-        assertThat(probes.node(node).answer()).isEqualTo(Answer.REFUSED);
+        assertThat(probes.node(node).answer())
+            .as("a port that the engine has freed is reserved until the restart")
+            .isEqualTo(isFixed ? Answer.REFUSED : Answer.RESET);
         var network = cluster.capability(Network.class).orElseThrow();
         network.cut(Grudge.oneWay(List.of(Network.CLIENTS), List.of("n1")), Network.Cut.REFUSE);
         processes.start(node);
@@ -51,6 +65,7 @@ class RunningContainersIT {
         assertThat(probes.node(node).answer()).isEqualTo(Answer.SILENT);
         processes.resume(node);
         assertThat(probes.node(node).answer()).isEqualTo(Answer.ANSWERED);
+        assertThat(Listening.behind(first)).isTrue();
       }
     }
   }

@@ -46,8 +46,8 @@ public record AdoptedContainers(
         containers.stream().<Supplier<String>>map(container -> new Server(this, container));
     NodeAction start = node -> start(container(node));
     return new RunningRunner(addresses.toList(), Map.of(), this::isUp, List.of())
-        .with(Deed.KILL, on((engine, id) -> engine.killContainerCmd(id).exec()), start)
-        .with(Deed.STOP, on((engine, id) -> engine.stopContainerCmd(id).exec()), start)
+        .with(Deed.KILL, ending((engine, id) -> engine.killContainerCmd(id).exec()), start)
+        .with(Deed.STOP, ending((engine, id) -> engine.stopContainerCmd(id).exec()), start)
         .with(
             Deed.PAUSE,
             on((engine, id) -> engine.pauseContainerCmd(id).exec()),
@@ -81,10 +81,11 @@ public record AdoptedContainers(
       if (!ports.isKept(all.port) && Engine.isLocal(state.getHost())) {
         state
             .getDockerClient()
-            .restartContainerCmd(state.getContainerId())
+            .stopContainerCmd(state.getContainerId())
             .withTimeout(STOP_SECONDS)
             .exec();
-        ports.keep();
+        ports.reserve();
+        start(state);
       }
     }
   }
@@ -127,6 +128,13 @@ public record AdoptedContainers(
   private NodeAction on(BiConsumer<DockerClient, String> command) {
     return node ->
         command.accept(DockerClientFactory.lazyClient(), container(node).getContainerId());
+  }
+
+  private NodeAction ending(BiConsumer<DockerClient, String> command) {
+    return node -> {
+      on(command).to(node);
+      KeptPorts.of(container(node)).reserve();
+    };
   }
 
   private ContainerState container(Node node) {

@@ -11,6 +11,7 @@ import dev.ordeal.toxiproxy.internal.gateway.Router.Hop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -78,33 +79,70 @@ public final class KeptPorts {
   }
 
   /**
+   * Listens on the ports that a stop has freed, so that no other program takes them while the
+   * container is down. A port that is not free yet is left to {@link #keep}.
+   */
+  public synchronized void reserve() {
+    freed()
+        .forEach(
+            (port, old) -> {
+              try {
+                listen(old, port);
+              } catch (IOException notFreeYet) {
+                // The engine may release a port after it has reported the stop.
+              }
+            });
+  }
+
+  /**
    * Listens on the ports that a restart has freed.
    *
    * @throws IllegalStateException if another program has taken one of them
    */
   public synchronized void keep() {
+    freed()
+        .forEach(
+            (port, old) -> {
+              try {
+                listen(old, port);
+              } catch (IOException taken) {
+                throw new IllegalStateException(
+                    "the mapped port %d was taken during the restart: %s".formatted(old, taken),
+                    taken);
+              }
+            });
+  }
+
+  /** Returns the first mapping of each container port that neither the engine nor we serve. */
+  private Map<Integer, Integer> freed() {
+    var freed = new HashMap<Integer, Integer>();
+    if (!Engine.isLocal(container.getHost())) {
+      return freed;
+    }
     var first = container.getContainerInfo();
     var now = inspect().orElse(first);
     for (var exposed : first.getNetworkSettings().getPorts().getBindings().keySet()) {
       int port = exposed.getPort();
-      var old = mapped(first, port);
-      if (old.isPresent()
-          && !old.equals(mapped(now, port))
-          && !isKept(port)
-          && Engine.isLocal(container.getHost())) {
-        routers.put(port, listen(old.get(), port));
-      }
+      mapped(first, port)
+          .filter(old -> !isKept(port) && !isFixed(now, exposed, old))
+          .filter(old -> !mapped(now, port).equals(Optional.of(old)))
+          .ifPresent(old -> freed.put(port, old));
     }
+    return freed;
   }
 
-  private Router listen(int old, int port) {
-    try {
-      return new Router(
-          new InetSocketAddress(LoopbackPorts.HOST, old), client -> next(client, port));
-    } catch (IOException taken) {
-      throw new IllegalStateException(
-          "the mapped port %d was taken during the restart: %s".formatted(old, taken), taken);
-    }
+  /** Returns whether the engine maps the same port again at each start. */
+  private static boolean isFixed(InspectContainerResponse inspected, ExposedPort port, int old) {
+    return Optional.ofNullable(inspected.getHostConfig().getPortBindings())
+        .map(ports -> ports.getBindings().get(port))
+        .stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(binding -> Integer.toString(old).equals(binding.getHostPortSpec()));
+  }
+
+  private void listen(int old, int port) throws IOException {
+    var address = new InetSocketAddress(LoopbackPorts.HOST, old);
+    routers.put(port, new Router(address, client -> next(client, port)));
   }
 
   private Optional<Hop> next(Socket client, int port) {
