@@ -87,7 +87,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a network partition of the links that {@code shape} selects.
+   * Returns a network partition of the links that {@code shape} selects, which silently drops their
+   * data if {@code cut} is {@code BLACKHOLE}, and refuses connections if it is {@code REFUSE}.
    *
    * @param cut whether data is silently dropped or connections are refused
    */
@@ -157,8 +158,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault like {@link #loseResponses}, after which each affected connection stays
-   * {@linkplain #silence silent} instead of being reset.
+   * Returns a fault that delivers requests, but loses some of their responses and leaves those
+   * connections open, so that the client keeps waiting. It is like {@link #loseResponses}, but each
+   * affected connection stays {@linkplain #silence silent} instead of being reset.
    */
   public static Fault loseResponsesSilently(Shape shape, double probability) {
     return of(
@@ -166,9 +168,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that resets the open connections, as a load balancer does when it restarts.
-   * Unlike under {@link #reset}, new connections work at once. If no connection is open, that of
-   * the next request is reset.
+   * Returns a fault that resets the open connections once, as a load balancer does when it
+   * restarts. Unlike under {@link #reset}, new connections work at once. If no connection is open,
+   * that of the next request is reset.
    *
    * <p>The fault is confirmed if a connection was reset.
    */
@@ -177,11 +179,11 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that silences the open connections for good, as a failover or a NAT timeout
-   * does. New connections work. No heal ends the silence: only the side that connected can, by
-   * closing the connection. If that side keeps no connection open between requests, its next one is
-   * silenced. For a process on Linux, its packets are dropped too, so that TCP keep-alive and
-   * {@code TCP_USER_TIMEOUT} detect the silence.
+   * Returns a fault that makes the open connections forward nothing ever again, without closing
+   * them, as a failover or a NAT timeout does. New connections work. No heal ends the silence: only
+   * the side that connected can, by closing the connection. If that side keeps no connection open
+   * between requests, its next one is silenced. For a process on Linux, its packets are dropped
+   * too, so that TCP keep-alive and {@code TCP_USER_TIMEOUT} detect the silence.
    *
    * <p>The fault is confirmed if a silenced connection carried data before the heal. When the
    * client closes its end, the proxy closes the server's end, which releases that session's locks.
@@ -212,10 +214,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault like {@link #silence}, after which a request timeout is enough to recover. An
-   * HTTP/2 or gRPC connection loses only its next request, whereas a client escapes a silent
-   * connection only with keep-alive pings. Streaming gRPC calls without a deadline are spared.
-   * Other protocols lose whole connections.
+   * Returns a fault that discards only the next request of each HTTP/2 or gRPC connection, and acts
+   * like {@link #silence} for other protocols. A request timeout is thus enough to recover, whereas
+   * an HTTP/2 client escapes a silent connection only with keep-alive pings. Streaming gRPC calls
+   * without a deadline are spared.
    *
    * <p>A discarded HTTP/2 request confirms the fault too. This fault and {@link
    * #loseResponsesSilently} take a gRPC call without a deadline only if its method is known to be
@@ -256,9 +258,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that holds requests before the server, until its heal releases them in order.
-   * Later data on the same connection waits behind them. If the client closes the connection or
-   * dies meanwhile, they are never delivered.
+   * Returns a fault that holds requests back in the proxy, and delivers them in order when it is
+   * healed. Later data on the same connection waits behind them. If the client closes the
+   * connection or dies meanwhile, they are never delivered.
    *
    * <p>The fault is confirmed if a request was held. Of several holds, the newest takes a request.
    * A link holds at most 32 MiB, and resets a connection that exceeds this.
@@ -268,7 +270,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault like {@link #holdRequests} that delivers requests, and holds their responses.
+   * Returns a fault that delivers requests, but holds their responses back in the proxy until it is
+   * healed. Otherwise it is like {@link #holdRequests}.
    */
   public static Fault holdResponses(Shape shape) {
     return of(ConnectionFaults.HOLD, shape.word(), "responses");
@@ -318,16 +321,18 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a failover of a service with one node, as its clients see it: new connections to its
-   * name work, and the old primary is read-only or gone for good. No data is lost.
+   * Returns a fault that imitates the failover of a database with one node: new connections work,
+   * but the open ones become read-only or are closed, depending on {@code old}. With {@link
+   * Failover#GONE}, the service's name also gets a new address. No data is lost.
    */
   public static Fault failover(Targets targets, Failover old) {
     return of(FailoverFault.FAILOVER, targets.word(), old == Failover.GONE ? "gone" : "read-only");
   }
 
   /**
-   * Returns a fault that makes a call of a JVM throw, with an exception that it can really throw.
-   * It must follow a {@linkplain Trigger#reaches trigger at a point} without a delay.
+   * Returns a fault that makes one I/O call in a Java node throw a realistic exception, such as an
+   * {@code SQLException} from {@code Connection.commit}. It affects the call that a {@linkplain
+   * Trigger#reaches trigger at a point} waits for, and must follow that trigger without a delay.
    *
    * <p>The call's connection is then unusable, as after a real failure.
    */
@@ -336,8 +341,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that holds a call of a JVM until it is healed, while other threads run. It must
-   * follow a {@linkplain Trigger#reaches trigger at a point} without a delay.
+   * Returns a fault that blocks one I/O call in a Java node until it is healed, while the node's
+   * other threads run. It affects the call that a {@linkplain Trigger#reaches trigger at a point}
+   * waits for, and must follow that trigger without a delay.
    */
   public static Fault delayCall() {
     return of(CallFaults.DELAY, Targets.it().word());
@@ -354,8 +360,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that follows each message of a type, with the given probability, by a copy of
-   * an earlier message of that type on the same link. It works only between simulated nodes.
+   * Returns a fault that replays old messages: after each message of a type, with the given
+   * probability, it also delivers a copy of an earlier one of that type on the same link. It works
+   * only between simulated nodes.
    *
    * <p>A stale response thus arrives when a response is expected.
    */
@@ -459,15 +466,18 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
     return of(RestartFaults.ROLLING_RESTART, targets.word());
   }
 
-  /** Returns a rolling deployment with a grace period of 30 s, as in Kubernetes. */
+  /**
+   * Returns a rolling deployment as in Kubernetes: one target node after another gets SIGTERM, is
+   * killed if it still runs after 30 s, and starts again.
+   */
   public static Fault deploy(Targets targets) {
     return of(Deployment.DEPLOY, targets.word());
   }
 
   /**
-   * Returns a rolling deployment. One target node after another gets SIGTERM, is killed if it still
-   * runs after the grace period, starts again and becomes ready. The injection lasts until the last
-   * node is ready, or until one fails to start.
+   * Returns a rolling deployment: one target node after another gets SIGTERM, is killed if it still
+   * runs after {@code grace}, and starts again. Each node waits until the previous one is ready.
+   * The injection lasts until the last node is ready, or until one fails to start.
    *
    * <p>The fault is confirmed if each node was seen to be down. The signals are those of {@link
    * #stop}, and containers round the grace period up to seconds.
@@ -479,8 +489,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a {@linkplain #deploy(Targets, Duration) rolling deployment} of another version, which
-   * stays after the heal.
+   * Returns a {@linkplain #deploy(Targets, Duration) rolling deployment} that restarts each target
+   * node with the given version of its service, which the heal does not roll back.
    *
    * @param version a name declared with {@code Service.version}, or {@code initial} to roll back
    */
@@ -523,9 +533,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that kills the target nodes and flips one bit in each of {@code bytes} written
-   * bytes of every matching file. The heal starts the nodes, and repairs nothing. A damaged node
-   * may refuse to start, or exit later. The fault is confirmed if a file has changed.
+   * Returns a fault that kills the target nodes and damages every matching file, by flipping one
+   * bit in as many of its written bytes as {@code bytes} specifies. The heal starts the nodes, and
+   * repairs nothing. A damaged node may refuse to start, or exit later. The fault is confirmed if a
+   * file has changed.
    *
    * @param files a {@linkplain java.nio.file.FileSystem#getPathMatcher glob} for paths relative to
    *     the data folder, such as {@code wal/*.log}; in a simulation, for the keys of records
@@ -552,10 +563,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that replaces every matching file with an older version. It copies the files
-   * when it begins, and the nodes keep running. When it ends, it kills the nodes, puts the copies
-   * back, and starts the nodes. It is confirmed if a file had changed meanwhile. The glob is as for
-   * {@link #corruptFile}.
+   * Returns a fault that copies every matching file, and at its heal kills the target nodes and
+   * restarts them with those outdated copies. The nodes keep running until the heal. The fault is
+   * confirmed if a file had changed meanwhile. The glob is as for {@link #corruptFile}.
    */
   public static Fault revertFile(Targets targets, String files) {
     return of(FileFaults.REVERT_FILE, targets.word(), files);
@@ -632,7 +642,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that limits the memory of each target node to its current usage plus a margin.
+   * Returns a fault that limits the memory of each target node to its current usage plus {@code
+   * mebibytes} MiB.
    *
    * <p>The fault is confirmed if the node uses three quarters of the margin, is throttled by the
    * kernel, stops responding when the limit is set, or dies. Its usage is sampled every 100 ms
@@ -701,8 +712,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that makes the wall clocks of the target nodes alternate between the correct
-   * time and that time plus {@code offset}.
+   * Returns a fault that makes the wall clocks of the target nodes jump every {@code interval},
+   * back and forth between the correct time and that time plus {@code offset}.
    *
    * @param interval the time between two jumps
    * @throws IllegalArgumentException if {@code offset} is zero, or {@code interval} is less than 1
@@ -778,8 +789,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault of your own, which the trial's backend must have: see {@link
-   * dev.ordeal.harness.cluster.Backend#withFault}. Its text is {@code custom/name targets}.
+   * Returns a fault that applies a {@link CustomFault}, whose injection and heal you have written,
+   * to the target nodes. Register {@code definition} with {@link
+   * dev.ordeal.harness.cluster.Backend#withFault} too. In plan text, the fault is {@code
+   * custom/name targets}.
    */
   public static Fault custom(CustomFault definition, Targets targets) {
     return of(CustomMechanism.kind(definition.name()), targets.word());

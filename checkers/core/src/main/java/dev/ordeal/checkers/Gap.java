@@ -33,12 +33,18 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
 
   /** Why evidence is missing. Each cause has a stable {@linkplain #code code}. */
   public enum Cause {
-    /** No client invoked a function in a phase in which it must succeed. */
+    /**
+     * A function, such as {@code write}, had to succeed in some part of the run, but no client
+     * invoked it there.
+     */
     NOT_INVOKED(
         Category.UNEXERCISED,
         Kind.OPERATION,
         "make the generator invoke that function, or do not require it to succeed"),
-    /** A function never succeeded in a phase in which it must. */
+    /**
+     * Clients invoked a function, such as {@code write}, but it never succeeded in a part of the
+     * run in which it must, such as after the final heal.
+     */
     NO_SUCCESS(
         Category.UNEXERCISED,
         Kind.OPERATION,
@@ -59,24 +65,35 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.UNEXERCISED,
         Kind.FAULT,
         "fix the injection or heal that failed; the plan cannot continue without it"),
-    /** A frequently invoked function hardly ever succeeded between faults. */
+    /**
+     * Clients kept invoking a function, but it succeeded in few of the intervals between faults, so
+     * most faults tested nothing.
+     */
     HARDLY_EXERCISED(
         Category.UNEXERCISED,
         Kind.OPERATION,
         "leave more time between faults, or find out why clients do not recover"),
-    /** The run was killed, lost a machine, had an error, or could not run an experiment. */
+    /**
+     * The run did not reach its end: it was killed, lost a machine, was aborted by an error, or
+     * could not run an experiment.
+     */
     INTERRUPTED(Category.INCOMPLETE, Kind.RUN, ""),
     /** Clients never reached a node. */
     NODE_NOT_REACHED(
         Category.MISWIRED,
         Kind.RECOVERY,
         "check the address that the connector uses for that node"),
-    /** A node had not recovered when the run ended. */
+    /**
+     * A node was not seen to work again after the faults. For example, it still responded only with
+     * errors when the run ended.
+     */
     NODE_NOT_RECOVERED(
         Category.NOT_RECOVERED,
         Kind.RECOVERY,
         "read that node's log; if it is merely slow, raise .recovery(...) and retry until ok"),
-    /** A fault never took effect, and most of its injections overlapped another fault. */
+    /**
+     * A fault was never confirmed, and most of its injections came while another fault was active.
+     */
     OVERLAPPING_FAULT(
         Category.FAULT_MISSED,
         Kind.FAULT,
@@ -89,42 +106,79 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     @Deprecated
     OTHER(Category.UNEXERCISED, Kind.CHECK, ""),
-    /** The checker does not understand an operation, a result or a setting. */
+    /**
+     * The checker cannot interpret the history. For example, an operation has an unknown name, or a
+     * result has the wrong format.
+     */
     UNREADABLE_HISTORY(Category.INCOMPLETE, Kind.CHECK, ""),
     /** The history contains no client operations. */
     NO_OPERATIONS(Category.UNDECIDED, Kind.RUN, ""),
-    /** Nothing was measured that meets an obligation. */
+    /**
+     * Ordeal has no measurement for one of the run's obligations, such as that a node recovered,
+     * and no other finding says why. The message names the obligation.
+     */
     NOT_MEASURED(
         Category.UNDECIDED,
         Kind.RUN,
         "look for a problem: line or an error in the nodes' logs, and run the trial again"),
     /** A check reached its limit of time, steps or memory. */
     CHECK_GAVE_UP(Category.UNDECIDED, Kind.CHECK, ""),
-    /** The history neither proves nor rules out a violation. */
+    /**
+     * The history neither proves nor rules out a violation. For example, two transactions wrote the
+     * same value, so it is unknown which one a read saw.
+     */
     CHECK_UNDECIDED(Category.UNDECIDED, Kind.CHECK, ""),
     /** The history lacks the operations or faults that a check needs. */
     NOTHING_TO_CHECK(Category.UNDECIDED, Kind.CHECK, ""),
-    /** The final phase did not read the state that a check needs. */
+    /**
+     * The reads after the final heal did not return the state that the checker needs, for example
+     * because they all failed.
+     */
     FINAL_STATE_UNKNOWN(Category.UNDECIDED, Kind.CHECK, ""),
-    /** The independent verification rejected the result of a checker. */
+    /**
+     * Ordeal double-checked a checker's result or your model, and found a contradiction. The bug is
+     * in the model or in Ordeal, not in the system under test.
+     */
     CHECKER_DEFECT(Category.INCOMPLETE, Kind.CHECK, ""),
-    /** A custom checker, or an earlier version of Ordeal, reported a gap without a code. */
+    /**
+     * A custom checker reported that the run tested too little, and gave only a text and no code.
+     * The message is that text. Runs that an earlier version of Ordeal stored can have this code
+     * too.
+     */
     CHECKER_REQUIREMENT(Category.UNEXERCISED, Kind.CHECK, ""),
-    /** An observer did not work until the end of the run. */
+    /**
+     * An observer kept failing, or may have returned only some of its rows, so a missing row proves
+     * nothing.
+     */
     OBSERVER_FAILED(Category.UNDECIDED, Kind.OBSERVER, ""),
-    /** An observer does not see what the actions do, or its rule was false at the start. */
+    /**
+     * An observer seems to read the wrong data. For example, it never returns the id of an action,
+     * or its invariant is violated before the first action.
+     */
     OBSERVER_MISMATCH(Category.MISWIRED, Kind.OBSERVER, ""),
-    /** Rows of no action appeared or vanished, and may be damage or the application's own. */
+    /**
+     * Rows that belong to none of Ordeal's actions appeared or vanished. Ordeal cannot tell whether
+     * a fault caused that, or the application does it by design.
+     */
     FOREIGN_ROWS(Category.UNDECIDED, Kind.CHECK, ""),
-    /** Generated ids that no response had may be of indeterminate actions, or duplicates. */
+    /**
+     * The server generates the ids, and a row has an id that no client received. The row may belong
+     * to a request whose response was lost, which is correct, or be a duplicate.
+     */
     UNMATCHED_IDS(Category.UNDECIDED, Kind.CHECK, ""),
-    /** The system was still making progress when the final phase reached its cap. */
+    /**
+     * The system was still catching up when Ordeal stopped waiting for it, so the missing work may
+     * be only late and not lost.
+     */
     STILL_RECOVERING(
         Category.NOT_RECOVERED,
         Kind.RECOVERY,
         "the system is slow, not stuck: lower the rate, or set a longer deadline with"
             + " .recovery(...)"),
-    /** A stall under load ended only when a fault restarted a node. */
+    /**
+     * The system stopped making progress, even while no fault was active, and resumed only after a
+     * later fault had restarted a node.
+     */
     RECOVERED_BY_RESTART(
         Category.UNEXERCISED,
         Kind.RECOVERY,
@@ -132,7 +186,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
             + " system is merely slow, raise .recovery(...)"),
     /** No client used a node, so its state was not checked. */
     NODE_UNUSED(Category.UNEXERCISED, Kind.RECOVERY, ""),
-    /** The clients do not use the nodes of the trial. */
+    /**
+     * The clients seem to talk to some other server than the trial's nodes, so the faults cannot
+     * affect them.
+     */
     NODES_BYPASSED(Category.MISWIRED, Kind.RUN, ""),
     /** The run ended before a planned fault was injected. */
     FAULT_NOT_APPLIED(
@@ -153,54 +210,93 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.FAULT_MISSED,
         Kind.FAULT,
         "raise the concurrency or the rate, or make the faults last longer"),
-    /** The faults were too short or too mild to test the guarantee, or missed the leader. */
+    /**
+     * The faults did not put the guarantee to the test. For example, all were shorter than a lock's
+     * lease, or none forced an election.
+     */
     FAULT_TOO_WEAK(Category.FAULT_MISSED, Kind.FAULT, ""),
-    /** The event that a part of the plan waits for never occurred. */
+    /** A fault waited for a trigger, such as a log line, that never occurred. */
     TRIGGER_NOT_FIRED(
         Category.FAULT_MISSED,
         Kind.FAULT,
         "check the trigger against the nodes' logs, or run for longer"),
-    /** Traffic between two nodes did not pass through their link, so its faults missed it. */
+    /**
+     * A node connected directly to another one, and not through Ordeal's proxy, so the network
+     * faults missed that traffic.
+     */
     LINK_BYPASSED(
         Category.MISWIRED,
         Kind.LINK,
         "give the sender the address of the link (${name.address} or place.peers()), and make the"
             + " server advertise that address"),
-    /** It could not be measured whether a link carries the real traffic. */
+    /**
+     * Traffic may have gone around a link's proxy: Ordeal saw signs of a direct connection, or
+     * could not look for one.
+     */
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
-    /** Neither the wiring, nor a measurement, nor a cut showed that a link carries the traffic. */
+    /**
+     * Ordeal could not see all connections, as on macOS and Windows, and found no other proof that
+     * the sender uses the link's proxy. The network faults may have missed the traffic.
+     */
     LINK_UNMEASURED(
         Category.UNDECIDED,
         Kind.LINK,
         "if the receiver is optional, observe its calls with Effect.atMostOnce, or waive this"
             + " finding for that link; otherwise, give the sender only the link's address"),
-    /** No fault took effect on a link that the plan should cover. */
+    /**
+     * The plan should have tested a link, but no fault took effect on it, for example because it
+     * carried no traffic.
+     */
     LINK_UNTESTED(Category.FAULT_MISSED, Kind.LINK, ""),
-    /** A link between services was in use, but no plan for dependencies covered it. */
+    /**
+     * One service called another, but the plan had no faults for that link, or no HTTP errors.
+     * Usually a declaration such as {@code dependsOn} or {@code http()} is missing.
+     */
     LINK_UNPLANNED(Category.UNEXERCISED, Kind.LINK, ""),
-    /** The nodes keep no data on the disks that lost power. */
+    /**
+     * The nodes' data folders were empty at every power loss, so no write could be lost. The nodes
+     * probably keep their files elsewhere.
+     */
     DISKS_BYPASSED(Category.MISWIRED, Kind.FAULT, "keep the nodes' data in place.data()"),
-    /** A silenced request was still pending, and its caller may or may not have given up. */
+    /**
+     * A request on a silenced connection was still pending when Ordeal stopped waiting. The caller
+     * may hang, or may have timed out without closing the connection.
+     */
     CONNECTIONS_HUNG(
         Category.NOT_RECOVERED,
         Kind.LINK,
         "set a socket timeout in the client; if it has a long one, raise .recovery(...) above it"),
-    /** A stuck system could not be freed, so its hang may hide lost data. */
+    /**
+     * The system hung, and Ordeal could not get it working again by closing connections or
+     * restarting the application. It is therefore unknown whether data was lost too.
+     */
     STILL_STUCK(
         Category.NOT_RECOVERED,
         Kind.RECOVERY,
         "fix the hang, let Ordeal restart the application, or exclude the experiment"),
-    /** A hang may be due to a silence that TCP keep-alive could not detect. */
+    /**
+     * A client hung on a silenced connection. In production, TCP keep-alive might end that hang.
+     * Here it could not, because Ordeal was unable to drop the client's packets.
+     */
     SILENCE_UNDETECTABLE(
         Category.NOT_RECOVERED,
         Kind.LINK,
         "set a socket timeout, run the client as a process on Linux, or waive this finding to get"
             + " the violation"),
-    /** A sweep did not exercise all the points that it found. */
+    /**
+     * A sweep did not inject its faults at all the I/O calls that it should test, for example
+     * because the run's time was up.
+     */
     SWEEP_INCOMPLETE(Category.UNEXERCISED, Kind.SWEEP, ""),
-    /** The program did I/O that the Java agent did not see. */
+    /**
+     * A node did I/O that Ordeal's Java agent cannot see, such as in native code, so a sweep
+     * injected no faults there.
+     */
     SWEEP_BLIND(Category.MISWIRED, Kind.SWEEP, ""),
-    /** A log in which lines are forbidden was not available, or not in full. */
+    /**
+     * The trial uses {@code forbidLogLine}, but Ordeal could not read the whole log of a node, and
+     * may have missed a forbidden line.
+     */
     LOG_INCOMPLETE(
         Category.UNDECIDED,
         Kind.CHECK,

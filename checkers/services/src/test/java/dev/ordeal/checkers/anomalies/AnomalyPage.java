@@ -9,13 +9,60 @@ final class AnomalyPage {
       # Anomalies
 
       This page lists the anomalies that the built-in checkers report. A failed trial prints the \
-      same meaning and usual
-      causes. An anomaly has one name, whichever algorithm finds it, and `assertAnomaly` matches \
-      exactly that name.
+      same meaning and usual causes.
 
-      The last column lists the names used in the literature, former names, and more general \
-      anomalies that this one
-      refines. Only the deprecated `assertConvicted` and `Seeds.convict` accept these aliases.
+      Pass a name from the first column to `assertAnomaly`. If a violation fits several names, the \
+      verdict reports the most specific one,
+      and may list others in its statistic `other-names`. `assertAnomaly` accepts those too. For \
+      example, a `hung-call` also counts as
+      `no-progress`.
+
+      The column *aliases* helps you to find an anomaly that you know by another name. It has \
+      three kinds of name:
+
+      - The name in the literature comes first, in plain type. Codes such as G1a, P4 and A5A are \
+      those of Adya and of Berenson et al.
+      - A name without a row of its own, such as `garbage-read`, is a former name, or one that \
+      other tools use.
+      - A name that has its own row, such as `lost-write`, is a more general anomaly, or one as \
+      which this violation used to be reported.
+
+      An alias is not enough for `assertAnomaly`. Only the deprecated `assertConvicted` and \
+      `Seeds.convict` match by alias.
+
+      The tables use these terms, besides those of the [glossary](glossary.md):
+
+      | term | meaning |
+      |---|---|
+      | entity, step | In a [flow](actions.md#flows), the first action creates an *entity*, such \
+      as a booking. A *step*, such as `pay`, is a later request for it. |
+      | to miss a write | To read a key, and get a value from before that write. |
+      | real-time order | If one transaction completes before another begins, it must take effect \
+      first. The anomalies `realtime-*` violate this order. |
+      | session order | The transactions of one client must take effect in the order in which it \
+      ran them. The anomalies `session-*` violate this order. |
+      | time bound | How long an [election, a failure detector or a \
+      router](workloads.md#elections-failure-detectors-and-routes) may take to react. You pass it \
+      to the workload. |
+
+      [Isolation levels](isolation.md#levels) has examples of the common anomalies of \
+      transactions. Here are some for the rarer ones. T1 to T4
+      are transactions, and x and y are keys. In the rows `realtime-*`, T1 completes before T2 \
+      begins, and T3 overlaps both. If one client runs
+      T1 and then T2, the same examples show the anomalies `session-*`.
+
+      | anomaly | example |
+      |---|---|
+      | `realtime-read-skew` | T1 writes x, and T2 writes y. T3 reads the new y, but the old x. |
+      | `realtime-write-skew` | T1 writes x, and T2 reads the old y. T3 reads the old x, and \
+      writes y. So T3 must come before T1, but after T2. |
+      | `realtime-circular-information-flow` | T2 writes x. T3 reads that x, and writes y. T1 \
+      reads that y, although it completed before T2 began. |
+      | `realtime-dirty-write` | T1 appends 1 to a list, and T2 appends 2. A later read returns \
+      `[2, 1]`. |
+      | `nonadjacent-skew` | T3 overwrites a write of T1, and misses one of T2. T4 overwrites a \
+      write of T2, and misses one of T1. So T1 committed first according to T3, but T2 according \
+      to T4. |
       """;
 
   private AnomalyPage() {}

@@ -16,23 +16,24 @@ public enum Setting {
    */
   SEED,
   /**
-   * The seeds of {@code Seeds.configured()}: a count, or a list such as {@code 1-20,77}. Default:
-   * {@code ordeal.seed}, or else 1 to 20.
+   * The seeds with which {@code Seeds.configured()} repeats a trial: a count such as {@code 50}, or
+   * a list such as {@code 1-20,77}. Default: {@code ordeal.seed}, or else 1 to 20.
    */
   SEEDS,
   /**
-   * The seed at which a count of seeds begins. A number that changes with each build tests fresh
-   * seeds. Default: 1.
+   * The first seed, if {@code ordeal.seeds} is a count. With 100 and a count of 20, the seeds are
+   * 100 to 119. Default: 1.
    */
   SEEDS_FIRST,
   /**
-   * This machine's share of the seeds, of an exploration, or else of {@code allExperiments()}:
-   * {@code 3/8} runs every eighth seed, starting with the third. Default: all.
+   * Splits the seeds or the experiments among CI machines. Give the third of eight machines {@code
+   * 3/8}: it then runs every eighth seed, starting with the third. Default: this machine runs
+   * everything.
    */
   SHARD,
   /**
-   * The only experiments to run, by a name in which {@code *} stands for any text. Shards split
-   * only a name with {@code *}. Default: all.
+   * Runs only the experiments with this name, such as {@code db: kill}. A {@code *} in the name
+   * stands for any text. Default: all experiments.
    */
   EXPERIMENT,
   /**
@@ -40,18 +41,24 @@ public enum Setting {
    */
   FAIL_FAST,
   /**
-   * With {@code true}, only the quick list of experiments runs, and with {@code false}, the whole
-   * list. Default: each trial's own.
+   * With {@code true}, only the most important experiments run (the quick list). With {@code
+   * false}, all of them run. Default: each trial's own.
    */
   QUICK,
-  /** The number of copies of a stack that run experiments at once. Default: each trial's own. */
-  COPIES,
   /**
-   * Replaces the {@code time} of every trial, as in {@code 90s} or {@code 5min}. Default: each
+   * How many copies of the stack Ordeal starts, to run experiments in parallel. Default: each
    * trial's own.
    */
+  COPIES,
+  /**
+   * Overrides {@code Trial.time} in every trial, with a value such as {@code 90s} or {@code 5min}.
+   * Default: each trial's own.
+   */
   TIME,
-  /** Replaces the {@code recovery} time of every trial. Default: each trial's own. */
+  /**
+   * Overrides {@code Trial.recovery} in every trial: how long the system may take to work again
+   * after the faults. Default: each trial's own.
+   */
   RECOVERY,
   /**
    * The text of a plan that replaces the plan of every trial, or {@code @FILE} to read it from a
@@ -59,13 +66,13 @@ public enum Setting {
    */
   PLAN,
   /**
-   * The one run that an exploration repeats, copied from a {@code reproduce:} line. Default: a
-   * search.
+   * Makes an exploration repeat one failing run instead of searching for one. Copy the value from
+   * the {@code reproduce:} line of that failure. Default: the exploration searches.
    */
   SCENARIO,
   /**
-   * A stored run, such as {@code latest}, that its trial checks again with the workload's checker.
-   * The system is not started. Default: none.
+   * Names a stored run, such as {@code latest}. The trial then does not start the system, but runs
+   * its checker on the history of that run. Default: none.
    */
   RECHECK,
   /**
@@ -73,11 +80,15 @@ public enum Setting {
    * Default: none.
    */
   WAIVE,
-  /** The number of the one invocation of a parameterized or repeated test to run. Default: all. */
+  /**
+   * Runs only one invocation of a parameterized or repeated JUnit test: {@code 2} selects the
+   * second. Default: all.
+   */
   INVOCATION,
   /**
-   * The service or node whose JVMs accept a debugger. The run is paused at a breakpoint, and uses
-   * one copy of the stack. Default: none.
+   * The name of a Java service or node, such as {@code app}, to which you want to attach a
+   * debugger. The run pauses while a thread is at a breakpoint, and uses only one copy of the
+   * stack. Default: none.
    */
   DEBUG,
 
@@ -95,8 +106,9 @@ public enum Setting {
   /** The directory in which runs are stored. Default: {@code results/runs}. */
   RESULTS,
   /**
-   * The part of a {@code reproduce:} command before the test's {@code Class#method}. Default: a
-   * command for the detected build tool.
+   * How the {@code reproduce:} command in a verdict begins, such as {@code ./mvnw test -Dtest=}.
+   * Ordeal appends the test's {@code Class#method} and its settings. Default: a Maven or Gradle
+   * command, whichever runs the test.
    */
   AGAIN,
   /**
@@ -106,18 +118,18 @@ public enum Setting {
    */
   CONTAINERS,
   /**
-   * {@code false} selects indirect mode, as if this machine could not reach the containers' own
-   * addresses. Default: detected.
+   * With {@code false}, Ordeal reaches all containers through one published port (indirect mode),
+   * and not at their own IP addresses. Default: indirect only if those addresses are unreachable.
    */
   CONTAINERS_DIRECT,
   /**
-   * An image with {@code bash} and {@code iptables}, for the sidecars of {@code packets()}.
-   * Default: built on first use.
+   * The image of the helper containers that filter packets for a backend with {@code packets()}. It
+   * must have {@code bash} and {@code iptables}. Default: an image that Ordeal builds on first use.
    */
   PACKETS_IMAGE,
   /**
-   * With {@code true}, {@code packets()} puts processes into a user namespace even for root.
-   * Default: only without root.
+   * With {@code true}, a process backend with {@code packets()} runs its nodes in a Linux user
+   * namespace even if the test runs as root. Default: a user namespace only without root.
    */
   PACKETS_USERNS,
   /**
@@ -125,18 +137,22 @@ public enum Setting {
    * from {@code junit-platform.properties}. Default: they are skipped.
    */
   CLOCKS,
-  /** The path of {@code libfaketimeMT.so.1}. Default: searched for in the usual directories. */
+  /**
+   * The path of {@code libfaketimeMT.so.1}, the library that skews the clocks of nodes. Default:
+   * searched for in the usual directories.
+   */
   FAKETIME,
   /**
-   * The directory in whose folder {@code ordeal} the class data sharing archives of nodes are kept.
-   * Default: {@code ~/.cache}.
+   * Where Ordeal keeps files that later runs reuse, such as those that make Java nodes start
+   * faster. It uses the subdirectory {@code ordeal} of this directory. Default: {@code ~/.cache}.
    */
   CACHE,
 
   /**
-   * With {@code full}, the test's JVM keeps its optimizing compiler for all code. Default: during a
-   * list of experiments on real nodes, methods of the JDK and of Ordeal that become hot get only
-   * HotSpot's quick compiler, for the life of the JVM.
+   * With {@code full}, Ordeal leaves the JIT compiler of the test's JVM alone. Set it if that JVM
+   * later runs tests whose speed matters. Default: while experiments run on real nodes, Ordeal
+   * saves CPU time by turning off the optimizing compiler (C2) for most of the JDK's code and its
+   * own.
    */
   JIT;
 

@@ -515,9 +515,9 @@ public final class Service {
   }
 
   /**
-   * Returns a copy that may lose its recent writes when it restarts, such as a server that syncs
-   * once a second. {@code Plan.everything()} then lets the system finish its work, and pauses the
-   * load for the given time, before it ends a node of this service.
+   * Returns a copy that may lose the writes of the last {@code window} when it restarts, such as a
+   * server that syncs once a second. Before the default plan ends a node of this service, it pauses
+   * the load, lets the system finish its work, and waits for {@code window} plus 1 s.
    *
    * <p>The service still loses its connections and its memory, but no pending work.
    *
