@@ -192,6 +192,21 @@ class EarlierRunsTest {
     }
   }
 
+  /** Commit 64da2b38 stored both runs. Its control does not suffice to excuse a row any more. */
+  @ParameterizedTest
+  @CsvSource({"unexplained, 1, 1, unexplained-effect", "background, 0, 2, foreign-rows"})
+  void a_run_of_format_14_is_rechecked_with_its_control_session(
+      String trial, int stored, int rechecked, String text) throws IOException {
+    copy(STORED.resolveSibling("format-14"));
+    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("list")).isZero();
+    assertThat(out.toString()).contains(run.getFileName().toString());
+    assertThat(ordeal("show", run.toString())).isEqualTo(stored);
+    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isEqualTo(rechecked);
+    assertThat(run.resolve("report.html")).content().contains(text, "custom: mark");
+  }
+
   @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");
