@@ -197,8 +197,9 @@ public final class Run {
   }
 
   /**
-   * Asserts that the checker found an anomaly with exactly this name. Use it to show that a trial
-   * detects a known bug. {@link AnomalyTable} lists the names.
+   * Asserts that the checker found an anomaly that has this name, as its main name or as one of its
+   * {@code other-names}. Use it to show that a trial detects a known bug. {@link AnomalyTable}
+   * lists the names.
    *
    * @throws AssertionError if the run has no anomaly with this name
    */
@@ -207,8 +208,8 @@ public final class Run {
   }
 
   /**
-   * Asserts that the checker found an anomaly with exactly one of these names. Use it for a bug
-   * that can show in several ways.
+   * Asserts that the checker found an anomaly that has one of these names. Use it for a bug that
+   * can show in several ways.
    *
    * @throws IllegalArgumentException if the set is empty
    * @throws AssertionError if the run has no anomaly with any of these names

@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.Screen;
 import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
@@ -228,6 +230,19 @@ class ViolationTextTest {
           .singleElement()
           .satisfies(line -> assertThat(line.replaceAll("  +", " ")).contains(op));
       assertThat(shown.lines()).hasSizeLessThanOrEqualTo(FailureText.LINES);
+    }
+  }
+
+  @Test
+  void the_meaning_of_every_anomaly_is_shown_in_full() {
+    History history = History.parse("p0 invoke read\np0 ok read 1");
+    for (var kind : AnomalyTable.all()) {
+      var anomaly = new Anomaly(kind.name(), "it is wrong", history.stream().toList());
+      var screen = new Screen();
+
+      FailureText.explain(screen, anomaly, new OddResponses(history, List.of(anomaly)));
+
+      assertThat(screen.text()).contains(kind.explained());
     }
   }
 }
