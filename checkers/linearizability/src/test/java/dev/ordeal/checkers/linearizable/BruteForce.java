@@ -2,11 +2,13 @@ package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +21,7 @@ public final class BruteForce<S> {
   private final List<Operation> operations;
   private final Set<Operation> relaxed;
   private final Model<S> model;
+  private final Set<String> broken = new HashSet<>();
 
   private BruteForce(List<Operation> operations, Set<Operation> relaxed, Model<S> model) {
     this.operations = operations;
@@ -45,6 +48,13 @@ public final class BruteForce<S> {
     return all.extend(new boolean[operations.size()], model.initial());
   }
 
+  /** Returns the names of the model's rules that block the attempts to order the operations. */
+  static <S> Set<String> brokenRules(List<Operation> operations, Model<S> model) {
+    var all = new BruteForce<>(operations, Set.of(), model);
+    all.extend(new boolean[operations.size()], model.initial());
+    return all.broken;
+  }
+
   private boolean extend(boolean[] placed, S state) {
     boolean complete = true;
     for (int i = 0; i < placed.length; i++) {
@@ -58,7 +68,10 @@ public final class BruteForce<S> {
       if (placed[i] || !mayComeNext(placed, i)) {
         continue;
       }
-      if (model.step(state, call(operations.get(i))) instanceof To<S> to) {
+      var step = model.step(state, call(operations.get(i)));
+      if (step instanceof Illegal<S> illegal) {
+        broken.add(illegal.name());
+      } else if (step instanceof To<S> to) {
         placed[i] = true;
         if (extend(placed, to.state())) {
           return true;

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.checkers.models.CasRegister;
 import dev.ordeal.checkers.models.FencedLock;
 import dev.ordeal.checkers.models.Mutex;
@@ -15,9 +16,11 @@ import dev.ordeal.checkers.models.OwnerAwareMutex;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.models.Semaphore;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
 import dev.ordeal.testing.PropertyTests;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,8 +109,15 @@ class MinimalWitnessTest {
         assertThat(verdict.validity()).as("seed %d", seed).isNotEqualTo(Validity.INVALID);
         continue;
       }
-      invalid++;
       assertThat(verdict.anomalies()).as("seed %d", seed).hasSize(1);
+      if (usesTokenInFlight(history)) {
+        assertThat(
+                BruteForce.isLinearizable(History.of(verdict.anomalies().get(0).witness()), model))
+            .as("seed %d", seed)
+            .isFalse();
+        continue;
+      }
+      invalid++;
       supported += isMinimal(model, history, verdict.anomalies().get(0), seed) ? 0 : 1;
     }
     assertThat(invalid).isGreaterThan(HISTORIES / 4);
@@ -114,12 +125,41 @@ class MinimalWitnessTest {
   }
 
   /**
+   * Returns whether a write needs a token whose acquire is still in flight. No real client can know
+   * such a token. The history then stops being linearizable at that write, and becomes so again
+   * when the acquire completes, so it has no first violation to which a witness could be reduced.
+   */
+  private static boolean usesTokenInFlight(History history) {
+    return history
+        .oks("write")
+        .anyMatch(
+            write -> {
+              if (!(history.invocation(write).value() instanceof Map<?, ?> input)) {
+                return false;
+              }
+              var grants =
+                  history
+                      .oks("acquire")
+                      .filter(grant -> token(grant.value()) >= token(input))
+                      .toList();
+              return grants.stream().allMatch(grant -> grant.index() > write.index())
+                  && grants.stream()
+                      .anyMatch(grant -> history.invocation(grant).time() <= write.time());
+            });
+  }
+
+  private static long token(Object value) {
+    return (Long) ((Map<?, ?>) value).get("token");
+  }
+
+  /**
    * Asserts that a witness is minimal. Returns whether the timing of every operation matters, that
    * is, whether none is included merely to support the others.
    */
   private static <S> boolean isMinimal(
-      Model<S> model, History history, Anomaly anomaly, long seed) {
-    String context = "seed " + seed + "\n" + history + anomaly;
+      Model<S> model, History history, Anomaly reported, long seed) {
+    String context = "seed " + seed + "\n" + history + reported;
+    Anomaly anomaly = withoutAddedSuspects(reported, history);
     List<Operation> witness = operations(anomaly.witness());
     assertThat(BruteForce.isLinearizable(History.of(anomaly.witness()), model))
         .as(context)
@@ -144,8 +184,29 @@ class MinimalWitnessTest {
                     .allMatch(
                         one ->
                             isNeeded(one, witness, support, model)
-                                || givesTheName(one, anomaly, model)));
+                                || givesTheName(one, anomaly, model)
+                                || isNeededAsProof(witness.indexOf(one), anomaly, history, model)));
     return supports.contains(Set.of());
+  }
+
+  /**
+   * Removes each compare-and-set that is shown only because its result may be the wrong one. The
+   * argument does not use it, and {@link WrongResultTest} tests such suspects.
+   */
+  private static Anomaly withoutAddedSuspects(Anomaly anomaly, History history) {
+    String argument = String.join("\n", anomaly.argument());
+    var witness = new ArrayList<>(anomaly.witness());
+    for (Op result : Suspects.of(anomaly)) {
+      if (result.f().equals("cas") && !result.equals(anomaly.breaks())) {
+        Op invoke = history.invocation(result);
+        if (!argument.contains(
+            "p" + invoke.process() + "'s cas " + Notation.value(invoke.value()))) {
+          witness.removeAll(List.of(invoke, result));
+        }
+      }
+    }
+    return new Anomaly(
+        anomaly.name(), anomaly.because(), witness, anomaly.argument(), anomaly.breaks());
   }
 
   /**
@@ -181,10 +242,37 @@ class MinimalWitnessTest {
             });
   }
 
+  /** Returns whether the checker, or the model's rules, name the anomaly differently without it. */
   private static boolean givesTheName(Operation one, Anomaly anomaly, Model<?> model) {
     History rest = History.of(anomaly.witness()).filter(op -> op.index() != one.invoke().index());
     Verdict verdict = Linearizable.of(model).check(rest);
-    return verdict.anomalies().stream().noneMatch(other -> other.name().equals(anomaly.name()));
+    return verdict.anomalies().stream().noneMatch(other -> other.name().equals(anomaly.name()))
+        || BruteForce.brokenRules(operations(anomaly.witness()), model).contains(anomaly.name())
+            && !BruteForce.brokenRules(rest.operations().toList(), model).contains(anomaly.name());
+  }
+
+  /**
+   * Returns whether other operations of the history would explain the witness without its n-th
+   * operation, so that it would no longer prove a violation of the history.
+   */
+  private static boolean isNeededAsProof(int n, Anomaly anomaly, History history, Model<?> model) {
+    var kept =
+        new ArrayList<>(
+            anomaly.witness().stream()
+                .filter(op -> !op.type().completes())
+                .map(Op::index)
+                .toList());
+    kept.remove(n);
+    List<Operation> all = history.operations().toList();
+    return IntStream.range(0, 1 << all.size())
+        .mapToObj(
+            subset ->
+                IntStream.range(0, all.size())
+                    .filter(
+                        i -> (subset >> i & 1) == 1 || kept.contains(all.get(i).invoke().index()))
+                    .mapToObj(all::get)
+                    .toList())
+        .anyMatch(some -> BruteForce.hasOrder(some, Set.of(), model));
   }
 
   @Test
@@ -213,13 +301,24 @@ class MinimalWitnessTest {
     proves(new CasRegister(), MinimalWitnessTest::casOrOther);
   }
 
-  @Test
-  void of_two_updates_of_one_value_includes_its_write() {
-    long seed = 4888;
+  @ParameterizedTest
+  @ValueSource(longs = {4888, 10516})
+  void of_a_lost_update_includes_the_write_of_its_value(long seed) {
     History history = random(seed, MinimalWitnessTest::casOrOther);
     Anomaly anomaly = Linearizable.of(new CasRegister()).check(history).anomalies().get(0);
     isMinimal(new CasRegister(), history, anomaly, seed);
     assertThat(anomaly.witness()).extracting(Op::f).contains("write");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {11591, 17073, 30453, 37911, 46301})
+  void that_also_shows_a_suspect_is_otherwise_minimal(long seed) {
+    History history = random(seed, MinimalWitnessTest::casOrOther);
+    Anomaly anomaly = Linearizable.of(new CasRegister()).check(history).anomalies().get(0);
+
+    isMinimal(new CasRegister(), history, anomaly, seed);
+    assertThat(withoutAddedSuspects(anomaly, history).witness())
+        .hasSize(anomaly.witness().size() - 2);
   }
 
   private static Exchange casOrOther(Random random) {
@@ -264,11 +363,10 @@ class MinimalWitnessTest {
   }
 
   /**
-   * Both histories have too few acquires for their releases, and a second cause of the same
-   * violation.
+   * Each history has too few acquires for its releases, and a second cause of the same violation.
    */
   @ParameterizedTest
-  @ValueSource(longs = {1062, 2713})
+  @ValueSource(longs = {1062, 2713, 36546})
   void of_a_mutex_with_two_causes(long seed) {
     History history = random(seed, MinimalWitnessTest::turn);
     Verdict verdict = Linearizable.of(new Mutex()).check(history);
