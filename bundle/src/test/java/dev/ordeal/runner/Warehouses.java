@@ -30,12 +30,15 @@ public final class Warehouses {
   }
 
   static Stack stack(Service books, Bug... bugs) {
-    return Stack.of(
-        Service.java("app", Warehouse.class)
-            .dependsOn(books)
-            .arguments("${port}", "${books.address}")
-            .arguments(Stream.of(bugs).map(Enum::name).toArray(String[]::new))
-            .readyAt("/"));
+    return Stack.of(app(books, bugs));
+  }
+
+  static Service app(Service books, Bug... bugs) {
+    return Service.java("app", Warehouse.class)
+        .dependsOn(books)
+        .arguments("${port}", "${books.address}")
+        .arguments(Stream.of(bugs).map(Enum::name).toArray(String[]::new))
+        .readyAt("/");
   }
 
   static Trial trial(Trial trial, Service books, Bug... bugs) {
