@@ -321,9 +321,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that imitates the failover of a database with one node: new connections work,
-   * but the open ones become read-only or are closed, depending on {@code old}. With {@link
-   * Failover#GONE}, the service's name also gets a new address. No data is lost.
+   * Returns a fault that imitates the failover of a database with one node: the open connections
+   * become read-only or are closed, depending on {@code old}, so that the client must reconnect.
+   * With {@link Failover#GONE}, the service's name also gets a new address. No data is lost.
    */
   public static Fault failover(Targets targets, Failover old) {
     return of(FailoverFault.FAILOVER, targets.word(), old == Failover.GONE ? "gone" : "read-only");

@@ -289,8 +289,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     SWEEP_INCOMPLETE(Category.UNEXERCISED, Kind.SWEEP, ""),
     /**
-     * A node did I/O that Ordeal's Java agent cannot see, such as in native code, so a sweep
-     * injected no faults there.
+     * A sweep may have missed some of a node's I/O. For example, native code did it, or {@code
+     * Sweep.in} names the wrong package.
      */
     SWEEP_BLIND(Category.MISWIRED, Kind.SWEEP, ""),
     /**
