@@ -18,7 +18,7 @@ final class Containers {
 
   static GenericContainer<?> redis() {
     return new GenericContainer<>(image("REDIS_IMAGE", "redis:7"))
-        .withCommand("redis-server", "--protected-mode", "no")
+        .withCommand("redis-server", "--appendonly", "yes", "--protected-mode", "no")
         .withExposedPorts(6379);
   }
 
