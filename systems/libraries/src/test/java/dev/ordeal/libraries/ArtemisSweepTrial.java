@@ -79,8 +79,7 @@ class ArtemisSweepTrial {
         .concurrency(3)
         .pace(0.1)
         .faults(Plan.sweep().in("org.apache.activemq"))
-        .time(ofMinutes(35))
-        .recovery(ofSeconds(40));
+        .time(ofMinutes(35));
   }
 
   @Test

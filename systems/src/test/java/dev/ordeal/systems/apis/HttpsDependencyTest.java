@@ -29,7 +29,7 @@ class HttpsDependencyTest {
       var pay = Service.running("pay", () -> "127.0.0.1:" + stub.port()).https();
       var app = stub.checkout(pay, Mode.RETRIES).withTrustStore();
       Run run =
-          stub.trial(trial, app).faults(ERRORS).time(ofSeconds(3)).recovery(ofSeconds(3)).run();
+          stub.trial(trial, app).faults(ERRORS).time(ofSeconds(10)).recovery(ofSeconds(3)).run();
 
       run.assertAnomaly("repeated-effect");
       try (var files = Files.walk(run.directory())) {
