@@ -38,7 +38,7 @@ class CorrectCommitLongTrial {
   @MethodSource("plans")
   void processes(String plan, Trial trial) {
     var nodes = Clusters.processes(variant(plan, 0));
-    RealNodes.assertValid(CommitTrials.alone(trial.on(nodes), plan));
+    RealNodes.assertValid(under(plan, trial.on(nodes)));
   }
 
   @ParameterizedTest
@@ -46,7 +46,7 @@ class CorrectCommitLongTrial {
   @RequiresContainers
   void containers(String plan, Trial trial) {
     var nodes = Clusters.containers(variant(plan, 1));
-    RealNodes.assertValid(CommitTrials.alone(trial.on(nodes), plan));
+    RealNodes.assertValid(under(plan, trial.on(nodes)));
   }
 
   /** Slow syncs leave unsynced data to lose. */
@@ -74,6 +74,20 @@ class CorrectCommitLongTrial {
             "slow everybody 100 ms, once for 16 s after 3 s; and kill minority, once for 150 ms"
                 + " after 7 s; and kill one, once for 700 ms after 14 s");
     assertValid(trial.on(Clusters.containers(system)), plan);
+  }
+
+  /**
+   * The simulation slows all links by 15 ms. On real nodes, a probe can confirm neither so short a
+   * delay, nor a partition of links that are all slow as well.
+   */
+  private static Trial under(String plan, Trial nodes) {
+    Trial alone = CommitTrials.alone(nodes, plan);
+    return plan.equals("partition while links are slow")
+        ? alone.faults(
+            Plan.parse(
+                "slow isolate-one 200 ms, once for 9 s after 500 ms; and partition random-halves,"
+                    + " 1400 ms of every 2200 ms after 1 s"))
+        : alone;
   }
 
   private static void assertValid(Trial nodes, Plan plan) {
