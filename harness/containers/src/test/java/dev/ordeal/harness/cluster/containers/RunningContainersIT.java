@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cluster.containers;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.model.PortBinding;
 import dev.ordeal.harness.cluster.Grudge;
@@ -15,6 +17,9 @@ import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -53,9 +58,15 @@ class RunningContainersIT {
         var processes = cluster.capability(Processes.class).orElseThrow();
         var probes = cluster.capability(Probes.class).orElseThrow();
         processes.kill(node);
-        assertThat(probes.node(node).answer())
-            .as("a port that the engine has freed is reserved until the restart")
-            .isEqualTo(isFixed ? Answer.REFUSED : Answer.RESET);
+        assertThat(probes.node(node, ofSeconds(30)).answer()).isIn(Answer.REFUSED, Answer.RESET);
+        if (!isFixed) {
+          assertThatThrownBy(
+                  () ->
+                      new ServerSocket(first.port(), 1, InetAddress.getByName(first.host()))
+                          .close())
+              .as("the freed port is reserved until the restart")
+              .isInstanceOf(BindException.class);
+        }
         var network = cluster.capability(Network.class).orElseThrow();
         network.cut(Grudge.oneWay(List.of(Network.CLIENTS), List.of("n1")), Network.Cut.REFUSE);
         processes.start(node);

@@ -33,6 +33,9 @@ public final class KeptPorts {
   private final Map<Integer, Function<Socket, Optional<HostPort>>> routes =
       new ConcurrentHashMap<>();
 
+  /** Spares a connection the wait for the engine, during which the container would seem silent. */
+  private volatile boolean isDown;
+
   private KeptPorts(ContainerState container) {
     this.container = container;
     this.id = container.getContainerId();
@@ -83,6 +86,7 @@ public final class KeptPorts {
    * container is down. A port that is not free yet is left to {@link #keep}.
    */
   public synchronized void reserve() {
+    isDown = true;
     freed()
         .forEach(
             (port, old) -> {
@@ -100,6 +104,7 @@ public final class KeptPorts {
    * @throws IllegalStateException if another program has taken one of them
    */
   public synchronized void keep() {
+    isDown = false;
     freed()
         .forEach(
             (port, old) -> {
@@ -151,7 +156,7 @@ public final class KeptPorts {
         .map(to -> new Hop(to.host(), to.port(), true))
         .or(
             () ->
-                inspect()
+                (isDown ? Optional.<InspectContainerResponse>empty() : inspect())
                     .flatMap(now -> mapped(now, port))
                     .map(current -> new Hop(container.getHost(), current, false)));
   }
