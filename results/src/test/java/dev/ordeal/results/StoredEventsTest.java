@@ -37,7 +37,18 @@ class StoredEventsTest {
   void each_op_of_the_nemesis_is_written_as_it_was_stored(Path run) {
     assertThat(Events.ops(StoredRun.open(run).history()))
         .isNotEmpty()
-        .allSatisfy(op -> assertThat(rewritten(op)).hasToString(op.toString()));
+        .allSatisfy(
+            op -> assertThat(rewritten(op)).hasToString(withoutRetiredFields(op).toString()));
+  }
+
+  /** The control of format 15 has replaced these fields, so no event writes them. */
+  private static Op withoutRetiredFields(Op op) {
+    if (!(op.value() instanceof Map<?, ?> stored)) {
+      return op;
+    }
+    var fields = new LinkedHashMap<Object, Object>(stored);
+    fields.keySet().removeAll(List.of("isolated", "background"));
+    return op.withValue(fields);
   }
 
   /** The interpreter adds the id to a result, and the schedule adds the lateness. */
