@@ -13,17 +13,21 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.containers.internal.AdoptedContainers;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.harness.internal.services.AdvertisingServer;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +82,28 @@ class RunningContainersIT {
         assertThat(probes.node(node).answer()).isEqualTo(Answer.ANSWERED);
         assertThat(Listening.behind(first)).isTrue();
       }
+    }
+  }
+
+  @Test
+  void a_container_that_a_stop_would_remove_survives_the_redirection_of_its_port() {
+    var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
+    try (var container = Images.container(TestNodes.IMAGE.build())) {
+      container
+          .withExposedPorts(7000)
+          .withCreateContainerCmdModifier(
+              command ->
+                  command
+                      .getHostConfig()
+                      .withAutoRemove(true)
+                      .withPortBindings(PortBinding.parse("127.0.0.1::7000")))
+          .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new))
+          .start();
+      var runner = new AdoptedContainers(7000, List.of(() -> container), ofSeconds(30)).runner();
+
+      ((AdvertisingServer) runner.addresses().get(0)).redirect(client -> Optional.empty());
+
+      assertThat(container.isRunning()).isTrue();
     }
   }
 }

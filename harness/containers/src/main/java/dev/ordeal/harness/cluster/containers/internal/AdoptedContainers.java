@@ -46,8 +46,8 @@ public record AdoptedContainers(
         containers.stream().<Supplier<String>>map(container -> new Server(this, container));
     NodeAction start = node -> start(container(node));
     return new RunningRunner(addresses.toList(), Map.of(), this::isUp, List.of())
-        .with(Deed.KILL, ending((engine, id) -> engine.killContainerCmd(id).exec()), start)
-        .with(Deed.STOP, ending((engine, id) -> engine.stopContainerCmd(id).exec()), start)
+        .with(Deed.KILL, reservingPorts((engine, id) -> engine.killContainerCmd(id).exec()), start)
+        .with(Deed.STOP, reservingPorts((engine, id) -> engine.stopContainerCmd(id).exec()), start)
         .with(
             Deed.PAUSE,
             on((engine, id) -> engine.pauseContainerCmd(id).exec()),
@@ -79,15 +79,22 @@ public record AdoptedContainers(
       var ports = KeptPorts.of(state);
       ports.route(all.port, route);
       if (!ports.isKept(all.port) && Engine.isLocal(state.getHost())) {
-        state
-            .getDockerClient()
-            .stopContainerCmd(state.getContainerId())
-            .withTimeout(STOP_SECONDS)
-            .exec();
-        ports.reserve();
-        start(state);
+        restart(state);
       }
     }
+  }
+
+  /** Reserves the freed ports before the start, unless a stop would remove the container. */
+  private static void restart(ContainerState container) {
+    var engine = container.getDockerClient();
+    String id = container.getContainerId();
+    if (Boolean.TRUE.equals(container.getContainerInfo().getHostConfig().getAutoRemove())) {
+      engine.restartContainerCmd(id).withTimeout(STOP_SECONDS).exec();
+    } else {
+      engine.stopContainerCmd(id).withTimeout(STOP_SECONDS).exec();
+      KeptPorts.of(container).reserve();
+    }
+    start(container);
   }
 
   private static void start(ContainerState container) {
@@ -130,7 +137,7 @@ public record AdoptedContainers(
         command.accept(DockerClientFactory.lazyClient(), container(node).getContainerId());
   }
 
-  private NodeAction ending(BiConsumer<DockerClient, String> command) {
+  private NodeAction reservingPorts(BiConsumer<DockerClient, String> command) {
     return node -> {
       on(command).to(node);
       KeptPorts.of(container(node)).reserve();

@@ -83,19 +83,12 @@ public final class KeptPorts {
 
   /**
    * Listens on the ports that a stop has freed, so that no other program takes them while the
-   * container is down. A port that is not free yet is left to {@link #keep}.
+   * container is down. The engine may release a port after it has reported the stop; such a port is
+   * left to {@link #keep}.
    */
   public synchronized void reserve() {
     isDown = true;
-    freed()
-        .forEach(
-            (port, old) -> {
-              try {
-                listen(old, port);
-              } catch (IOException notFreeYet) {
-                // The engine may release a port after it has reported the stop.
-              }
-            });
+    listenOnFreed();
   }
 
   /**
@@ -105,17 +98,29 @@ public final class KeptPorts {
    */
   public synchronized void keep() {
     isDown = false;
+    listenOnFreed()
+        .forEach(
+            (old, taken) -> {
+              throw new IllegalStateException(
+                  "the mapped port %d was taken during the restart: %s".formatted(old, taken),
+                  taken);
+            });
+  }
+
+  /** Returns the failure of each mapped port that is not free. */
+  private Map<Integer, IOException> listenOnFreed() {
+    var failures = new HashMap<Integer, IOException>();
     freed()
         .forEach(
             (port, old) -> {
               try {
-                listen(old, port);
+                var address = new InetSocketAddress(LoopbackPorts.HOST, old);
+                routers.put(port, new Router(address, client -> next(client, port)));
               } catch (IOException taken) {
-                throw new IllegalStateException(
-                    "the mapped port %d was taken during the restart: %s".formatted(old, taken),
-                    taken);
+                failures.put(old, taken);
               }
             });
+    return failures;
   }
 
   /** Returns the first mapping of each container port that neither the engine nor we serve. */
@@ -143,11 +148,6 @@ public final class KeptPorts {
         .stream()
         .flatMap(Arrays::stream)
         .anyMatch(binding -> Integer.toString(old).equals(binding.getHostPortSpec()));
-  }
-
-  private void listen(int old, int port) throws IOException {
-    var address = new InetSocketAddress(LoopbackPorts.HOST, old);
-    routers.put(port, new Router(address, client -> next(client, port)));
   }
 
   private Optional<Hop> next(Socket client, int port) {
