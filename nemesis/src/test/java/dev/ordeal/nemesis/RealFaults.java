@@ -2,7 +2,6 @@ package dev.ordeal.nemesis;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Backend;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RealFaults {
-  private static final Fault REVERSION = Fault.revertFile(Targets.named("n2"), "here");
+  static final Fault REVERSION = Fault.revertFile(Targets.named("n2"), "here");
 
   @TempDir private static Path folder;
   private Cluster cluster;
@@ -90,25 +89,6 @@ abstract class RealFaults {
         .extracting(Fault::inject)
         .filteredOn(kind -> !kind.equals(REVERSION.inject()))
         .isSubsetOf(Stream.concat(faults(), generousLimits()).map(Fault::inject).toList());
-  }
-
-  @Test
-  void an_older_version_is_confirmed_at_the_heal_if_the_file_has_changed() throws Exception {
-    assumeTrue(ExampleFaults.isSupported(REVERSION, cluster));
-    Fault change = Fault.truncateFile(Targets.named("n2"), "here");
-    var reverting = nemesis(REVERSION);
-    var changing = nemesis(change);
-    try {
-      Testbed.inject(reverting, REVERSION, 0, cluster);
-      Testbed.inject(changing, change, 0, cluster);
-
-      assertThat(Testbed.takeBack(reverting, REVERSION, cluster))
-          .asString()
-          .contains("bit=true", "n2: reverted here");
-    } finally {
-      changing.heal(cluster);
-      reverting.heal(cluster);
-    }
   }
 
   Stream<Fault> generousLimits() {

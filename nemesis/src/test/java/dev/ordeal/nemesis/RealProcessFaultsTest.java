@@ -53,6 +53,24 @@ class RealProcessFaultsTest extends RealFaults {
         Fault.deleteFile(one, "here"));
   }
 
+  @Test
+  void an_older_version_is_confirmed_at_the_heal_if_the_file_has_changed() throws Exception {
+    Fault change = Fault.truncateFile(Targets.named("n2"), "here");
+    var reverting = nemesis(REVERSION);
+    var changing = nemesis(change);
+    try {
+      Testbed.inject(reverting, REVERSION, 0, cluster());
+      Testbed.inject(changing, change, 0, cluster());
+
+      assertThat(Testbed.takeBack(reverting, REVERSION, cluster()))
+          .asString()
+          .contains("bit=true", "n2: reverted here");
+    } finally {
+      changing.heal(cluster());
+      reverting.heal(cluster());
+    }
+  }
+
   /** Each connection costs the node a file descriptor and a thread stack. */
   @ParameterizedTest
   @ValueSource(strings = {"starve-files n1 5", "starve-memory n1 16 MiB"})
