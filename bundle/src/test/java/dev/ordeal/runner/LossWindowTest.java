@@ -31,8 +31,8 @@ class LossWindowTest {
         Warehouses.trial(trial, Warehouses.BOOKS)
             .on(Stack.of(app))
             .exclude("app->*", "only the kill is of interest")
-            .exclude("app: p*", "only the kill is of interest")
-            .exclude("app: s*", "only the kill is of interest")
+            .exclude("app: pause*", "only the kill is of interest")
+            .exclude("app: stop*", "only the kill is of interest")
             .run()
             .assertValid();
 

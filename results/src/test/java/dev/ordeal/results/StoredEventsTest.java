@@ -17,13 +17,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the events of runs in earlier formats hold everything that those runs stored. */
 class StoredEventsTest {
+  private static final Path STORED = Path.of("src/test/resources/stored");
+
   /**
    * A run with a user's nemesis. Its own fields are only read, and events do not keep their types.
    */
   private static final String OWN_NEMESIS = "2026-12-19T20.10.54.310Z";
 
   static List<Path> runs() throws IOException {
-    try (var files = Files.walk(Path.of("src/test/resources/stored"))) {
+    try (var files = Files.walk(STORED)) {
       return files
           .filter(file -> file.endsWith("history.jsonl"))
           .map(Path::getParent)
@@ -35,10 +37,13 @@ class StoredEventsTest {
   @ParameterizedTest
   @MethodSource("runs")
   void each_op_of_the_nemesis_is_written_as_it_was_stored(Path run) {
+    boolean hasRetiredFields = run.startsWith(STORED.resolve("format-14"));
     assertThat(Events.ops(StoredRun.open(run).history()))
         .isNotEmpty()
         .allSatisfy(
-            op -> assertThat(rewritten(op)).hasToString(withoutRetiredFields(op).toString()));
+            op ->
+                assertThat(rewritten(op))
+                    .hasToString((hasRetiredFields ? withoutRetiredFields(op) : op).toString()));
   }
 
   /** The control of format 15 has replaced these fields, so no event writes them. */

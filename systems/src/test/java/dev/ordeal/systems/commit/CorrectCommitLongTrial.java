@@ -38,7 +38,7 @@ class CorrectCommitLongTrial {
   @MethodSource("plans")
   void processes(String plan, Trial trial) {
     var nodes = Clusters.processes(variant(plan, 0));
-    RealNodes.assertValid(under(plan, trial.on(nodes)));
+    RealNodes.assertValid(withFaults(plan, trial.on(nodes)));
   }
 
   @ParameterizedTest
@@ -46,7 +46,7 @@ class CorrectCommitLongTrial {
   @RequiresContainers
   void containers(String plan, Trial trial) {
     var nodes = Clusters.containers(variant(plan, 1));
-    RealNodes.assertValid(under(plan, trial.on(nodes)));
+    RealNodes.assertValid(withFaults(plan, trial.on(nodes)));
   }
 
   /** Slow syncs leave unsynced data to lose. */
@@ -80,7 +80,7 @@ class CorrectCommitLongTrial {
    * The simulation slows all links by 15 ms. On real nodes, a probe can confirm neither so short a
    * delay, nor a partition of links that are all slow as well.
    */
-  private static Trial under(String plan, Trial nodes) {
+  private static Trial withFaults(String plan, Trial nodes) {
     Trial alone = CommitTrials.alone(nodes, plan);
     return plan.equals("partition while links are slow")
         ? alone.faults(
