@@ -25,8 +25,11 @@ import java.util.stream.Stream;
  * trial has on this machine.
  */
 public final class RunningTrial implements AutoCloseable {
-  /** The timeout for the trial to inject its faults, to exit, and to be cleaned up. */
+  /** The timeout for the trial to exit, and to be cleaned up. */
   public static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** The timeout for the trial to inject its faults. It may first send an image to each engine. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Path PROC = Path.of("/proc");
   private static final Path SHARED = Path.of("/dev/shm");
@@ -74,8 +77,8 @@ public final class RunningTrial implements AutoCloseable {
   /** Waits until the trial's history shows that its faults have been injected. */
   public void awaitFaults() {
     await()
-        .atMost(TIMEOUT)
-        .failFast("the trial ended before its storm, see " + log(), () -> !owner.isAlive())
+        .atMost(START_TIMEOUT)
+        .failFast("the trial ended before its faults, see " + log(), () -> !owner.isAlive())
         .until(this::hasActiveFaults);
   }
 
