@@ -6,8 +6,10 @@ import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.ValidOnEveryBackend;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that link-state routing soon routes around any failed link or node. */
+@Isolated("real nodes must reroute within two seconds, between faults that follow a timetable")
 class LinkStateRoutingTrial extends ValidOnEveryBackend {
   LinkStateRoutingTrial() {
     super("route-link-state");
