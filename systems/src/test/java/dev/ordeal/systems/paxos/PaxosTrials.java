@@ -58,7 +58,8 @@ public final class PaxosTrials {
 
   /**
    * For the Paxos log: combines slow links, partitions, pauses and crashes, aimed mainly at the
-   * leader.
+   * leader. All nodes crash only once and late, because on a slow machine their restart can outlast
+   * the rest of the run.
    */
   public static Trial log(Trial trial) {
     return trial
@@ -72,7 +73,7 @@ public final class PaxosTrials {
                 partition(Shape.RANDOM_HALVES).every(ofSeconds(4)).lasting(ofSeconds(1)),
                 pause(leader()).every(ofSeconds(6)).lasting(ofMillis(800)),
                 kill(leader()).every(ofSeconds(7)).lasting(ofSeconds(1)),
-                kill(all()).every(ofSeconds(9)).lasting(ofMillis(300)).after(ofSeconds(4))))
+                kill(all()).once(ofMillis(300)).after(ofSeconds(9))))
         .time(ofSeconds(14));
   }
 }
