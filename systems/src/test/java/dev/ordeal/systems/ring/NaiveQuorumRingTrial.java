@@ -9,12 +9,14 @@ import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests that Ordeal detects the stale reads of {@code ring-quorum-naive}: its quorums overlap, but
  * a read does not write its value back before returning it.
  */
 @ExtendWith(OrdealExtension.class)
+@Isolated("on real nodes, two consecutive reads must fit into the 200 ms by which a write is late")
 class NaiveQuorumRingTrial {
   private static final String SYSTEM = "ring-quorum-naive";
 

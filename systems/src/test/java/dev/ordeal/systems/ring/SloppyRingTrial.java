@@ -1,5 +1,7 @@
 package dev.ordeal.systems.ring;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -32,18 +34,18 @@ class SloppyRingTrial {
   @Test
   @Tag("long")
   void simulated_with_clocks_that_differ(Trial trial) {
-    assertClockAnomaly(trial.on(Clusters.simulated(SYSTEM)));
+    RingTrials.clocks(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("lost-update");
   }
 
+  /** Runs for longer, because a busy machine completes few writes while the clocks differ. */
   @Test
   @Tag("long")
   @RequiresFaketime
   void processes_with_clocks_that_differ(Trial trial) {
-    assertClockAnomaly(trial.on(Clusters.processes(SYSTEM).withClocks()));
-  }
-
-  private static void assertClockAnomaly(Trial trial) {
-    RingTrials.clocks(trial).run().assertAnomaly("lost-update");
+    RingTrials.clocks(trial.on(Clusters.processes(SYSTEM).withClocks()))
+        .time(ofSeconds(32))
+        .run()
+        .assertAnomaly("lost-update");
   }
 
   private static Trial exposing(Trial trial, Backend backend) {
