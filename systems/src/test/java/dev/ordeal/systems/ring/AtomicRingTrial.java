@@ -14,6 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * faults and membership changes.
  */
 @ExtendWith(OrdealExtension.class)
+@Isolated("on real nodes, a contended cas must succeed in the two seconds between faults")
 class AtomicRingTrial {
   private static final String SYSTEM = "ring-atomic";
 
