@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
  *
  * <ol>
  *   <li>Clients never reached the system. That points to their addresses, and is inconclusive.
+ *   <li>The requests got no response, and no request of the whole run succeeded. The system may
+ *       never have kept up with its clients, and that is inconclusive.
  *   <li>The requests are <em>stuck</em>: they failed in a way that is not {@linkplain Legal legal}
  *       for the last half of the recovery time, and the cap did not cut that short. That is a
  *       violation.
@@ -68,6 +70,13 @@ public record Liveness(Requests wholeRun, Legal legal, int since, Optional<Final
           "Clients never reached %s in the whole run, which ended with %s"
               .formatted(node.isEmpty() ? "the system" : node, requests.summary());
       findings.accept(Gap.of(Gap.Cause.NODE_NOT_REACHED, node, text));
+    } else if (mayBeOverloaded(unserved)) {
+      String text =
+          unserved.failure()
+              + ", in "
+              + requests.summary()
+              + ". No request of the whole run succeeded, so the system may be overloaded";
+      findings.accept(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, node, text));
     } else if (isStuck(illegal(requests)) || isStuck(illegal(unserved.peers()))) {
       violations.accept(violation(unserved));
     } else {
@@ -84,6 +93,11 @@ public record Liveness(Requests wholeRun, Legal legal, int since, Optional<Final
     IntPredicate wasSent = at -> wholeRun.history().cause(at) != FailureCause.NOT_SENT;
     // If all requests are pending, nothing speaks against the address.
     return wholeRun.completions().anyMatch(wasSent) || wholeRun.completions().findAny().isEmpty();
+  }
+
+  private boolean mayBeOverloaded(Unserved unserved) {
+    return illegal(unserved.peers()).lastResponse() < 0
+        && !Requests.in(wholeRun.history()).load().hasSuccess();
   }
 
   /** Selects the requests that began after the system last behaved legally. */

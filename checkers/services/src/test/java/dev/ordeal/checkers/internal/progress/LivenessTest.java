@@ -63,6 +63,15 @@ class LivenessTest {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void the_silence_of_a_system_that_never_worked_shows_no_violation(Legal legal) {
+    String rejected = SERVED.replace(" ok ", " fail ");
+    History history = history(rejected, new Failures(0, FailureCause.NO_RESPONSE, 0, 10));
+
+    assertThat(decide(history, legal, false)).containsExactly("node-not-recovered");
+  }
+
+  @ParameterizedTest
   @CsvSource({"2, INVALID", "1, UNKNOWN"})
   void the_clients_of_one_node_cover_the_recovery_time_together(
       int second, Verdict.Validity expected) {
