@@ -50,7 +50,7 @@ class FailoverVerdictsTrial {
         Actions.of("request", (http, id) -> http.post("/?" + id))
             .eventually(Effect.exactlyOnce(() -> Files.readAllLines(ids)))
             .quietPeriod(Duration.ofMillis(300));
-    // Without the crash of the database, its failover is the first step.
+    // Without the crash of the database, its failover comes early in the list.
     return trial
         .on(Stack.of(app))
         .workload(requests)
@@ -63,7 +63,7 @@ class FailoverVerdictsTrial {
   @Test
   void a_pool_that_keeps_its_connection_never_recovers(Trial trial) throws IOException {
     assertThat(run(trial, Mode.KEEPS, "DISABLED").assertAnomaly("no-progress").text())
-        .contains("failover of db");
+        .contains("db: fail over");
   }
 
   @ParameterizedTest
@@ -77,7 +77,7 @@ class FailoverVerdictsTrial {
   @Test
   void a_reader_passes_with_the_failover_listed_as_untested(Trial trial) throws IOException {
     assertThat(run(trial, Mode.READS, "DISABLED").assertValid().text())
-        .contains("rejected nothing");
+        .contains("the read-only connections carried only reads");
   }
 
   @Test
