@@ -184,10 +184,10 @@ class CoordinationDifferentialTest {
         fails.size() > tail.stream().filter(op -> op.type() == Type.INFO).count()
             && 2 * fails.get(0).time() <= end;
     long enough = isStarved ? 0 : waits.values().stream().max(Long::compare).orElse(end / 2);
-    var causes = history.clientOps().filter(op -> op.type().completes()).map(Op::cause).toList();
-    boolean isUnreached =
-        !causes.isEmpty() && causes.stream().allMatch(cause -> cause == FailureCause.NOT_SENT);
-    return !isUnreached
+    var completions = history.clientOps().filter(op -> op.type().completes()).toList();
+    boolean neverResponded =
+        completions.stream().noneMatch(op -> op.type() == Type.OK || op.cause().isResponse());
+    return !neverResponded
         && since.keySet().stream()
             .filter(p -> !waits.containsKey(p) && end - since.get(p) >= enough)
             .anyMatch(
