@@ -70,17 +70,17 @@ public record Liveness(Requests wholeRun, Legal legal, int since, Optional<Final
           "Clients never reached %s in the whole run, which ended with %s"
               .formatted(node.isEmpty() ? "the system" : node, requests.summary());
       findings.accept(Gap.of(Gap.Cause.NODE_NOT_REACHED, node, text));
-    } else if (mayBeOverloaded(unserved)) {
-      String text =
-          unserved.failure()
-              + ", in "
-              + requests.summary()
-              + ". No request of the whole run succeeded, so the system may be overloaded";
-      findings.accept(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, node, text));
-    } else if (isStuck(illegal(requests)) || isStuck(illegal(unserved.peers()))) {
+      return;
+    }
+    boolean isStuck = isStuck(illegal(requests)) || isStuck(illegal(unserved.peers()));
+    if (isStuck && !mayBeOverloaded(unserved)) {
       violations.accept(violation(unserved));
     } else {
-      String text = unserved.failure() + ", in " + requests.summary() + hint(requests);
+      String hint =
+          isStuck
+              ? ". No request of the whole run succeeded, so the system may be overloaded"
+              : hint(requests);
+      String text = unserved.failure() + ", in " + requests.summary() + hint;
       findings.accept(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, node, text));
     }
   }
