@@ -25,13 +25,13 @@ class LogPaxosTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.assertValid(PaxosTrials.log(trial.on(Clusters.processes(SYSTEM))));
+    RealNodes.assertValid(PaxosTrials.logOnRealNodes(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test
   @Tag("long")
   @RequiresContainers
   void containers(Trial trial) {
-    RealNodes.assertValid(PaxosTrials.log(trial.on(Clusters.containers(SYSTEM))));
+    RealNodes.assertValid(PaxosTrials.logOnRealNodes(trial.on(Clusters.containers(SYSTEM))));
   }
 }

@@ -58,10 +58,13 @@ public final class PaxosTrials {
 
   /**
    * For the Paxos log: combines slow links, partitions, pauses and crashes, aimed mainly at the
-   * leader. All nodes crash only once and late, because on a slow machine their restart can outlast
-   * the rest of the run.
+   * leader.
    */
   public static Trial log(Trial trial) {
+    return log(trial, kill(all()).every(ofSeconds(9)).lasting(ofMillis(300)).after(ofSeconds(4)));
+  }
+
+  private static Trial log(Trial trial, Plan crashesOfAll) {
     return trial
         .workload(Stores.of(RingClient.connector()).cas(0.2).linearizable())
         .concurrency(20)
@@ -73,7 +76,15 @@ public final class PaxosTrials {
                 partition(Shape.RANDOM_HALVES).every(ofSeconds(4)).lasting(ofSeconds(1)),
                 pause(leader()).every(ofSeconds(6)).lasting(ofMillis(800)),
                 kill(leader()).every(ofSeconds(7)).lasting(ofSeconds(1)),
-                kill(all()).once(ofMillis(300)).after(ofSeconds(9))))
+                crashesOfAll))
         .time(ofSeconds(14));
+  }
+
+  /**
+   * Like {@link #log(Trial)}, but all nodes crash only once and late, because on a slow machine
+   * their restart can outlast the rest of the run.
+   */
+  static Trial logOnRealNodes(Trial trial) {
+    return log(trial, kill(all()).once(ofMillis(300)).after(ofSeconds(9)));
   }
 }
