@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Records a correct bank or counter with concurrent clients, whose requests time out in bursts. */
 final class BusyService {
@@ -33,6 +34,23 @@ final class BusyService {
    * @param applied the share of those that take effect, a tenth of them late
    */
   History history(int operations, int clients, int burst, double applied) {
+    return history(operations, clients, op -> op.process() % PERIOD >= PERIOD - burst, applied);
+  }
+
+  /**
+   * Returns a history with one partial outage of {@code length} operations, in which every read and
+   * a quarter of the updates time out.
+   */
+  History withOutage(int length, double applied) {
+    Predicate<Op> timesOut =
+        op ->
+            op.process() > PERIOD
+                && op.process() <= PERIOD + length
+                && (op.f().equals("read") || op.process() % 4 == 0);
+    return history(length + 2 * PERIOD, 10, timesOut, applied);
+  }
+
+  private History history(int operations, int clients, Predicate<Op> timesOut, double applied) {
     if (isBank) {
       ACCOUNTS.forEach(account -> balances.put(account, 100L));
       add(op(0, Type.INVOKE, "open", Map.copyOf(balances)));
@@ -48,7 +66,7 @@ final class BusyService {
         Op op = open.remove(client);
         if (op.type() != Type.INVOKE) {
           add(op);
-        } else if (op.process() % PERIOD < PERIOD - burst) {
+        } else if (!timesOut.test(op)) {
           open.add(execute(op));
         } else {
           double fate = random.nextDouble();

@@ -86,6 +86,39 @@ class UndecidedTest {
   }
 
   @Test
+  void indeterminate_transfers_that_cancel_out_may_have_funded_another() {
+    var history =
+        History.parse(
+            """
+            p0 invoke open a 0 b 10
+            p0 ok open a 0 b 10
+            p1 invoke transfer from b to a amount 7
+            p1 info transfer from b to a amount 7
+            p0 invoke transfer from a to b amount 5
+            p0 ok transfer from a to b amount 5
+            p0 invoke transfer from b to a amount 5
+            p0 ok transfer from b to a amount 5
+            p2 invoke transfer from a to b amount 7
+            p2 info transfer from a to b amount 7
+            p0 invoke read [a b]
+            p0 ok read a 0 b 10
+            """);
+    assertThat(Linearizable.of(new Bank()).budget(1).check(history).validity())
+        .isEqualTo(Validity.VALID);
+  }
+
+  /**
+   * With these seeds, the first subset of transfers that has the right sum overdraws an account.
+   */
+  @ParameterizedTest
+  @CsvSource({"6, 0.3", "7, 0.3", "8, 0.9", "9, 0.9"})
+  void transfers_are_ordered_across_an_outage_of_all_reads(long seed, double applied) {
+    History history = new BusyService(seed, true).withOutage(400, applied);
+    assertThat(Linearizable.of(new Bank()).budget(1).check(history).validity())
+        .isEqualTo(Validity.VALID);
+  }
+
+  @Test
   void a_counter_without_time_for_its_search_is_only_within_its_bounds() {
     History history = new BusyService(1, false).history(600, 5, 100, 0.5);
     var over = Deadline.of(Duration.ofSeconds(1), () -> true);

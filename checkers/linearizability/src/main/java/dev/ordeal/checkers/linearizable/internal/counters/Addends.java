@@ -46,6 +46,11 @@ enum Addends {
     return spare > covered;
   }
 
+  /** Returns whether this set holds all of so many indeterminate updates. */
+  boolean holdsAll(int spare) {
+    return this != FITTING && spare <= most;
+  }
+
   /**
    * Returns updates that lead from the sums to the result of a read, or empty if none were found.
    *

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The search prefers prefixes with few indeterminate updates, because later reads may need the
  * others. It is greedy until it reaches a dead end, and then repeats ever more of its last steps
  * with an ever wider beam. If a read needs an indeterminate update that an earlier step has used,
- * the update is reserved for it, and that step is repeated.
+ * the update is reserved for it, and that step is repeated. If a subset has the right sum but
+ * overdraws an account on the way, other subsets are tried that pay into that account in time.
  */
 final class ReadOrder<S> {
   /** The widest beam, and the most steps that are repeated. */
@@ -267,11 +268,53 @@ final class ReadOrder<S> {
     return found;
   }
 
-  private Optional<Prefix<S>> explain(Cut<S> cut, Addends addends, int width) {
-    Budget.spend(WORK_PER_CUT);
-    return addends
-        .find(amounts, cut.read, cut.sums, cut.open, cut.spare, WORK_PER_SUBSET * width)
-        .flatMap(chosen -> extend(cut, chosen, width));
+  /** Tries up to {@code width} subsets, depth first, until one has a legal order. */
+  private Optional<Prefix<S>> explain(Cut<S> whole, Addends addends, int width) {
+    var untried = new ArrayDeque<>(List.of(whole));
+    int most = addends.holdsAll(whole.spare.size()) ? width : 1;
+    for (int tried = 1; tried <= most && !untried.isEmpty(); tried++) {
+      Budget.spend(WORK_PER_CUT);
+      Cut<S> cut = untried.pop();
+      long effort = tried == 1 ? width : 1;
+      var chosen =
+          addends.find(amounts, cut.read, cut.sums, cut.open, cut.spare, WORK_PER_SUBSET * effort);
+      if (chosen.isEmpty()) {
+        continue;
+      }
+      int[] updates = sorted(Stream.concat(cut.ended.stream(), chosen.get().stream()));
+      var result = segment.arrange(cut.prefix.state, updates, true, DEAD_ENDS_PER_SEGMENT * effort);
+      if (result instanceof Segment.Legal<S> legal
+          && model.step(legal.state(), problem.call(cut.read)) instanceof To<S>) {
+        return Optional.of(append(cut.prefix, legal, List.of(cut.read)));
+      } else if (result instanceof Segment.Stuck<S> stuck && tried < most) {
+        funding(cut, chosen.get(), stuck.update())
+            .descendingIterator()
+            .forEachRemaining(untried::push);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Partitions the explanations that apply a further indeterminate update before an overdraft.
+   * Those that pay into the overdrawn account come first; the others may fund such a payment.
+   */
+  private ArrayDeque<Cut<S>> funding(Cut<S> cut, List<Integer> chosen, int overdraft) {
+    String account = amounts.move(overdraft).from();
+    var payments =
+        cut.spare.stream()
+            .filter(one -> !chosen.contains(one) && !order.precedes(overdraft, one))
+            .sorted(
+                Comparator.comparing((Integer one) -> !amounts.move(one).to().equals(account))
+                    .thenComparing(Comparator.reverseOrder()))
+            .toList();
+    var cuts = new ArrayDeque<Cut<S>>();
+    Cut<S> rest = cut;
+    for (int one : payments) {
+      cuts.add(fix(rest, one, true));
+      rest = fix(rest, one, false);
+    }
+    return cuts;
   }
 
   /** Partitions the other explanations of a cut by the first update in which they differ. */
@@ -335,22 +378,14 @@ final class ReadOrder<S> {
     }
   }
 
-  private Optional<Prefix<S>> extend(Cut<S> cut, List<Integer> chosen, int width) {
-    int[] updates = sorted(Stream.concat(cut.ended.stream(), chosen.stream()));
-    return segment
-        .arrange(cut.prefix.state, updates, true, DEAD_ENDS_PER_SEGMENT * width)
-        .filter(legal -> model.step(legal.state(), problem.call(cut.read)) instanceof To<S>)
-        .map(legal -> append(cut.prefix, legal, List.of(cut.read)));
-  }
-
   /** Appends the updates that follow the last read. */
   private List<Prefix<S>> finish(List<Prefix<S>> beam, int width) {
     for (Prefix<S> prefix : beam) {
       var begun = Stream.concat(prefix.pending.stream(), prefix.spare.stream());
       int[] rest = sorted(Stream.concat(begun, IntStream.range(prefix.next, order.size()).boxed()));
-      var legal = segment.arrange(prefix.state, rest, false, DEAD_ENDS_PER_SEGMENT * width);
-      if (legal.isPresent()) {
-        return List.of(append(prefix, legal.get(), List.of()));
+      var result = segment.arrange(prefix.state, rest, false, DEAD_ENDS_PER_SEGMENT * width);
+      if (result instanceof Segment.Legal<S> legal) {
+        return List.of(append(prefix, legal, List.of()));
       }
     }
     return List.of();

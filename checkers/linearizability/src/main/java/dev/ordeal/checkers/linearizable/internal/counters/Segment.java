@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Orders the updates between two reads by a bounded depth-first search. Their sum is the same in
@@ -21,19 +20,29 @@ import java.util.Optional;
 record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amounts) {
   private static final long WORK_PER_STEP = 20;
 
-  /** A legal order, and the state after it. */
-  record Legal<S>(List<Integer> operations, S state) {}
+  /** The result of a search. */
+  sealed interface Result<S> {}
 
-  private record Frame<S>(S state, Iterator<Integer> untried) {}
+  /** A legal order, and the state after it. */
+  record Legal<S>(List<Integer> operations, S state) implements Result<S> {}
+
+  /** No order was found that gets past this update. */
+  record Stuck<S>(int update) implements Result<S> {}
+
+  private record Frame<S>(S state, List<Integer> enabled, Iterator<Integer> untried) {
+    Frame(S state, List<Integer> enabled) {
+      this(state, enabled, enabled.iterator());
+    }
+  }
 
   /**
-   * Returns a legal order of updates, or empty if none was found.
+   * Searches for a legal order of updates.
    *
    * @param updates in ascending order
    * @param needsAll whether the indeterminate ones must take effect too
    * @param deadEnds how often the search may backtrack
    */
-  Optional<Legal<S>> arrange(S initial, int[] updates, boolean needsAll, long deadEnds) {
+  Result<S> arrange(S initial, int[] updates, boolean needsAll, long deadEnds) {
     var left = new BitSet();
     var needed = new BitSet();
     for (int i = 0; i < updates.length; i++) {
@@ -44,9 +53,14 @@ record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amou
     var failed = new HashSet<BitSet>();
     var frames = new ArrayDeque<Frame<S>>();
     frames.push(new Frame<>(initial, enabled(updates, left)));
+    int furthest = -1;
     while (left.intersects(needed)) {
       Budget.spend(WORK_PER_STEP);
       Frame<S> frame = frames.element();
+      int due = updates[frame.enabled.get(0)];
+      if (furthest < 0 || order.end()[due] > order.end()[furthest]) {
+        furthest = due;
+      }
       if (frame.untried.hasNext()) {
         int next = frame.untried.next();
         left.clear(next);
@@ -58,7 +72,7 @@ record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amou
           left.set(next);
         }
       } else if (path.isEmpty() || failed.size() >= deadEnds) {
-        return Optional.empty();
+        return new Stuck<>(furthest);
       } else {
         failed.add((BitSet) left.clone());
         Budget.hold((long) failed.size() * left.size() / Byte.SIZE);
@@ -66,12 +80,11 @@ record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amou
         left.set(path.remove(path.size() - 1));
       }
     }
-    return Optional.of(
-        new Legal<>(path.stream().map(i -> updates[i]).toList(), frames.element().state));
+    return new Legal<>(path.stream().map(i -> updates[i]).toList(), frames.element().state);
   }
 
   /** Returns the updates that may come next: the first to end, those that fund it, the others. */
-  private Iterator<Integer> enabled(int[] updates, BitSet left) {
+  private List<Integer> enabled(int[] updates, BitSet left) {
     var enabled = new ArrayList<Integer>();
     int end = Intervals.NEVER;
     for (int i = left.nextSetBit(0);
@@ -88,6 +101,6 @@ record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amou
           .subList(1, enabled.size())
           .sort(Comparator.comparing(i -> !amounts.move(updates[i]).to().equals(debited)));
     }
-    return enabled.iterator();
+    return enabled;
   }
 }
