@@ -43,6 +43,13 @@ class HoldersTest {
         .collect(Collectors.joining());
   }
 
+  private static List<String> expiry(Evidence evidence) {
+    return evidence.obligations().stream()
+        .filter(one -> one.subject().startsWith("expiry"))
+        .map(one -> one.status() + " " + one.subject() + ": " + one.detail())
+        .toList();
+  }
+
   private static final String PAUSED =
       """
       1.000s p1 invoke acquire
@@ -194,14 +201,22 @@ class HoldersTest {
   }
 
   @Test
-  void an_unspecified_lease_duration_is_a_note_and_not_a_gap() {
+  void an_unspecified_lease_duration_is_listed_as_untested_and_is_no_gap() {
     var resumed = "1.900s nemesis invoke resume id a\n1.901s nemesis info resume nodes [n2]";
     var evidence = evidence(LOCK.lasting(Duration.ZERO), PAUSED.formatted(resumed));
     assertThat(evidence.gaps()).noneMatch(gap -> gap.startsWith("No fault"));
-    assertThat(evidence.notes())
-        .contains(
-            "The lock holder was paused for at most 0.4 s, so the expiry of a longer lease was not"
-                + " tested.");
+    assertThat(expiry(evidence))
+        .containsExactly(
+            "NOT_APPLICABLE expiry of an undeclared lease: the lock holder was paused for at most"
+                + " 0.4 s");
+  }
+
+  @Test
+  void a_fault_that_keeps_the_holder_beyond_its_lease_tests_the_expiry() {
+    var resumed = "4.000s nemesis invoke resume id a\n4.001s nemesis info resume nodes [n2]";
+    assertThat(expiry(evidence(LOCK, PAUSED.formatted(resumed))))
+        .containsExactly(
+            "MET expiry of the lease of 2.0 s: the lock holder was paused for at most 2.5 s");
   }
 
   @Test
@@ -219,14 +234,14 @@ class HoldersTest {
             9.000s p0 invoke release token 1
             9.001s p0 ok release token 1
             """);
-    assertThat(evidence.notes())
-        .contains(
-            "The lock holder was never paused, so the expiry of a lease of 2.0 s was not tested.");
+    assertThat(expiry(evidence))
+        .containsExactly(
+            "NOT_APPLICABLE expiry of the lease of 2.0 s: the lock holder was never paused");
   }
 
   @Test
-  void no_note_is_added_if_no_fault_suspends_or_isolates_a_node() {
+  void the_expiry_is_not_listed_if_no_fault_suspends_or_isolates_a_node() {
     var healthy = "1.000s p1 invoke acquire\n1.001s p1 ok acquire token 1\n";
-    assertThat(evidence(LOCK, healthy).notes()).noneMatch(note -> note.contains("holder"));
+    assertThat(expiry(evidence(LOCK, healthy))).isEmpty();
   }
 }

@@ -151,6 +151,18 @@ class ClusterListTest {
   }
 
   @Test
+  void one_session_tests_the_expiry_of_a_lease_for_the_whole_list() {
+    Trial list = ExampleCluster.simulated("lock-fenced", trial);
+    String bridge = "cluster: partition with a bridge";
+
+    Run without = only("lock-fenced", list, bridge).run();
+    Run with = only("lock-fenced", list, bridge, "cluster: pause the holder of the lock").run();
+
+    assertThat(without.assertValid().text()).contains("not tested:  expiry of the lease of 0.5 s");
+    assertThat(with.assertValid().text()).doesNotContain("expiry");
+  }
+
+  @Test
   void a_pause_hits_the_node_of_the_holder_and_outlasts_its_lease() {
     var paused = new HashSet<String>();
     Trial list =

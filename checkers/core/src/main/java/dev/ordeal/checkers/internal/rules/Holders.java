@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.rules;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -205,8 +205,8 @@ public final class Holders {
   }
 
   /**
-   * Returns a gap if no fault was long enough for a lease to expire, or a note if no holder was
-   * unreachable for that long.
+   * Returns a gap if no fault was long enough for a lease to expire, and otherwise whether a holder
+   * was unreachable for that long.
    */
   public Evidence evidence() {
     if (longestHeld.isEmpty()) {
@@ -214,7 +214,7 @@ public final class Holders {
     }
     return isTooShort()
         ? Evidence.missing(Gap.Cause.FAULT_TOO_WEAK, "lease", gap())
-        : new Evidence(Map.of(), Map.of(), List.of(), note().stream().toList());
+        : Evidence.of(List.of(expiry()));
   }
 
   /**
@@ -231,17 +231,17 @@ public final class Holders {
         .formatted(lease.what(), seconds(lease.length().toNanos()), absence());
   }
 
-  /** If the length of the lease is unknown, only the user can decide whether the times suffice. */
-  private Optional<String> note() {
+  /**
+   * One session of a list can meet this obligation for all. If the length of the lease is unknown,
+   * only the user can decide whether the times suffice.
+   */
+  private Obligation expiry() {
     long length = lease.length().toNanos();
-    long held = Collections.max(longestHeld.values());
-    if (length > 0 && held >= length) {
-      return Optional.empty();
-    }
-    String unknown = held > 0 ? "a longer lease" : "a lease";
-    return Optional.of(
-        "The %s, so the expiry of %s was not tested."
-            .formatted(absence(), length > 0 ? "a lease of " + seconds(length) : unknown));
+    String which = length > 0 ? "the lease of " + seconds(length) : "an undeclared lease";
+    var expiry = Obligation.open(Obligation.Kind.FAULT, "expiry of " + which);
+    return length > 0 && Collections.max(longestHeld.values()) >= length
+        ? expiry.met("the " + absence())
+        : expiry.notApplicable("the " + absence());
   }
 
   private String absence() {
