@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.containers.GenericContainer;
 
 /** Tests fault injection into a container that the user's project starts itself. */
 @NeedsEngine
@@ -43,18 +44,9 @@ class RunningContainersIT {
   @ValueSource(booleans = {false, true})
   void a_killed_or_paused_container_responds_again_at_its_first_port(
       boolean isFixed, @TempDir Path folder) throws Exception {
-    var image = TestNodes.IMAGE.build();
-    var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
     try (var ports = new LoopbackPorts();
-        var container = Images.container(image)) {
-      var binding =
-          PortBinding.parse("127.0.0.1:" + (isFixed ? ports.take().port() : "") + ":7000");
-      container
-          .withExposedPorts(7000)
-          .withCreateContainerCmdModifier(
-              command -> command.getHostConfig().withPortBindings(binding))
-          .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new))
-          .start();
+        var container = container(isFixed ? "" + ports.take().port() : "")) {
+      container.start();
       var first = new HostPort("127.0.0.1", container.getMappedPort(7000));
       var backend = RunningContainers.at(7000, () -> container);
       try (var cluster = backend.open(new Site(1, folder, folder.resolve("data")))) {
@@ -86,24 +78,34 @@ class RunningContainersIT {
   }
 
   @Test
-  void a_container_that_a_stop_would_remove_survives_the_redirection_of_its_port() {
-    var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
-    try (var container = Images.container(TestNodes.IMAGE.build())) {
+  void a_container_with_auto_remove_is_redirected_but_never_killed(@TempDir Path folder)
+      throws Exception {
+    try (var container = container("")) {
       container
-          .withExposedPorts(7000)
-          .withCreateContainerCmdModifier(
-              command ->
-                  command
-                      .getHostConfig()
-                      .withAutoRemove(true)
-                      .withPortBindings(PortBinding.parse("127.0.0.1::7000")))
-          .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new))
+          .withCreateContainerCmdModifier(command -> command.getHostConfig().withAutoRemove(true))
           .start();
       var runner = new AdoptedContainers(7000, List.of(() -> container), ofSeconds(30)).runner();
 
       ((AdvertisingServer) runner.addresses().get(0)).redirect(client -> Optional.empty());
+      var backend = RunningContainers.at(7000, () -> container);
+      try (var cluster = backend.open(new Site(1, folder, folder.resolve("data")))) {
+        var processes = cluster.capability(Processes.class).orElseThrow();
+        assertThatThrownBy(() -> processes.kill(cluster.nodes().get(0)))
+            .hasMessageContaining("the container has AutoRemove");
+      }
 
       assertThat(container.isRunning()).isTrue();
     }
+  }
+
+  /** Returns a container whose port is published on loopback; at any port, if none is given. */
+  private static GenericContainer<?> container(String hostPort) {
+    var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
+    var binding = PortBinding.parse("127.0.0.1:" + hostPort + ":7000");
+    return Images.container(TestNodes.IMAGE.build())
+        .withExposedPorts(7000)
+        .withCreateContainerCmdModifier(
+            command -> command.getHostConfig().withPortBindings(binding))
+        .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new));
   }
 }

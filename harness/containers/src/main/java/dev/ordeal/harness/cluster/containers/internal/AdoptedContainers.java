@@ -88,13 +88,17 @@ public record AdoptedContainers(
   private static void restart(ContainerState container) {
     var engine = container.getDockerClient();
     String id = container.getContainerId();
-    if (Boolean.TRUE.equals(container.getContainerInfo().getHostConfig().getAutoRemove())) {
+    if (isRemovedAtExit(container)) {
       engine.restartContainerCmd(id).withTimeout(STOP_SECONDS).exec();
     } else {
       engine.stopContainerCmd(id).withTimeout(STOP_SECONDS).exec();
       KeptPorts.of(container).reserve();
     }
     start(container);
+  }
+
+  private static boolean isRemovedAtExit(ContainerState container) {
+    return Boolean.TRUE.equals(container.getContainerInfo().getHostConfig().getAutoRemove());
   }
 
   private static void start(ContainerState container) {
@@ -139,6 +143,11 @@ public record AdoptedContainers(
 
   private NodeAction reservingPorts(BiConsumer<DockerClient, String> command) {
     return node -> {
+      if (isRemovedAtExit(container(node))) {
+        throw new IllegalStateException(
+            "the container has AutoRemove, so it could not be started again; turn that setting"
+                + " off");
+      }
       on(command).to(node);
       KeptPorts.of(container(node)).reserve();
     };
