@@ -2,23 +2,14 @@ package dev.ordeal.findings;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.testing.ExperimentSelection;
 
 /** Runs only those experiments of a list that damage files. */
 final class Damage {
-  private static final String SELECTION = "ordeal.experiment";
-
   private Damage() {}
 
-  /** Runs the experiments whose names match a pattern, unless the command line selects others. */
+  /** Runs the experiments whose names match a pattern. */
   static Run run(Trial trial, String pattern) {
-    if (System.getProperty(SELECTION) != null) {
-      return trial.allExperiments().run();
-    }
-    System.setProperty(SELECTION, "*: damage " + pattern);
-    try {
-      return trial.allExperiments().run();
-    } finally {
-      System.clearProperty(SELECTION);
-    }
+    return ExperimentSelection.only("*: damage " + pattern, trial.allExperiments()::run);
   }
 }

@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ring.RingClient;
+import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Stores;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(OrdealExtension.class)
 class DamagedDisksTrial {
-  private static final String SELECTION = "ordeal.experiment";
   static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
 
   private static Trial on(Trial trial, Backend backend) {
@@ -81,12 +81,8 @@ class DamagedDisksTrial {
   }
 
   static Run list(Trial trial, Backend backend, String experiments) {
-    System.setProperty(SELECTION, experiments);
-    try {
-      return on(trial, backend.toleratesFileDamage()).allExperiments().run();
-    } finally {
-      System.clearProperty(SELECTION);
-    }
+    return ExperimentSelection.only(
+        experiments, on(trial, backend.toleratesFileDamage()).allExperiments()::run);
   }
 
   static List<String> damage(Run run, Status status) {

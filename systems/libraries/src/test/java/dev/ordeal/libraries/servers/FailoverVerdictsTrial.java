@@ -11,9 +11,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.libraries.servers.SqlApp.Mode;
-import dev.ordeal.nemesis.Fault;
-import dev.ordeal.nemesis.Plan;
-import dev.ordeal.nemesis.Targets;
+import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import java.io.IOException;
@@ -50,14 +48,8 @@ class FailoverVerdictsTrial {
         Actions.of("request", (http, id) -> http.post("/?" + id))
             .eventually(Effect.exactlyOnce(() -> Files.readAllLines(ids)))
             .quietPeriod(Duration.ofMillis(300));
-    // Without the crash of the database, its failover comes early in the list.
-    return trial
-        .on(Stack.of(app))
-        .workload(requests)
-        .faults(Plan.everything().without(Fault.kill(Targets.named("db"))))
-        .time(ofSeconds(50))
-        .recovery(ofSeconds(20))
-        .run();
+    var list = trial.on(Stack.of(app)).workload(requests).recovery(ofSeconds(20)).allExperiments();
+    return ExperimentSelection.only("db: fail over", list::run);
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
+import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import java.util.List;
@@ -30,7 +31,6 @@ import redis.clients.jedis.Jedis;
 @Tag("servers")
 @ExtendWith(OrdealExtension.class)
 class HungCallsTrial {
-  private static final String EXPERIMENT = "ordeal.experiment";
 
   private static List<String> words(String text) {
     return Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).toList();
@@ -61,12 +61,7 @@ class HungCallsTrial {
   }
 
   private static Run only(String experiment, Trial trial) {
-    System.setProperty(EXPERIMENT, "app->db: " + experiment);
-    try {
-      return trial.allExperiments().run();
-    } finally {
-      System.clearProperty(EXPERIMENT);
-    }
+    return ExperimentSelection.only("app->db: " + experiment, trial.allExperiments()::run);
   }
 
   @ParameterizedTest
