@@ -366,14 +366,30 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     var all = new ArrayList<Procedure>();
     subjects().forEach(one -> all.add(impairment("slow down %s", one, slowPeers(one.node))));
     if (nodes().size() > 2) {
-      Fault slow = Fault.slow(among(nodes(), Shape.MAJORITIES_RING), LATENCY);
-      all.add(tolerated(begin("slow down some links").inject(slow)));
+      all.add(slowLinks());
     }
     if (service.seen().called().contains(service.service().name())) {
       all.add(slowClients());
     }
     ifKeepingWrites(crashes()).forEach(all::add);
     return all.stream();
+  }
+
+  /**
+   * Without a leader, a race needs the slow links to lie between certain replicas and coordinators,
+   * so other links follow. The system need not use those.
+   */
+  private Procedure slowLinks() {
+    var order = new ArrayList<>(nodes());
+    Fault slow = Fault.slow(among(order, Shape.MAJORITIES_RING), LATENCY);
+    Procedure all = tolerated(begin("slow down some links").inject(slow));
+    for (int turn = 1; turn < TURNS && !service.hasRoles(); turn++) {
+      Collections.swap(order, 0, 1 + turn % (order.size() - 1));
+      all = all.heal(slow);
+      slow = Fault.slow(among(order, Shape.MAJORITIES_RING), LATENCY);
+      all = all.support(slow).lasting(MEDIUM);
+    }
+    return all;
   }
 
   /** A lease may expire while the request of its holder is on its way. */
