@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -31,6 +32,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * href="https://www.rabbitmq.com/docs/partitions">the manual</a> offers this mode to users who
  * value availability over consistency. Quorum queues lose nothing, and <a
  * href="https://www.rabbitmq.com/ha.html">4.0</a> has removed mirrored queues.
+ *
+ * <p>The control with the whole list needs RabbitMQ 4, because a node of 3.10.8 can hang at its
+ * start after a partition (<a href="https://github.com/rabbitmq/rabbitmq-server/issues/6034">issue
+ * 6034</a>).
  */
 @Tag("long")
 @Tag("real")
@@ -46,33 +51,47 @@ class RabbitTrial {
       listeners.tcp.default = ${port}
       loopback_users = none
       net_ticktime = 4
-      cluster_partition_handling = %s
       cluster_formation.classic_config.nodes.1 = rabbit@${n1.host}
       load_definitions = definitions.json
       """;
 
-  private static final String MIRRORS =
+  private static final String DEFINITIONS =
       """
       {"vhosts": [{"name": "/"}],
        "users": [{"name": "guest", "password": "guest", "tags": ""}],
        "permissions":
          [{"user": "guest", "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}],
-       "policies":
-         [{"name": "mirrors", "vhost": "/", "pattern": ".*", "definition": {"ha-mode": "all"}}]}
+       "policies": [%s]}
+      """;
+
+  private static final String MIRRORS =
+      """
+      {"name": "mirrors", "vhost": "/", "pattern": ".*", "definition": {"ha-mode": "all"}}
+      """;
+
+  /** A node of RabbitMQ 4 joins only a cluster that lists it. */
+  private static final String ALL_PEERS =
+      """
+      cluster_formation.classic_config.nodes.2 = rabbit@${n2.host}
+      cluster_formation.classic_config.nodes.3 = rabbit@${n3.host}
       """;
 
   /**
    * Starts the port mapper as a child, because Erlang would start it as a daemon that outlives the
-   * server. At their first start, the other nodes wait for n1, because servers that join together
-   * block each other.
+   * server.
    */
-  private static final String START =
+  private static final String ENVIRONMENT =
       """
       export HOME=$PWD RABBITMQ_MNESIA_BASE=$PWD RABBITMQ_LOG_BASE=$PWD RABBITMQ_LOGS=-
       export RABBITMQ_CONFIG_FILE=$PWD/rabbitmq.conf RABBITMQ_ENABLED_PLUGINS_FILE=$PWD/plugins
       export RABBITMQ_USE_LONGNAME=true RABBITMQ_NODENAME=rabbit@${host}
       export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie ordeal"
       epmd &
+      """;
+
+  /** At their first start, nodes wait for n1, because those that join together block each other. */
+  private static final String START =
+      """
       [ ${name} = n1 ] || [ -d "$RABBITMQ_NODENAME" ] ||
         until bash -c ": < /dev/tcp/${n1.host}/${n1.port}"; do sleep 0.3; done 2>&-
       exec /usr/lib/rabbitmq/bin/rabbitmq-server
@@ -101,11 +120,17 @@ class RabbitTrial {
 
   /** A quorum queue recovers from partitions by itself, so its nodes keep the default handling. */
   private static Trial on(Trial trial, String queue) {
+    return queue.equals("quorum")
+        ? on(trial, queue, START, "")
+        : on(trial, queue, START, "cluster_partition_handling = autoheal\n");
+  }
+
+  private static Trial on(Trial trial, String queue, String start, String settings) {
     boolean isQuorum = queue.equals("quorum");
     var servers =
-        ProcessBackend.of(3, "sh", "-c", START)
-            .file("rabbitmq.conf", SETTINGS.formatted(isQuorum ? "ignore" : "autoheal"))
-            .file("definitions.json", MIRRORS)
+        ProcessBackend.of(3, "sh", "-c", ENVIRONMENT + start)
+            .file("rabbitmq.conf", SETTINGS + settings)
+            .file("definitions.json", DEFINITIONS.formatted(isQuorum ? "" : MIRRORS))
             .packets()
             .probe(Question.amqp())
             .startTimeout(ofMinutes(2));
@@ -129,8 +154,15 @@ class RabbitTrial {
   }
 
   @Test
+  @EnabledIfEnvironmentVariable(
+      named = "RABBITMQ4_BIN",
+      matches = ".+",
+      disabledReason =
+          "needs RabbitMQ 4: install rabbitmq-server from conda-forge, and set RABBITMQ4_BIN to its"
+              + " bin folder")
   void the_list_passes_a_quorum_queue(Trial trial) {
-    on(trial, "quorum").pace(0.3).allExperiments().run().assertValid();
+    String start = "export PATH=\"$RABBITMQ4_BIN:$PATH\"; exec rabbitmq-server";
+    on(trial, "quorum", start, ALL_PEERS).pace(0.3).allExperiments().run().assertValid();
   }
 
   @Test
