@@ -49,7 +49,8 @@ class FailoverVerdictsTrial {
             .eventually(Effect.exactlyOnce(() -> Files.readAllLines(ids)))
             .quietPeriod(Duration.ofMillis(300));
     var list = trial.on(Stack.of(app)).workload(requests).recovery(ofSeconds(20)).allExperiments();
-    return ExperimentSelection.only("db: fail over", list::run);
+    // A failover cannot affect a reader, and a valid list needs some experiment that does.
+    return ExperimentSelection.only(mode == Mode.READS ? "db: *" : "db: fail over", list::run);
   }
 
   @Test
