@@ -52,7 +52,7 @@ class RabbitTrial {
       loopback_users = none
       net_ticktime = 4
       cluster_formation.classic_config.nodes.1 = rabbit@${n1.host}
-      load_definitions = definitions.json
+      load_definitions = ${data}/definitions.json
       """;
 
   private static final String DEFINITIONS =
