@@ -35,8 +35,11 @@ class ClusterListTrial {
   @ParameterizedTest
   @MethodSource("buggy")
   void a_buggy_version_is_invalid(String system, Trial trial) {
+    // Two reads must overlap one slow write. With the default clients, some seeds have no such
+    // pair.
+    Trial loaded = system.equals("ring-quorum-naive") ? trial.concurrency(40) : trial;
     for (long seed : Simulations.seeds().list()) {
-      Run run = ExampleCluster.simulated(system, trial).seed(seed).failFast().run();
+      Run run = ExampleCluster.simulated(system, loaded).seed(seed).failFast().run();
 
       assertThatThrownBy(run::assertValid).as("seed %d", seed).isInstanceOf(ViolationError.class);
     }
