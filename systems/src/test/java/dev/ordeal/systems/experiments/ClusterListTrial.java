@@ -35,8 +35,7 @@ class ClusterListTrial {
   @ParameterizedTest
   @MethodSource("buggy")
   void a_buggy_version_is_invalid(String system, Trial trial) {
-    // Two reads must overlap one slow write. With the default clients, some seeds have no such
-    // pair.
+    // Two reads must overlap one slow write. With ten clients, some seeds have no such pair.
     Trial loaded = system.equals("ring-quorum-naive") ? trial.concurrency(40) : trial;
     for (long seed : Simulations.seeds().list()) {
       Run run = ExampleCluster.simulated(system, loaded).seed(seed).failFast().run();

@@ -287,6 +287,8 @@ final class ReadOrder<S> {
           && model.step(legal.state(), problem.call(cut.read)) instanceof To<S>) {
         return Optional.of(append(cut.prefix, legal, List.of(cut.read)));
       } else if (result instanceof Segment.Stuck<S> stuck && tried < most) {
+        long bytesPerCut = (long) Integer.BYTES * (whole.ended.size() + whole.spare.size());
+        Budget.hold(bytesPerCut * (untried.size() + cut.spare.size()));
         funding(cut, chosen.get(), stuck.update())
             .descendingIterator()
             .forEachRemaining(untried::push);
