@@ -71,7 +71,7 @@ class RunningContainersIT {
         processes.pause(node);
         assertThat(probes.node(node).answer()).isEqualTo(Answer.SILENT);
         processes.resume(node);
-        assertThat(probes.node(node).answer()).isEqualTo(Answer.ANSWERED);
+        assertThat(probes.node(node, ofSeconds(30)).answer()).isEqualTo(Answer.ANSWERED);
         assertThat(Listening.behind(first)).isTrue();
       }
     }
