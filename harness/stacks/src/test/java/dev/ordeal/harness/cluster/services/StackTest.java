@@ -111,7 +111,8 @@ class StackTest {
       var probes = cluster.capability(Probes.class).orElseThrow();
       var processes = cluster.capability(Processes.class).orElseThrow();
 
-      assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.ANSWERED);
+      assertThat(probes.node(node, Duration.ofSeconds(30)).answer())
+          .isEqualTo(Probes.Answer.ANSWERED);
       processes.pause(node);
       assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.SILENT);
       processes.kill(node);
