@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.sockets;
 import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
 import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,9 @@ final class DirectTraffic {
   /** How many connections are remembered after they have closed. */
   private static final int MAX_CONNECTIONS = 8_192;
 
+  /** How many reports await the next sample. The limit matters only while samples fail. */
+  private static final int MAX_UNASSIGNED = 100_000;
+
   private final BiPredicate<Integer, Integer> isOfProxy;
 
   /** The connections whose client's end was in a sample, which shows whether a node owns it. */
@@ -30,6 +34,9 @@ final class DirectTraffic {
   private final Map<Connection, Long> ofTestJvm = new HashMap<>();
 
   private final Map<String, Long> beyondPortMapper = new HashMap<>();
+
+  /** The reports on closed connections that belong to no node of the latest sample. */
+  private final List<SocketReport> unassigned = new ArrayList<>();
 
   /**
    * Creates a finder.
@@ -60,6 +67,18 @@ final class DirectTraffic {
     directOf(sample.local().ofThisJvm().sockets(), sample)
         .filter(one -> sample.candidatesAt(one.server()).anyMatch(calledFromTestJvm::contains))
         .forEach(one -> ofTestJvm.putIfAbsent(one, 0L));
+  }
+
+  /**
+   * Returns the uses since the previous sample at addresses that only the new sample shows. A
+   * container that restarts gets other published ports, but often the same address of its own.
+   * Without these uses, the port mapper's connections would seem to come from another process.
+   */
+  List<DirectUse> atNewAddresses(SocketSample sample) {
+    var uses =
+        List.copyOf(unassigned).stream().flatMap(one -> brief(one, sample).stream()).toList();
+    unassigned.clear();
+    return uses;
   }
 
   private Stream<Connection> directOf(List<TcpSocket> sockets, SocketSample sample) {
@@ -159,6 +178,9 @@ final class DirectTraffic {
         isAborted
             ? sample.nodeOn(connection.server().getAddress())
             : sample.nodeAt(connection.server());
+    if (node.isEmpty() && report.segments() > 0 && unassigned.size() < MAX_UNASSIGNED) {
+      unassigned.add(report);
+    }
     if (node.isEmpty() || (report.segments() == 0 && !isAborted)) {
       return Optional.empty();
     }

@@ -85,6 +85,7 @@ final class Strays implements AutoCloseable {
             .filter(link -> latest.view(link.from()) == NodeSockets.View.TEST_JVM)
             .map(Link::to)
             .collect(Collectors.toSet()));
+    traffic.atNewAddresses(latest).forEach(this::add);
     latest
         .nodes()
         .forEach(

@@ -21,6 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,34 @@ class StraysTest {
             });
 
     assertThat(found.target()).isEqualTo("port " + server.getLocalPort());
+  }
+
+  @Test
+  void a_short_connection_counts_if_only_the_next_sample_shows_its_port() throws IOException {
+    var listeners = new ArrayDeque<ServerSocket>();
+    ThrowingRunnable useNewPort =
+        () -> {
+          strays.poll();
+          strays.add(new OwnPorts().sample());
+          if (!listeners.isEmpty()) {
+            listeners.remove().close();
+          }
+          // A late report must not find its port in the latest sample.
+          strays.add(new OwnPorts().sample());
+          listeners.add(new ServerSocket(0, 1, HOST));
+          try (var client = new Socket(HOST, listeners.element().getLocalPort());
+              var accepted = listeners.element().accept()) {
+            client.getOutputStream().write(1);
+            assertThat(accepted.getInputStream().read()).isOne();
+          }
+        };
+    try {
+      assertThat(measure(false, useNewPort).recurs()).isTrue();
+    } finally {
+      for (ServerSocket last : listeners) {
+        last.close();
+      }
+    }
   }
 
   @Test
