@@ -14,6 +14,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.results.run.Outcome;
+import dev.ordeal.testing.ExperimentSelection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -35,15 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class FileFaultsTest {
   private static final Targets N2 = Targets.named("n2");
-  private static final String SELECTION = "ordeal.experiment";
 
   @TempDir private Path store;
   private final Replicas replicas = new Replicas();
-
-  @AfterEach
-  void selectAll() {
-    System.clearProperty(SELECTION);
-  }
 
   private Trial trial() {
     return Replicas.asking(store, replicas.down).on(replicas.backend());
@@ -54,8 +48,8 @@ class FileFaultsTest {
   }
 
   private Run list(String experiments) {
-    System.setProperty(SELECTION, experiments);
-    return trial().on(replicas.backend().toleratesFileDamage()).allExperiments().run();
+    Trial list = trial().on(replicas.backend().toleratesFileDamage()).allExperiments();
+    return ExperimentSelection.only(experiments, list::run);
   }
 
   private static List<String> notes(Run run) {
@@ -212,13 +206,13 @@ class FileFaultsTest {
   @Test
   void an_experiment_has_no_result_before_its_final_phase() {
     replicas.atDamage = host -> replicas.down.addAll(host.nodes());
-    System.setProperty(SELECTION, "cluster: damage meta by deletion");
     var backend = replicas.backend().toleratesFileDamage();
+    Trial list = Replicas.printing(store, replicas.down).on(backend).allExperiments();
     var console = new ByteArrayOutputStream();
     PrintStream former = System.out;
     System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
     try {
-      Replicas.printing(store, replicas.down).on(backend).allExperiments().run();
+      ExperimentSelection.only("cluster: damage meta by deletion", list::run);
     } finally {
       System.setOut(former);
     }
@@ -231,9 +225,7 @@ class FileFaultsTest {
 
   @Test
   void without_the_declaration_the_verdict_lists_the_damage_as_not_tested() {
-    System.setProperty(SELECTION, "baseline");
-
-    Run run = trial().allExperiments().run();
+    Run run = ExperimentSelection.only("baseline", trial().allExperiments()::run);
 
     assertThat(damage(run)).isEmpty();
     assertThat(run.details()).contains("Damage to the files of cluster was left out: declare");

@@ -23,12 +23,12 @@ import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.internal.text.Suspect;
 import dev.ordeal.results.run.Outcome;
+import dev.ordeal.testing.ExperimentSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -42,11 +42,6 @@ class ForbiddenLogLinesTest {
 
   @TempDir private Path store;
   private final Replicas replicas = new Replicas();
-
-  @AfterEach
-  void selectAll() {
-    System.clearProperty("ordeal.experiment");
-  }
 
   private Trial trial() {
     return Replicas.asking(store, replicas.down).on(replicas.backend());
@@ -137,14 +132,15 @@ class ForbiddenLogLinesTest {
             host.log("panic: recovered badly");
           }
         };
-    System.setProperty("ordeal.experiment", "cluster: kill n* for *");
+    String kills = "cluster: kill n* for *";
     Trial list = trial().forbidLogLine("panic").allExperiments();
 
-    assertThat(list.run().assertAnomaly(ANOMALY).experiments())
+    assertThat(ExperimentSelection.only(kills, list::run).assertAnomaly(ANOMALY).experiments())
         .filteredOn(one -> one.status() == Status.FAILED)
         .map(ExperimentResult::name)
         .containsExactly("cluster: kill n2 for 12 s");
-    list.accept("cluster: kill n2 *", ANOMALY, "known").run().assertValid();
+    Trial accepting = list.accept("cluster: kill n2 *", ANOMALY, "known");
+    ExperimentSelection.only(kills, accepting::run).assertValid();
   }
 
   @Test
