@@ -20,13 +20,16 @@ import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -216,34 +219,32 @@ public final class RecoveryRule {
 
   /**
    * Finds the functions that had stopped working without a fault, and that the final phase did not
-   * invoke. A function that had stopped too, and then recovered, stands in for them.
+   * invoke. Those that it did invoke stand in for them, but only at the times when they failed too.
+   * The recovery time excuses nothing here, because no such function was given that time.
    */
   private void checkUnpolled(Requests requests, String where, Predicate<Requests> isLegal) {
     if (!gaps.isEmpty() || !anomalies.isEmpty()) {
       return;
     }
     var faults = timeline.windows();
-    var found = new ArrayList<Gap>();
-    for (Requests all : requests.by(history::f).values()) {
-      Requests load = all.where(at -> at < window.heal());
-      Requests failing =
-          load.sinceSuccess().where(at -> !faults.meet(history.time(at), history.time(at)));
-      if (!load.hasSuccess()
-          || failing.size() < Thresholds.CONSECUTIVE_FAILURES
-          || isLegal.test(failing)) {
+    IntPredicate isFaultFree = at -> !faults.meet(history.time(at), history.time(at));
+    var functions = requests.by(history::f).values();
+    var polled = functions.stream().filter(all -> all.last() > window.heal()).toList();
+    for (Requests all : functions) {
+      Requests failing = all.sinceSuccess().where(isFaultFree);
+      if (polled.contains(all) || !all.hasSuccess() || failing.isEmpty() || isLegal.test(failing)) {
         continue;
       }
-      if (!all.after(window.heal()).isEmpty()) {
-        return;
+      Requests alone = failing;
+      for (Requests other : polled) {
+        alone = alone.where(worksAround(other.where(isFaultFree)));
       }
-      long faultFree =
-          faults.faultFreeUntil(failing.ended()) - faults.faultFreeUntil(failing.began());
-      if (faultFree >= window.recovery() / Thresholds.LASTING_DIVISOR) {
+      if (alone.size() >= Thresholds.CONSECUTIVE_FAILURES) {
         String f = history.f(all.first());
         String text =
             "%s was not seen to recover: it failed without an active fault, in %s. Retry it in the"
                 + " final generator.";
-        found.add(
+        gaps.add(
             new Gap(
                 Gap.Cause.NO_SUCCESS,
                 f,
@@ -251,7 +252,19 @@ public final class RecoveryRule {
                 text.formatted(f + where, failing.summary())));
       }
     }
-    gaps.addAll(found);
+  }
+
+  /** Selects the positions at which neither adjacent request of a function had an error. */
+  private IntPredicate worksAround(Requests function) {
+    int[] load = function.invocations().filter(at -> at < window.heal()).toArray();
+    return position -> {
+      int next = -Arrays.binarySearch(load, position) - 1;
+      return Arrays.stream(load, Math.max(0, next - 1), Math.min(load.length, next + 1))
+          .allMatch(
+              at ->
+                  history.outcome(at) == Op.Type.OK
+                      || history.cause(function.end(at)) == FailureCause.REJECTED);
+    };
   }
 
   private Optional<String> keepsFailing(Requests failing, String where) {

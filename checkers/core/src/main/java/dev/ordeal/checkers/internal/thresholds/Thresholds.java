@@ -63,7 +63,7 @@ public final class Thresholds {
 
   /**
    * Fewer failures in a row may be transient, however far apart they are. Can cause {@code
-   * node-not-recovered}, {@code no-progress}, {@code unreachable}.
+   * node-not-recovered}, {@code no-progress}, {@code no-success}, {@code unreachable}.
    */
   public static final int CONSECUTIVE_FAILURES = 3;
 

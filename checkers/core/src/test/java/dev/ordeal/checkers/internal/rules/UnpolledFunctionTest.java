@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,9 @@ class UnpolledFunctionTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "only puts hang, ok, info, 10, no-success:put",
-    "they hang briefly, ok, info, 3, ''",
+    "they hang for a small part of the recovery time, ok, info, 3, no-success:put",
+    "too few of them hang, ok, info, 2, ''",
+    "gets are rejected meanwhile, fail, info, 10, no-success:put",
     "puts work, ok, ok, 10, ''",
     "puts are rejected, ok, fail, 10, ''",
     "gets hung too and recovered, info, info, 10, ''"
@@ -34,6 +37,20 @@ class UnpolledFunctionTest {
     assertThat(findings(text, List.of("n1")))
         .extracting(Gap::code)
         .isEqualTo(code.isEmpty() ? List.of() : List.of(code));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0", "10, 1"})
+  void an_outage_of_the_gets_stands_in_only_for_the_puts_during_it(int begin, int findings) {
+    var text = new StringBuilder(call(0, "put", "ok"));
+    for (int tick = 1; tick < 20; tick += 2) {
+      text.append(call(tick, "put", "info"))
+          .append(call(tick + 1, "get", tick < begin ? "ok" : "info"));
+    }
+
+    assertThat(findings(text, List.of("n1")))
+        .extracting(Gap::code)
+        .isEqualTo(Collections.nCopies(findings, "no-success:put"));
   }
 
   @Test
