@@ -1,8 +1,5 @@
 package dev.ordeal.workloads;
 
-import static dev.ordeal.harness.generator.Generators.phases;
-import static dev.ordeal.harness.generator.Generators.sleep;
-
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.services.ServiceCheckers;
 import dev.ordeal.harness.Workload;
@@ -10,6 +7,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.FinalRead;
 import dev.ordeal.workloads.internal.Polling;
+import dev.ordeal.workloads.internal.WriteProbe;
 import dev.ordeal.workloads.internal.Written;
 import java.time.Duration;
 import java.util.Arrays;
@@ -48,7 +46,8 @@ public final class Caches {
         "cache",
         connector,
         new StoreOps(KEYS, WRITES, 0).rate(PER_SECOND),
-        phases(sleep(most), Polling.of(Caches::finalReads)),
+        WriteProbe.following(
+            Polling.after(most, Caches::finalReads), number -> Op.invoke("write", 0L, number)),
         checker.vocabulary().speaker(),
         checker);
   }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Observations.Response;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,12 +60,17 @@ public final class Polling implements Goal {
    * @param reads chooses the reads from what happened before the final phase
    */
   public static Factory of(Function<Written, List<FinalRead>> reads) {
-    return new Reads(reads, false);
+    return after(Duration.ZERO, reads);
+  }
+
+  /** Returns a generator like that of {@link #of}, which waits before its first read. */
+  public static Factory after(Duration pause, Function<Written, List<FinalRead>> reads) {
+    return new Reads(reads, false, pause);
   }
 
   /** Returns a generator like that of {@link #of}, whose reads may also run between two faults. */
   public static Factory repeatable(Function<Written, List<FinalRead>> reads) {
-    return new Repeatable(of(reads), new Reads(reads, true), false);
+    return new Repeatable(of(reads), new Reads(reads, true, Duration.ZERO), false);
   }
 
   /**
@@ -72,7 +78,7 @@ public final class Polling implements Goal {
    *
    * @param isCheck whether they run between two faults
    */
-  private record Reads(Function<Written, List<FinalRead>> chosen, boolean isCheck)
+  private record Reads(Function<Written, List<FinalRead>> chosen, boolean isCheck, Duration pause)
       implements Factory {
     @Override
     public Goal create(History history, Schedule schedule) {
@@ -80,11 +86,12 @@ public final class Polling implements Goal {
       var due = isCheck ? ReadSample.of(all, history) : all;
       var owed = due.stream().limit(isCheck ? 0 : 1).map(read -> read.op().f()).toList();
       var round = new Round(new Observations(due, schedule, isCheck), Long.MIN_VALUE);
+      long begin = schedule.window().start() + pause.toNanos();
       return new Polling(
           due,
           round,
           List.of(),
-          Collections.nCopies(schedule.clients(), new Poller(-1, 0, 0, owed)),
+          Collections.nCopies(schedule.clients(), new Poller(-1, 0, begin, owed)),
           null);
     }
   }

@@ -11,6 +11,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.Appends;
+import dev.ordeal.workloads.Caches;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.Jobs;
@@ -64,7 +65,7 @@ class WriteProbeTest {
     return Stream.of(true, false)
         .flatMap(
             recovers ->
-                Stream.of("set", "store", "counter", "jobs", "appends")
+                Stream.of("set", "store", "cache", "counter", "jobs", "appends")
                     .map(name -> Arguments.of(name, recovers)));
   }
 
@@ -103,6 +104,8 @@ class WriteProbeTest {
     return switch (name) {
       case "set" -> Sets.durable(connector.apply(Clients.set(elements)));
       case "store" -> Stores.of(connector.apply(Clients.store(new HashMap<>()))).durable();
+      case "cache" ->
+          Caches.staleFor(connector.apply(Clients.store(new HashMap<>())), ofMillis(100));
       case "counter" -> Counters.of(connector.apply(counter)).durable();
       case "jobs" -> Jobs.durable(connector.apply(Clients.jobs(new ArrayDeque<>())));
       default -> Appends.of(connector.apply(database)).strictlySerializable();
