@@ -113,8 +113,9 @@ class BankDurabilityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STRICT_SERIALIZABLE, 30", "SNAPSHOT, 40"})
-  void a_search_that_is_out_of_time_is_inconclusive(Isolation level, int indeterminate) {
+  @CsvSource({"STRICT_SERIALIZABLE, 30, VALID", "SNAPSHOT, 40, UNKNOWN"})
+  void a_search_that_is_out_of_time_is_inconclusive(
+      Isolation level, int indeterminate, Validity withTime) {
     var bank = new Branch(1, 5);
     for (int i = 0; i < indeterminate; i++) {
       bank.transfer(Type.INFO, i % 2 == 0);
@@ -122,7 +123,9 @@ class BankDurabilityTest {
     Verdict late = withoutTime(bank, level);
     assertThat(late.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(late.reason()).contains("after 2 s", "allow more time");
-    assertThat(bank.verdict(level).validity()).isEqualTo(Validity.VALID);
+    Verdict timely = bank.verdict(level);
+    assertThat(timely.validity()).isEqualTo(withTime);
+    assertThat(timely.reason()).doesNotContain("allow more time");
   }
 
   @Test
@@ -208,7 +211,7 @@ class BankDurabilityTest {
 
   @ParameterizedTest
   @ValueSource(ints = {37, 45, 80, 300})
-  void many_indeterminate_transfers_are_explained_by_a_search(int count) {
+  void many_indeterminate_transfers_explain_the_balances_but_prove_nothing(int count) {
     for (long seed = 0; seed < Math.max(2, SEEDS / 2_000); seed++) {
       var bank = new Branch(seed, 40);
       for (int i = 0; i < count; i++) {
@@ -219,8 +222,8 @@ class BankDurabilityTest {
 
       Verdict verdict = bank.verdict(Isolation.SNAPSHOT);
 
-      assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.VALID);
-      assertThat(verdict.evidence().notes()).singleElement().asString().contains("hide a lost");
+      assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.UNKNOWN);
+      assertThat(verdict.reason()).contains(count + " indeterminate transfers can explain");
     }
   }
 

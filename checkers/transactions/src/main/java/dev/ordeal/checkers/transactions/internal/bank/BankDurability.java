@@ -119,12 +119,21 @@ public final class BankDurability {
                   + " explains the final balances; use Appends, or a shorter trial")
               .formatted(QUESTION, indeterminate.size()));
     }
-    String note =
-        "%d indeterminate transfers can explain almost any balances, and so hide a lost transfer;"
-            + " Appends has no such limit.";
-    return indeterminate.areMany()
-        ? Verdict.valid().withEvidence(Evidence.noting(note.formatted(indeterminate.size())))
-        : Verdict.valid();
+    if (!indeterminate.areMany()) {
+      return Verdict.valid();
+    }
+    String limit =
+        "%d indeterminate transfers can explain almost any balances"
+            .formatted(indeterminate.size());
+    return isOrdered
+        ? Verdict.valid()
+            .withEvidence(
+                Evidence.noting(
+                    limit + ", and so hide a lost transfer; Appends has no such limit."))
+        : Verdict.unknown(
+            Gap.Cause.CHECK_UNDECIDED,
+            "cannot decide %s: %s; use Appends, a shorter trial, or withoutDurability()"
+                .formatted(QUESTION, limit));
   }
 
   private Verdict unexplained(Shortfall<Read> shortfall) {
