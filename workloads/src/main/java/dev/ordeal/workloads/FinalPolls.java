@@ -7,6 +7,7 @@ import dev.ordeal.workloads.internal.FinalRead;
 import dev.ordeal.workloads.internal.Polling;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,17 @@ public final class FinalPolls {
     }
     var polled = Stream.of(reads).map(FinalRead::of).toList();
     return Polling.of(any -> polled);
+  }
+
+  /**
+   * Returns a generator like that of {@link #of}, for a workload that keeps using new keys.
+   *
+   * @param reads receives the history before the final phase, and returns the invocations of the
+   *     reads; duplicates are sent once
+   */
+  public static Generator from(Function<History, Stream<Op>> reads) {
+    return Polling.of(
+        written -> reads.apply(written.history()).distinct().map(FinalRead::of).toList());
   }
 
   /**

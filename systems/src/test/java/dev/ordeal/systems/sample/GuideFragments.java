@@ -14,10 +14,13 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.services.Compose;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Clients;
+import dev.ordeal.workloads.FinalPolls;
 import dev.ordeal.workloads.HttpJson;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.io.IOException;
@@ -165,6 +168,23 @@ final class GuideFragments {
         "bounded",
         both,
         base.expected());
+  }
+
+  static Generator readsThenWrite() {
+    Generator end =
+        FinalPolls.of(Op.invoke("read"))
+            .then(Generators.eachProcess(Generators.once(Op.invoke("bid", 0)).untilOk().rate(5)));
+    return end;
+  }
+
+  static Generator readsOfNewKeys() {
+    Generator end =
+        FinalPolls.from(
+            history ->
+                history
+                    .oks("write")
+                    .map(write -> Op.invoke("read", ((List<?>) write.value()).get(0), null)));
+    return end;
   }
 
   static void attempts(Trial trial) {

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
@@ -35,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -333,6 +335,25 @@ class FinalPhaseTest {
             "set", sets.connector(), sets.generator(), polls, sets.checkerName(), sets.checker());
 
     assertThat(finalPhase(trial(own).run().assertValid())).isBetween(ofSeconds(11), ofSeconds(13));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 7})
+  void a_custom_workload_derives_its_reads_from_the_history(int keys) {
+    var polls =
+        FinalPolls.from(
+            history ->
+                history
+                    .oks("write")
+                    .filter(write -> keys > 0)
+                    .map(write -> Op.invoke("read", (Long) write.value() % keys)));
+    var writes = Generators.forEach(i -> Op.invoke("write", i)).rate(20);
+    var own = new Workload("own", node -> Op::ok, writes, polls, "own", any -> Verdict.valid());
+
+    History history = trial(own).run().history();
+
+    assertThat(history.oks("read").map(Op::value).distinct())
+        .containsExactlyInAnyOrderElementsOf(LongStream.range(0, keys).boxed().toList());
   }
 
   static Op invoke(Client client, Op op) {

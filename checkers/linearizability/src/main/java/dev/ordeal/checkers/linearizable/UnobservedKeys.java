@@ -11,9 +11,11 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Qualifies the valid verdict of a trial with a custom model, if it could not have shown that a
@@ -21,8 +23,9 @@ import java.util.Optional;
  * crash, and none after that crash.
  *
  * <p>A workload that moves on to new keys leaves many of them unobserved by design. They are only
- * listed as not tested, unless no key at all was observed. A workload with a fixed set of keys must
- * observe each one that it still uses.
+ * listed as not tested, provided that the newest key before some crash was observed: a crash loses
+ * the latest writes first. A workload with a fixed set of keys must observe each one that it still
+ * uses.
  */
 final class UnobservedKeys {
   /** The positions of the events of one key. */
@@ -76,10 +79,7 @@ final class UnobservedKeys {
 
   private Verdict qualify(Verdict verdict) {
     var exposed = uses.stream().filter(use -> crashAfter(use).isPresent()).toList();
-    var unobserved =
-        exposed.stream()
-            .filter(use -> use.lastSuccess < crashAfter(use).orElseThrow().applied().position())
-            .toList();
+    var unobserved = exposed.stream().filter(this::isUnobserved).toList();
     if (unobserved.isEmpty()) {
       return verdict;
     }
@@ -88,9 +88,26 @@ final class UnobservedKeys {
                 + " such as key %s: read each key in the final generator.")
             .formatted(unobserved.size(), exposed.size(), Notation.value(unobserved.get(0).key));
     return verdict.withEvidence(
-        unobserved.size() == exposed.size() || unobserved.stream().anyMatch(this::isStillUsed)
+        newest(exposed).allMatch(this::isUnobserved)
+                || unobserved.stream().anyMatch(this::isStillUsed)
             ? Evidence.missing(Gap.Cause.FINAL_STATE_UNKNOWN, "keys", text)
             : Evidence.noting(Evidence.NoteKind.UNTESTED, List.of(text)));
+  }
+
+  private boolean isUnobserved(Use use) {
+    return use.lastSuccess < crashAfter(use).orElseThrow().applied().position();
+  }
+
+  /** Returns, for each crash, the key whose first success was the last before it. */
+  private Stream<Use> newest(List<Use> exposed) {
+    var byCrash = new HashMap<Integer, Use>();
+    for (Use use : exposed) {
+      byCrash.merge(
+          crashAfter(use).orElseThrow().began().position(),
+          use,
+          (one, other) -> one.firstSuccess > other.firstSuccess ? one : other);
+    }
+    return byCrash.values().stream();
   }
 
   /** Returns the first crash that could have damaged a key. */

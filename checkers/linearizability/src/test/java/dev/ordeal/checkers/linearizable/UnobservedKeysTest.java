@@ -23,8 +23,9 @@ class UnobservedKeysTest {
     "12, 12, false, ''",
     "12, 1, true, ''",
     "'', 3, true, ''",
-    "'', 1, false, 1 of the 2 keys",
-    "23, 13, false, 1 of the 2 keys"
+    "'', 1, true, ''",
+    "'', 2, false, 1 of the 2 keys",
+    "13, 23, false, 1 of the 2 keys"
   })
   void a_key_must_be_read_unless_the_workload_has_left_it(
       String failed, String finalReads, boolean isInconclusive, String note) {
