@@ -58,7 +58,7 @@ public final class StepRule {
     }
     Events.all(history, Unrecovered.class)
         .flatMap(one -> history.completion(one.op()).stream())
-        .forEach(done -> gaps.add(unrecovered(done.time())));
+        .forEach(done -> gaps.add(unrecovered(done.time(), facts)));
     if (open > 0 && gaps.isEmpty()) {
       gaps.add(hasEndedEarly(history) ? ENDED_AT_CHECK : OUT_OF_TIME);
     }
@@ -106,10 +106,13 @@ public final class StepRule {
         || Events.next(history, 0, Unrecovered.class) < history.size();
   }
 
-  private static Gap unrecovered(long time) {
+  private static Gap unrecovered(long time, RunFacts facts) {
     String text =
-        "The system had not recovered from its last fault at %s, so the remaining faults were not"
-            + " injected. If it is only slow, raise Trial.recovery or the start timeout.";
+        facts.timeline().faults().isEmpty()
+            ? "The system did not serve the clients of every node at %s, before any fault, so no"
+                + " fault was injected. If it is only slow, raise Trial.recovery."
+            : "The system had not recovered from its last fault at %s, so the remaining faults were"
+                + " not injected. If it is only slow, raise Trial.recovery or the start timeout.";
     return new Gap(Cause.NODE_NOT_RECOVERED, text.formatted(Notation.moment(time)));
   }
 

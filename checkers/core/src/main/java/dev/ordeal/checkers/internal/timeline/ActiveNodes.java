@@ -93,11 +93,16 @@ public final class ActiveNodes {
       return f;
     }
     int invocation = history.type(at).completes() ? history.partner(at) : at;
+    return invocation < 0 ? f : function(history.get(invocation));
+  }
+
+  /** Returns the {@linkplain #function(History, int) function} of an invocation. */
+  public static String function(Op invocation) {
     boolean isReadOnly =
-        invocation >= 0
-            && history.value(invocation) instanceof List<?> steps
+        invocation.f().equals(TRANSACTION)
+            && invocation.value() instanceof List<?> steps
             && steps.stream().allMatch(ActiveNodes::isRead);
-    return isReadOnly ? "read-only " + f : f;
+    return isReadOnly ? "read-only " + TRANSACTION : invocation.f();
   }
 
   private static boolean isRead(@Nullable Object step) {

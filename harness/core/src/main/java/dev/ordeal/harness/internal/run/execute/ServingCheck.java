@@ -10,22 +10,33 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.ClientsSucceed;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * The check for any workload: under the load, each frequent function succeeds again, and each node
  * that served clients concurrently with others does so again.
+ *
+ * <p>A node may serve only a rare function, as a replica serves reads. While only its other
+ * requests fail, the timeout waits for its next request of a function that it serves.
  */
 final class ServingCheck implements RecoveryCheck {
   private final ClientNodes nodes;
   private final long from;
   private final long timeout;
+  private final long cap;
+  private final ActiveNodes active;
   private final Set<Integer> silentNodes = new HashSet<>();
+
+  /** The nodes whose latest failure was of a function that they need not serve. */
+  private final Set<Integer> untried = new HashSet<>();
+
   private ClientsSucceed functions;
 
-  /** The processes that have begun an operation during this check. */
-  private final Set<Integer> fresh = new HashSet<>();
+  /** The function of each process that has begun an operation during this check. */
+  private final Map<Integer, String> fresh = new HashMap<>();
 
   /**
    * Begins a check.
@@ -33,14 +44,16 @@ final class ServingCheck implements RecoveryCheck {
    * @param nodes the number of nodes that have their own clients
    * @param from when successes begin to count, in nanoseconds since the trial began
    * @param timeout when to give up, likewise
+   * @param cap when to give up on a node that gets no request that it serves, likewise
    */
-  ServingCheck(History history, int nodes, long from, long timeout) {
+  ServingCheck(History history, int nodes, long from, long timeout, long cap) {
     this.from = from;
     this.nodes = ClientNodes.unnamed(nodes);
     this.timeout = timeout;
+    this.cap = cap;
     Requests served = Requests.in(history, this.nodes).load().succeeded();
     functions = ClientsSucceed.following(served);
-    var active = new ActiveNodes(history, nodes);
+    active = new ActiveNodes(history, nodes);
     served
         .invocations()
         .filter(at -> active.isActive(served.node(at), ActiveNodes.function(history, at)))
@@ -49,22 +62,34 @@ final class ServingCheck implements RecoveryCheck {
 
   @Override
   public Generator.Next next(Context context) {
-    return hasPassed() || context.time() >= timeout
+    long end = functions.isMet() && untried.containsAll(silentNodes) ? cap : timeout;
+    return hasPassed() || context.time() >= end
         ? new Generator.Exhausted()
-        : new Generator.Pending(timeout, Generators.nothing());
+        : new Generator.Pending(end, Generators.nothing());
   }
 
   @Override
   public Context update(Context context, Op event) {
     if (event.type() == Op.Type.INVOKE && !Observers.isObservation(event.f())) {
       if (event.time() >= from) {
-        fresh.add(event.process());
+        fresh.put(event.process(), ActiveNodes.function(event));
       }
-    } else if (fresh.remove(event.process()) && event.type() == Op.Type.OK) {
-      functions = functions.succeeded(event.f());
-      silentNodes.remove(nodes.indexOf(event.process()));
+    } else if (fresh.containsKey(event.process())) {
+      record(event, fresh.remove(event.process()));
     }
     return context;
+  }
+
+  private void record(Op completion, String function) {
+    int node = nodes.indexOf(completion.process());
+    if (completion.type() == Op.Type.OK) {
+      functions = functions.succeeded(completion.f());
+      silentNodes.remove(node);
+    } else if (silentNodes.contains(node) && !active.isActive(node, function)) {
+      untried.add(node);
+    } else {
+      untried.remove(node);
+    }
   }
 
   @Override

@@ -136,7 +136,9 @@ final class StepChecks {
       return finalPhase();
     }
     long from = consumesData() ? reconnected(now) : now;
-    return new ServingCheck(history.build(), heal.nodes().size(), from, from + timeout().toNanos());
+    long timeout = from + timeout().toNanos();
+    long cap = Math.max(timeout, from + heal.cap().toNanos());
+    return new ServingCheck(history.build(), heal.nodes().size(), from, timeout, cap);
   }
 
   /**
