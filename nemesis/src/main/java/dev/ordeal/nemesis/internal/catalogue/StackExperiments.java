@@ -184,7 +184,8 @@ public record StackExperiments(
             cluster
                 .whyNot(JvmPoints.class)
                 .orElse(
-                    "no application is a JVM process. For a JVM in a container, use Plan.sweep()");
+                    "Ordeal starts no application as a JVM process. For a JVM in a container, use"
+                        + " Plan.sweep()");
         leftOut.accept("Faults at I/O points were left out: " + why + ".");
       }
       return Optional.empty();

@@ -194,7 +194,7 @@ public final class Untested {
                     Kind.LINK,
                     "",
                     link,
-                    reason(experimentsOf(link)).orElse("not in the list"),
+                    reason(experimentsOf(link)).orElse("no experiment disturbed it"),
                     link.equals(LinkFacts.CLIENTS)));
   }
 

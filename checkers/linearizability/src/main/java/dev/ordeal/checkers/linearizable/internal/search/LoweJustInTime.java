@@ -365,6 +365,14 @@ final class LoweJustInTime<S> {
     String tooMuch =
         sharedWork.isSpent() ? sharedWork + "" : "using " + budgetBytes / (1 << 20) + " MiB";
     String spent = steps > budgetSteps ? steps + " steps" : tooMuch;
+    if (ended == 0) {
+      // Another algorithm may have used up the time.
+      long indeterminate = IntStream.range(0, problem.size()).filter(problem::isOptional).count();
+      return new Undecided(
+          "the search gave up on %d operations, %d of them indeterminate, after %s"
+              .formatted(problem.size(), indeterminate, spent),
+          steps);
+    }
     return new Undecided(
         ("the first %d of %d operations are linearizable, but the search gave up at the operation"
                 + " that ends at %s after %s")
