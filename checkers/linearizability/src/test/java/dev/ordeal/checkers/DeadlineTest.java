@@ -32,11 +32,11 @@ class DeadlineTest {
           """);
 
   @Test
-  void a_search_that_times_out_reports_its_time_limit_and_progress() {
+  void a_search_that_times_out_reports_its_time_limit() {
     var verdict = PASSED.judge(Linearizable.of(new CasRegister()), CAS);
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason())
-        .contains("of 3 operations are linearizable", "after 60 s", "allow more time");
+        .contains("the search of 3 operations gave up after 60 s", "allow more time");
   }
 
   @Test

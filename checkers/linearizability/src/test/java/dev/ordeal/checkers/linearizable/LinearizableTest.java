@@ -111,6 +111,27 @@ class LinearizableTest {
   }
 
   @Test
+  void a_search_that_gives_up_reports_its_progress_or_else_the_indeterminate_operations() {
+    String concurrent =
+        """
+        p1 invoke cas [1 2]
+        p2 invoke cas [2 1]
+        p3 invoke cas [1 3]
+        p1 info cas [1 2]
+        p3 ok cas [1 3]
+        p2 ok cas [2 1]
+        """;
+    var checker = Linearizable.of(new CasRegister()).budget(1);
+    String begun = "p0 invoke cas [nil 1]\n";
+    String ended = "p0 ok cas [nil 1]\n";
+
+    assertThat(checker.check(History.parse(begun + ended + concurrent)).reason())
+        .startsWith("the first 1 of 4 operations are linearizable");
+    assertThat(checker.check(History.parse(begun + concurrent + ended)).reason())
+        .startsWith("the search of 4 operations, 1 of them indeterminate, gave up");
+  }
+
+  @Test
   void a_long_lock_history_is_valid_and_a_corrupted_one_has_a_short_witness() {
     for (long seed = 1; seed <= 2; seed++) {
       var history = FencedHistories.of(seed, 20, 10_000, 0.02);

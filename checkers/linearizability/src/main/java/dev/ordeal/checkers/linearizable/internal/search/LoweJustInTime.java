@@ -368,9 +368,9 @@ final class LoweJustInTime<S> {
     if (ended == 0) {
       // Another algorithm may have used up the time.
       long indeterminate = IntStream.range(0, problem.size()).filter(problem::isOptional).count();
+      String cause = indeterminate == 0 ? "" : ", " + indeterminate + " of them indeterminate,";
       return new Undecided(
-          "the search gave up on %d operations, %d of them indeterminate, after %s"
-              .formatted(problem.size(), indeterminate, spent),
+          "the search of %d operations%s gave up after %s".formatted(problem.size(), cause, spent),
           steps);
     }
     return new Undecided(
