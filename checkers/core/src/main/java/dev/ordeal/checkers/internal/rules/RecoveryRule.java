@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.internal.events.FinalHeal;
@@ -20,16 +19,13 @@ import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -77,16 +73,7 @@ public final class RecoveryRule {
         IntStream.range(0, responses.nodes().size()).mapToObj(rule::checkNode).toList();
 
     rule.checkCluster();
-    rule.checkUnpolled(responses.requests(), "", Requests::isRejecting);
-    for (int node = 0; node < responses.nodes().size(); node++) {
-      if (obligations.get(node).status() == Obligation.Status.MET
-          && rule.damaged.cause(responses.nodes().get(node)).isEmpty()) {
-        rule.checkUnpolled(
-            responses.requests().to(node),
-            " on " + responses.nodes().get(node),
-            failing -> failing.isRejecting() || failing.lastCompletion(responses::works) >= 0);
-      }
-    }
+    rule.checkUnpolled(obligations);
     return NodeAnomalies.addedTo(Verdict.valid(), rule.anomalies)
         .withEvidence(Evidence.missing(rule.gaps))
         .withEvidence(Evidence.noting(Evidence.NoteKind.CRASH, rule.notes))
@@ -217,54 +204,24 @@ public final class RecoveryRule {
     }
   }
 
-  /**
-   * Finds the functions that had stopped working without a fault, and that the final phase did not
-   * invoke. Those that it did invoke stand in for them, but only at the times when they failed too.
-   * The recovery time excuses nothing here, because no such function was given that time.
-   */
-  private void checkUnpolled(Requests requests, String where, Predicate<Requests> isLegal) {
+  /** Unless there is a finding already, checks the whole cluster, and then each working node. */
+  private void checkUnpolled(List<Obligation> obligations) {
     if (!gaps.isEmpty() || !anomalies.isEmpty()) {
       return;
     }
-    var faults = timeline.windows();
-    IntPredicate isFaultFree = at -> !faults.meet(history.time(at), history.time(at));
-    var functions = requests.by(history::f).values();
-    var polled = functions.stream().filter(all -> all.last() > window.heal()).toList();
-    for (Requests all : functions) {
-      Requests failing = all.sinceSuccess().where(isFaultFree);
-      if (polled.contains(all) || !all.hasSuccess() || failing.isEmpty() || isLegal.test(failing)) {
-        continue;
-      }
-      Requests alone = failing;
-      for (Requests other : polled) {
-        alone = alone.where(worksAround(other.where(isFaultFree)));
-      }
-      if (alone.size() >= Thresholds.CONSECUTIVE_FAILURES) {
-        String f = history.f(all.first());
-        String text =
-            "%s was not seen to recover: it failed without an active fault, in %s. Retry it in the"
-                + " final generator.";
-        gaps.add(
-            new Gap(
-                Gap.Cause.NO_SUCCESS,
-                f,
-                Phase.Part.END,
-                text.formatted(f + where, failing.summary())));
+    var unpolled = new UnpolledFunctions(timeline, window);
+    gaps.addAll(unpolled.in(responses.requests(), "", Requests::isRejecting));
+    for (int node = 0; node < obligations.size() && gaps.isEmpty(); node++) {
+      String name = responses.nodes().get(node);
+      if (obligations.get(node).status() == Obligation.Status.MET
+          && damaged.cause(name).isEmpty()) {
+        gaps.addAll(
+            unpolled.in(
+                responses.requests().to(node),
+                " on " + name,
+                failing -> failing.isRejecting() || failing.lastCompletion(responses::works) >= 0));
       }
     }
-  }
-
-  /** Selects the positions at which neither adjacent request of a function had an error. */
-  private IntPredicate worksAround(Requests function) {
-    int[] load = function.invocations().filter(at -> at < window.heal()).toArray();
-    return position -> {
-      int next = -Arrays.binarySearch(load, position) - 1;
-      return Arrays.stream(load, Math.max(0, next - 1), Math.min(load.length, next + 1))
-          .allMatch(
-              at ->
-                  history.outcome(at) == Op.Type.OK
-                      || history.cause(function.end(at)) == FailureCause.REJECTED);
-    };
   }
 
   private Optional<String> keepsFailing(Requests failing, String where) {

@@ -53,6 +53,19 @@ class UnpolledFunctionTest {
         .isEqualTo(Collections.nCopies(findings, "no-success:put"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"8, 1, 0", "30, 1, 1", "30, 2, 1", "30, 3, 0"})
+  void a_few_failed_gets_stand_in_only_for_a_short_outage(int ticks, int gets, int findings) {
+    var text = new StringBuilder(call(0, "put", "ok"));
+    for (int tick = 1; tick <= ticks; tick++) {
+      text.append(call(tick, tick > 1 && tick <= 1 + gets ? "get" : "put", "info"));
+    }
+
+    assertThat(findings(text, List.of("n1")))
+        .extracting(Gap::code)
+        .isEqualTo(Collections.nCopies(findings, "no-success:put"));
+  }
+
   @Test
   void other_nodes_do_not_stand_in_for_one_whose_puts_hang() {
     var text = new StringBuilder();
