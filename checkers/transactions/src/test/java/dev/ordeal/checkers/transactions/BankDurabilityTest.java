@@ -93,6 +93,14 @@ class BankDurabilityTest {
       return states;
     }
 
+    boolean hidesMostLosses(Map<String, Long> result) {
+      long hidden =
+          acknowledged.stream()
+              .filter(lost -> possible().stream().anyMatch(one -> moved(one, lost).equals(result)))
+              .count();
+      return 2 * hidden > acknowledged.size();
+    }
+
     static Map<String, Long> moved(Map<String, Long> before, Map<String, Object> transfer) {
       var after = new TreeMap<>(before);
       after.merge((String) transfer.get("from"), -(Long) transfer.get("amount"), Long::sum);
@@ -151,6 +159,7 @@ class BankDurabilityTest {
       }
       bank.script.heal();
       boolean isValid = true;
+      boolean hidesLosses = false;
       for (int read = 0; read < 4; read++) {
         var result =
             new TreeMap<>(states.get(bank.random.nextInt(5) == 0 ? bank.random.nextInt(8) : 7));
@@ -159,11 +168,12 @@ class BankDurabilityTest {
         }
         bank.read(read % 2, result);
         isValid &= result.size() == 6 && (read < 2 || bank.possible().contains(result));
+        hidesLosses |= isValid && read == 2 && bank.hidesMostLosses(result);
       }
 
       assertThat(bank.verdict(Isolation.SNAPSHOT).validity())
           .as("seed %d", seed)
-          .isEqualTo(isValid ? Validity.VALID : Validity.INVALID);
+          .isEqualTo(!isValid ? Validity.INVALID : hidesLosses ? Validity.UNKNOWN : Validity.VALID);
       valid += isValid ? 1 : 0;
     }
     assertThat(valid).isBetween(SEEDS / 5, SEEDS - SEEDS / 5);
@@ -223,8 +233,31 @@ class BankDurabilityTest {
       Verdict verdict = bank.verdict(Isolation.SNAPSHOT);
 
       assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.UNKNOWN);
-      assertThat(verdict.reason()).contains(count + " indeterminate transfers can explain");
+      assertThat(verdict.reason()).contains(count + " indeterminate transfers would hide");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SNAPSHOT, 40, VALID, 0",
+    "SNAPSHOT, 1, UNKNOWN, 0",
+    "STRICT_SERIALIZABLE, 40, VALID, 0",
+    "STRICT_SERIALIZABLE, 1, VALID, 1"
+  })
+  void fewer_indeterminate_transfers_hide_a_loss_if_their_amounts_are_alike(
+      Isolation level, int largest, Validity expected, int notes) {
+    var bank = new Branch(1, largest);
+    for (int i = 0; i < 20; i++) {
+      bank.transfer(Type.OK, true);
+      bank.transfer(Type.INFO, i % 2 == 0);
+    }
+    bank.script.heal();
+    bank.read(0, bank.balances);
+
+    Verdict verdict = bank.verdict(level);
+
+    assertThat(verdict.validity()).isEqualTo(expected);
+    assertThat(verdict.evidence().notes()).filteredOn(one -> one.contains("hide")).hasSize(notes);
   }
 
   @ParameterizedTest

@@ -37,6 +37,7 @@ public final class BankDurability {
   private static final String QUESTION = "whether a transfer is lost";
   private static final String LOST = "lost-transfer";
   private static final int FEW_INDETERMINATE = 12;
+  private static final int SAMPLED_LOSSES = 16;
 
   private static final long WORK_PER_TRANSFER = 8;
 
@@ -119,21 +120,32 @@ public final class BankDurability {
                   + " explains the final balances; use Appends, or a shorter trial")
               .formatted(QUESTION, indeterminate.size()));
     }
-    if (!indeterminate.areMany()) {
+    if (!indeterminate.areMany() && noticesMostLosses(reads.get(0))) {
       return Verdict.valid();
     }
     String limit =
-        "%d indeterminate transfers can explain almost any balances"
+        "%d indeterminate transfers would hide the loss of most acknowledged ones"
             .formatted(indeterminate.size());
     return isOrdered
-        ? Verdict.valid()
-            .withEvidence(
-                Evidence.noting(
-                    limit + ", and so hide a lost transfer; Appends has no such limit."))
+        ? Verdict.valid().withEvidence(Evidence.noting(limit + "; Appends has no such limit."))
         : Verdict.unknown(
             Gap.Cause.CHECK_UNDECIDED,
             "cannot decide %s: %s; use Appends, a shorter trial, or withoutDurability()"
                 .formatted(QUESTION, limit));
+  }
+
+  /** Tests the check itself: it undoes each of the latest acknowledged transfers in a read. */
+  private boolean noticesMostLosses(Read read) {
+    List<Transfer> all = ledger.transfers().stream().filter(one -> isBefore(one, read)).toList();
+    List<Transfer> sample = all.subList(Math.max(0, all.size() - SAMPLED_LOSSES), all.size());
+    FinalBalances allowed = possible(read);
+    int hidden = 0;
+    for (Transfer lost : sample) {
+      var balances = new HashMap<>(read.balances());
+      IndeterminateTransfers.subtract(balances, lost, lost.amount());
+      hidden += allowed.explain(balances).orElse(true) ? 1 : 0;
+    }
+    return 2 * hidden <= sample.size();
   }
 
   private Verdict unexplained(Shortfall<Read> shortfall) {
