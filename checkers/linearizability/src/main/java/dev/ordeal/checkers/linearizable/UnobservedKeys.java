@@ -11,11 +11,10 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /**
  * Qualifies the valid verdict of a trial with a custom model, if it could not have shown that a
@@ -83,13 +82,20 @@ final class UnobservedKeys {
     if (unobserved.isEmpty()) {
       return verdict;
     }
+    var newest = newest(exposed);
+    Optional<Use> required =
+        newest.stream().allMatch(this::isUnobserved)
+            ? Optional.of(newest.get(newest.size() - 1))
+            : unobserved.stream().filter(this::isStillUsed).findFirst();
     String text =
         ("No operation succeeded after a crash on %d of the %d keys that were used before it,"
                 + " such as key %s: read each key in the final generator.")
-            .formatted(unobserved.size(), exposed.size(), Notation.value(unobserved.get(0).key));
+            .formatted(
+                unobserved.size(),
+                exposed.size(),
+                Notation.value(required.orElse(unobserved.get(0)).key));
     return verdict.withEvidence(
-        newest(exposed).allMatch(this::isUnobserved)
-                || unobserved.stream().anyMatch(this::isStillUsed)
+        required.isPresent()
             ? Evidence.missing(Gap.Cause.FINAL_STATE_UNKNOWN, "keys", text)
             : Evidence.noting(Evidence.NoteKind.UNTESTED, List.of(text)));
   }
@@ -99,15 +105,15 @@ final class UnobservedKeys {
   }
 
   /** Returns, for each crash, the key whose first success was the last before it. */
-  private Stream<Use> newest(List<Use> exposed) {
-    var byCrash = new HashMap<Integer, Use>();
+  private List<Use> newest(List<Use> exposed) {
+    var byCrash = new TreeMap<Integer, Use>();
     for (Use use : exposed) {
       byCrash.merge(
           crashAfter(use).orElseThrow().began().position(),
           use,
           (one, other) -> one.firstSuccess > other.firstSuccess ? one : other);
     }
-    return byCrash.values().stream();
+    return List.copyOf(byCrash.values());
   }
 
   /** Returns the first crash that could have damaged a key. */

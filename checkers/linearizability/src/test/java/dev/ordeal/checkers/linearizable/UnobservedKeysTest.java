@@ -20,15 +20,16 @@ class UnobservedKeysTest {
   /** The keys 1 and 2 are used before a kill. Each digit is an operation on that key. */
   @ParameterizedTest
   @CsvSource({
-    "12, 12, false, ''",
-    "12, 1, true, ''",
-    "'', 3, true, ''",
-    "'', 1, true, ''",
-    "'', 2, false, 1 of the 2 keys",
-    "13, 23, false, 1 of the 2 keys"
+    "12, 12, '', ''",
+    "12, 1, key 2, ''",
+    "'', 3, key 2, ''",
+    "'', 1, key 2, ''",
+    "12, 2, key 1, ''",
+    "'', 2, '', 1 of the 2 keys",
+    "13, 23, '', 1 of the 2 keys"
   })
   void a_key_must_be_read_unless_the_workload_has_left_it(
-      String failed, String finalReads, boolean isInconclusive, String note) {
+      String failed, String finalReads, String required, String note) {
     String text =
         operations("12", "ok")
             + "nemesis invoke kill targets one\nnemesis info kill nodes [n1] bit true\n"
@@ -38,10 +39,10 @@ class UnobservedKeysTest {
 
     Verdict verdict = Linearizable.of(ANYTHING).check(History.parse(text));
 
-    assertThat(
-            verdict.evidence().causes().stream()
-                .anyMatch(gap -> gap.cause() == Gap.Cause.FINAL_STATE_UNKNOWN))
-        .isEqualTo(isInconclusive);
+    assertThat(verdict.evidence().causes())
+        .filteredOn(gap -> gap.cause() == Gap.Cause.FINAL_STATE_UNKNOWN)
+        .hasSize(required.isEmpty() ? 0 : 1)
+        .allMatch(gap -> gap.text().contains("such as " + required));
     assertThat(verdict.evidence().notes())
         .hasSize(note.isEmpty() ? 0 : 1)
         .allMatch(one -> one.contains(note));
