@@ -46,7 +46,7 @@ class RareReadsTest {
         new Workload(
             "replicas",
             node -> node.name().equals("n1") ? primary : replica,
-            any(reads, invoke("write").repeat().rate(400)),
+            any(reads, invoke("write").repeat().rate(50)),
             eachProcess(invoke("read")),
             "none",
             history -> Verdict.valid());
@@ -69,6 +69,6 @@ class RareReadsTest {
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.text().replaceAll("\\s+", " ")).contains("before any fault");
-    assertThat(run.history().oks("write").count()).isLessThan(5_000);
+    assertThat(run.history().oks("write").count()).isLessThan(1_000);
   }
 }

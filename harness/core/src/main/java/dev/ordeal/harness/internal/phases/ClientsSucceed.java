@@ -54,7 +54,15 @@ public record ClientsSucceed(
 
   /** Returns whether the wait is over. */
   public boolean isMet() {
-    return recent.containsAll(
-        awaited.isEmpty() ? invocations.frequent(Thresholds.FREQUENT_INVOCATIONS) : awaited);
+    return missing().isEmpty();
+  }
+
+  /** Returns the frequent functions that have not succeeded since the wait began. */
+  public Set<String> missing() {
+    var missing =
+        new HashSet<>(
+            awaited.isEmpty() ? invocations.frequent(Thresholds.FREQUENT_INVOCATIONS) : awaited);
+    missing.removeAll(recent);
+    return missing;
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.ClientsSucceed;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,8 +20,9 @@ import java.util.Set;
  * The check for any workload: under the load, each frequent function succeeds again, and each node
  * that served clients concurrently with others does so again.
  *
- * <p>A node may serve only a rare function, as a replica serves reads. While only its other
- * requests fail, the timeout waits for its next request of a function that it serves.
+ * <p>The timeout does not count against a request that the load has not sent. While other requests
+ * succeed, the check waits for the first request of a function. If a node serves only a rare
+ * function, as a replica serves reads, it also waits for the next such request to that node.
  */
 final class ServingCheck implements RecoveryCheck {
   private final ClientNodes nodes;
@@ -31,8 +33,9 @@ final class ServingCheck implements RecoveryCheck {
   private final Set<Integer> silentNodes = new HashSet<>();
 
   /** The nodes whose latest failure was of a function that they need not serve. */
-  private final Set<Integer> untried = new HashSet<>();
+  private final Set<Integer> awaitingRequest = new HashSet<>();
 
+  private final Set<String> failedFunctions = new HashSet<>();
   private ClientsSucceed functions;
 
   /** The function of each process that has begun an operation during this check. */
@@ -44,7 +47,7 @@ final class ServingCheck implements RecoveryCheck {
    * @param nodes the number of nodes that have their own clients
    * @param from when successes begin to count, in nanoseconds since the trial began
    * @param timeout when to give up, likewise
-   * @param cap when to give up on a node that gets no request that it serves, likewise
+   * @param cap when to give up on a request that the load does not send, likewise
    */
   ServingCheck(History history, int nodes, long from, long timeout, long cap) {
     this.from = from;
@@ -62,10 +65,16 @@ final class ServingCheck implements RecoveryCheck {
 
   @Override
   public Generator.Next next(Context context) {
-    long end = functions.isMet() && untried.containsAll(silentNodes) ? cap : timeout;
+    long end = lacksOnlyRequests() ? cap : timeout;
     return hasPassed() || context.time() >= end
         ? new Generator.Exhausted()
         : new Generator.Pending(end, Generators.nothing());
+  }
+
+  private boolean lacksOnlyRequests() {
+    return !functions.recent().isEmpty()
+        && Collections.disjoint(functions.missing(), failedFunctions)
+        && awaitingRequest.containsAll(silentNodes);
   }
 
   @Override
@@ -85,10 +94,13 @@ final class ServingCheck implements RecoveryCheck {
     if (completion.type() == Op.Type.OK) {
       functions = functions.succeeded(completion.f());
       silentNodes.remove(node);
-    } else if (silentNodes.contains(node) && !active.isActive(node, function)) {
-      untried.add(node);
+      return;
+    }
+    failedFunctions.add(completion.f());
+    if (silentNodes.contains(node) && !active.isActive(node, function)) {
+      awaitingRequest.add(node);
     } else {
-      untried.remove(node);
+      awaitingRequest.remove(node);
     }
   }
 
