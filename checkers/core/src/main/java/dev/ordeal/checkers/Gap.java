@@ -90,7 +90,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     NODE_NOT_RECOVERED(
         Category.NOT_RECOVERED,
         Kind.RECOVERY,
-        "read the nodes' logs; if a node is merely slow, raise .recovery(...) and retry until ok"),
+        "read the nodes' logs; if a node is merely slow, raise .recovery(...)"),
     /**
      * A fault was never confirmed, and most of its injections came while another fault was active.
      */

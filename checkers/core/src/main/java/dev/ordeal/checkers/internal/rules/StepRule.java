@@ -109,8 +109,8 @@ public final class StepRule {
   private static Gap unrecovered(long time, RunFacts facts) {
     String text =
         facts.timeline().faults().isEmpty()
-            ? "The system did not serve the clients of every node at %s, before any fault, so no"
-                + " fault was injected. If it is only slow, raise Trial.recovery."
+            ? "A node or a function of the workload had no success by %s, before any fault, so no"
+                + " fault was injected. If the system is only slow, raise Trial.recovery."
             : "The system had not recovered from its last fault at %s, so the remaining faults were"
                 + " not injected. If it is only slow, raise Trial.recovery or the start timeout.";
     return new Gap(Cause.NODE_NOT_RECOVERED, text.formatted(Notation.moment(time)));

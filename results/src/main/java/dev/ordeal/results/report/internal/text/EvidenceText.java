@@ -104,7 +104,7 @@ public final class EvidenceText {
       case END ->
           isUntried
               ? "add a final generator to the workload"
-              : "find out why it does not recover, or raise .recovery(...) and retry until ok";
+              : "find out why it does not recover, or raise .recovery(...)";
     };
   }
 }
