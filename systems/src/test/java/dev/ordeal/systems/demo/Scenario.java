@@ -10,6 +10,7 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.systems.reference.ReferenceSystem;
@@ -100,15 +101,19 @@ enum Scenario {
   /**
    * While no vote reaches the coordinator n1, the transaction of each of its 50 clients stays
    * partly executed. The coordinator crashes in that state. Many keys avoid waits for locks.
+   *
+   * <p>The crash can mask a slow probe of that partition, so a short one precedes it on its own.
    */
   private static Trial commit(Trial trial, Client.Connector client) {
+    Fault withoutVotes = partition(Shape.link("n2+n3", "n1"));
+    Plan crash =
+        Plan.together(
+            withoutVotes.once(ofMillis(2500)).after(ofMillis(500)),
+            kill(named("n1")).once(ofMillis(300)).after(ofMillis(2500)));
     return trial
         .workload(Appends.of(client).keys(600, 0).pace(300).doubts().strictlySerializable())
         .concurrency(150)
-        .faults(
-            Plan.together(
-                partition(Shape.link("n2+n3", "n1")).once(ofMillis(2500)).after(ofMillis(500)),
-                kill(named("n1")).once(ofMillis(300)).after(ofMillis(2500))))
-        .time(ofMillis(5500));
+        .faults(withoutVotes.once(ofMillis(300)).after(ofMillis(300)).then(crash))
+        .time(ofMillis(6500));
   }
 }
