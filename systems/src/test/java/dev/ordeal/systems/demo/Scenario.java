@@ -63,9 +63,7 @@ enum Scenario {
 
   /** Runs the scenario once. */
   Result run(Trial trial, Function<ReferenceSystem, Backend> backend) {
-    Trial ready = setup.apply(trial.on(backend.apply(system)), system.client());
-    // A system that has lost data is polled until the recovery time is over.
-    return new Result(this, (isCorrect() ? ready : ready.recovery(ofSeconds(4))).run());
+    return new Result(this, setup.apply(trial.on(backend.apply(system)), system.client()).run());
   }
 
   /**
