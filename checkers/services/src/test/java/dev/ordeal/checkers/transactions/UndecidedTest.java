@@ -111,9 +111,16 @@ class UndecidedTest {
    * With these seeds, the first subset of transfers that has the right sum overdraws an account.
    */
   @ParameterizedTest
-  @CsvSource({"6, 0.3", "7, 0.3", "8, 0.9", "9, 0.9"})
-  void transfers_are_ordered_across_an_outage_of_all_reads(long seed, double applied) {
-    History history = new BusyService(seed, true).withOutage(400, applied);
+  @CsvSource({
+    "6, 400, 0.3",
+    "7, 400, 0.3",
+    "8, 400, 0.9",
+    "9, 400, 0.9",
+    "1, 1500, 0.5",
+    "2, 1500, 0.5"
+  })
+  void transfers_are_ordered_across_an_outage_of_all_reads(long seed, int length, double applied) {
+    History history = new BusyService(seed, true).withOutage(length, applied);
     assertThat(Linearizable.of(new Bank()).budget(1).check(history).validity())
         .isEqualTo(Validity.VALID);
   }

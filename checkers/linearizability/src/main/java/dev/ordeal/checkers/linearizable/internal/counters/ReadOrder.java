@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * others. It is greedy until it reaches a dead end, and then repeats ever more of its last steps
  * with an ever wider beam. If a read needs an indeterminate update that an earlier step has used,
  * the update is reserved for it, and that step is repeated. If a subset has the right sum but
- * overdraws an account on the way, other subsets are tried that pay into that account in time.
+ * overdraws an account on the way, other subsets are tried that pay into that account in time. If
+ * that fails, the step is repeated with subsets that fund all its overdrafts at once.
  */
 final class ReadOrder<S> {
   /** The widest beam, and the most steps that are repeated. */
@@ -102,6 +103,9 @@ final class ReadOrder<S> {
   /** For some indeterminate updates, the read that could not be explained without them. */
   private final Map<Integer, Integer> reserved = new HashMap<>();
 
+  private boolean hasMetOverdraft;
+  private boolean fundsAtOnce;
+
   ReadOrder(Problem problem, Intervals order, Model<S> model, Amounts amounts, Deadline deadline) {
     this.problem = problem;
     this.order = order;
@@ -121,8 +125,7 @@ final class ReadOrder<S> {
         new Prefix<>(
             model.initial(), amounts.initial(), 0, none, none, 0, 0, new Trail(none, null)));
     for (int step = 0; step <= reads; step++) {
-      int current = step;
-      if (!Budget.search(work, () -> pass(current), limit -> false)) {
+      if (!pass(step, work, false) && !(hasMetOverdraft && pass(step, work, true))) {
         return Optional.empty();
       }
       best.remove(step - WIDEST);
@@ -136,6 +139,12 @@ final class ReadOrder<S> {
 
   private Prefix<S> best(int step) {
     return Objects.requireNonNull(best.get(step));
+  }
+
+  private boolean pass(int goal, long work, boolean atOnce) {
+    hasMetOverdraft = false;
+    fundsAtOnce = atOnce;
+    return Budget.search(work, () -> pass(goal), limit -> false);
   }
 
   private boolean pass(int goal) {
@@ -292,9 +301,30 @@ final class ReadOrder<S> {
         funding(cut, chosen.get(), stuck.update())
             .descendingIterator()
             .forEachRemaining(untried::push);
+        hasMetOverdraft = true;
+        if (fundsAtOnce && tried == 1) {
+          funded(whole, width).ifPresent(untried::push);
+        }
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns a cut that applies all indeterminate updates of one legal order of its ended ones.
+   * Between two distant reads, there are too many overdrafts to fund them one by one.
+   */
+  private Optional<Cut<S>> funded(Cut<S> cut, int width) {
+    int[] updates = sorted(Stream.concat(cut.ended.stream(), cut.spare.stream()));
+    if (!(segment.arrange(cut.prefix.state, updates, false, DEAD_ENDS_PER_SEGMENT * width)
+        instanceof Segment.Legal<S> legal)) {
+      return Optional.empty();
+    }
+    Cut<S> funded = cut;
+    for (int one : legal.operations()) {
+      funded = cut.spare.contains(one) ? fix(funded, one, true) : funded;
+    }
+    return Optional.of(funded);
   }
 
   /**
