@@ -138,7 +138,12 @@ public record Liveness(Requests wholeRun, Legal legal, int since, Optional<Final
 
   /** Returns whether failures span so much of the recovery time that they are not sporadic. */
   public static boolean isLasting(Requests failures, FinalWindow window) {
-    return failures.ended() - failures.began() >= window.recovery() / Thresholds.LASTING_DIVISOR;
+    return isLasting(failures.ended() - failures.began(), window);
+  }
+
+  /** Returns the same for failures that span this many nanoseconds. */
+  public static boolean isLasting(long span, FinalWindow window) {
+    return span >= window.recovery() / Thresholds.LASTING_DIVISOR;
   }
 
   private String hint(Requests requests) {

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.rules;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.internal.facts.Requests;
+import dev.ordeal.checkers.internal.progress.Liveness;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultWindows;
@@ -10,10 +11,12 @@ import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -58,20 +61,40 @@ final class UnpolledFunctions {
         .toList();
   }
 
-  /** Selects the failures that no polled function shared. Sporadic ones share no long outage. */
+  /**
+   * Selects the failures during which each polled function worked. If they lasted long, scattered
+   * errors of a polled function do not count: only several in a row show that it was down too.
+   */
   private Requests unshared(Requests failing, List<Requests> polled) {
     long length = faults.faultFreeUntil(failing.ended()) - faults.faultFreeUntil(failing.began());
-    boolean isLong = length >= window.recovery() / Thresholds.LASTING_DIVISOR;
     Requests unshared = failing;
     for (Requests other : polled) {
-      IntPredicate hadError = at -> isError(other.end(at));
-      int errors = other.after(failing.first()).where(hadError).size();
-      if (!isLong || errors >= Thresholds.CONSECUTIVE_FAILURES) {
-        int[] invocations = other.invocations().toArray();
-        unshared = unshared.where(at -> adjacent(invocations, at).noneMatch(hadError));
-      }
+      Set<Integer> errors =
+          Liveness.isLasting(length, window)
+              ? consecutiveErrors(other.after(failing.first()), Thresholds.CONSECUTIVE_FAILURES)
+              : consecutiveErrors(other, 1);
+      int[] invocations = other.invocations().toArray();
+      unshared = unshared.where(at -> adjacent(invocations, at).noneMatch(errors::contains));
     }
     return unshared;
+  }
+
+  /** Returns the invocations that are part of a series of at least this many errors. */
+  private Set<Integer> consecutiveErrors(Requests requests, int fewest) {
+    var errors = new HashSet<Integer>();
+    var series = new ArrayDeque<Integer>();
+    for (int at : requests.invocations().toArray()) {
+      if (isError(requests.end(at))) {
+        series.add(at);
+      } else {
+        series.clear();
+      }
+      if (series.size() == fewest) {
+        errors.addAll(series);
+        series.remove();
+      }
+    }
+    return errors;
   }
 
   /** Returns the invocations just before and just after a position. */

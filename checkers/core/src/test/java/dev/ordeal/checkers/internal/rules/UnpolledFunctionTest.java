@@ -67,6 +67,19 @@ class UnpolledFunctionTest {
   }
 
   @Test
+  void scattered_errors_of_the_gets_do_not_stand_in_for_a_long_outage() {
+    var text = new StringBuilder(call(0, "put", "ok"));
+    for (int tick = 1; tick < 30; tick += 2) {
+      text.append(call(tick, "put", "info"))
+          .append(call(tick + 1, "get", tick % 4 == 1 ? "info" : "ok"));
+    }
+
+    assertThat(findings(text, List.of("n1")))
+        .extracting(Gap::code)
+        .containsExactly("no-success:put");
+  }
+
+  @Test
   void other_nodes_do_not_stand_in_for_one_whose_puts_hang() {
     var text = new StringBuilder();
     for (int tick = 0; tick < 22; tick++) {
