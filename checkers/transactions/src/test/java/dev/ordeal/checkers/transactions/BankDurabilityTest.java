@@ -64,6 +64,10 @@ class BankDurabilityTest {
     }
 
     void transfer(Type outcome, boolean applies) {
+      transfer(outcome, applies, largest);
+    }
+
+    void transfer(Type outcome, boolean applies, int largest) {
       int from = random.nextInt(6);
       String to = ACCOUNTS.get((from + 1 + random.nextInt(5)) % 6);
       Map<String, Object> transfer =
@@ -168,7 +172,7 @@ class BankDurabilityTest {
         }
         bank.read(read % 2, result);
         isValid &= result.size() == 6 && (read < 2 || bank.possible().contains(result));
-        hidesLosses |= isValid && read == 2 && bank.hidesMostLosses(result);
+        hidesLosses |= isValid && read >= 2 && bank.hidesMostLosses(result);
       }
 
       assertThat(bank.verdict(Isolation.SNAPSHOT).validity())
@@ -233,7 +237,7 @@ class BankDurabilityTest {
       Verdict verdict = bank.verdict(Isolation.SNAPSHOT);
 
       assertThat(verdict.validity()).as("seed %d", seed).isEqualTo(Validity.UNKNOWN);
-      assertThat(verdict.reason()).contains(count + " indeterminate transfers would hide");
+      assertThat(verdict.reason()).contains(count + " indeterminate transfers could hide");
     }
   }
 
@@ -258,6 +262,21 @@ class BankDurabilityTest {
 
     assertThat(verdict.validity()).isEqualTo(expected);
     assertThat(verdict.evidence().notes()).filteredOn(one -> one.contains("hide")).hasSize(notes);
+  }
+
+  @Test
+  void large_transfers_at_the_end_do_not_show_that_the_earlier_ones_were_kept() {
+    var bank = new Branch(1, 1);
+    for (int i = 0; i < 100; i++) {
+      bank.transfer(i % 4 == 0 ? Type.INFO : Type.OK, i % 8 != 0);
+    }
+    for (int i = 0; i < 16; i++) {
+      bank.transfer(Type.OK, true, 500);
+    }
+    bank.script.heal();
+    bank.read(0, bank.balances);
+
+    assertThat(bank.verdict(Isolation.SNAPSHOT).validity()).isEqualTo(Validity.UNKNOWN);
   }
 
   @ParameterizedTest

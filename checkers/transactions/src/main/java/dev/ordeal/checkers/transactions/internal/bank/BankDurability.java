@@ -120,12 +120,12 @@ public final class BankDurability {
                   + " explains the final balances; use Appends, or a shorter trial")
               .formatted(QUESTION, indeterminate.size()));
     }
-    if (!indeterminate.areMany() && noticesMostLosses(reads.get(0))) {
+    if (!indeterminate.areMany() && reads.stream().allMatch(this::noticesMostLosses)) {
       return Verdict.valid();
     }
     String limit =
-        "%d indeterminate transfers would hide the loss of most acknowledged ones"
-            .formatted(indeterminate.size());
+        "%d indeterminate %s could hide the loss of an acknowledged one"
+            .formatted(indeterminate.size(), indeterminate.size() == 1 ? "transfer" : "transfers");
     return isOrdered
         ? Verdict.valid().withEvidence(Evidence.noting(limit + "; Appends has no such limit."))
         : Verdict.unknown(
@@ -134,18 +134,19 @@ public final class BankDurability {
                 .formatted(QUESTION, limit));
   }
 
-  /** Tests the check itself: it undoes each of the latest acknowledged transfers in a read. */
+  /** Tests the check itself: it undoes acknowledged transfers from all over the run, one by one. */
   private boolean noticesMostLosses(Read read) {
     List<Transfer> all = ledger.transfers().stream().filter(one -> isBefore(one, read)).toList();
-    List<Transfer> sample = all.subList(Math.max(0, all.size() - SAMPLED_LOSSES), all.size());
+    int samples = Math.min(all.size(), SAMPLED_LOSSES);
     FinalBalances allowed = possible(read);
     int hidden = 0;
-    for (Transfer lost : sample) {
+    for (int i = 0; i < samples; i++) {
+      Transfer lost = all.get(i * all.size() / samples);
       var balances = new HashMap<>(read.balances());
       IndeterminateTransfers.subtract(balances, lost, lost.amount());
       hidden += allowed.explain(balances).orElse(true) ? 1 : 0;
     }
-    return 2 * hidden <= sample.size();
+    return 2 * hidden <= samples;
   }
 
   private Verdict unexplained(Shortfall<Read> shortfall) {
