@@ -69,6 +69,6 @@ class RareReadsTest {
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.text().replaceAll("\\s+", " ")).contains("before any fault");
-    assertThat(run.history().oks("write").count()).isLessThan(1_000);
+    assertThat(run.history().oks("write").count()).isLessThan(625);
   }
 }

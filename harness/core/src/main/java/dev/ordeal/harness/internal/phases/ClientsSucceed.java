@@ -54,15 +54,17 @@ public record ClientsSucceed(
 
   /** Returns whether the wait is over. */
   public boolean isMet() {
-    return missing().isEmpty();
+    return recent.containsAll(frequent());
   }
 
   /** Returns the frequent functions that have not succeeded since the wait began. */
   public Set<String> missing() {
-    var missing =
-        new HashSet<>(
-            awaited.isEmpty() ? invocations.frequent(Thresholds.FREQUENT_INVOCATIONS) : awaited);
+    var missing = new HashSet<>(frequent());
     missing.removeAll(recent);
     return missing;
+  }
+
+  private Set<String> frequent() {
+    return awaited.isEmpty() ? invocations.frequent(Thresholds.FREQUENT_INVOCATIONS) : awaited;
   }
 }

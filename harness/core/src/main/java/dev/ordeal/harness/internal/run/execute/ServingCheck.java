@@ -65,13 +65,14 @@ final class ServingCheck implements RecoveryCheck {
 
   @Override
   public Generator.Next next(Context context) {
-    long end = lacksOnlyRequests() ? cap : timeout;
+    long end = waitsOnlyForTheLoad() ? cap : timeout;
     return hasPassed() || context.time() >= end
         ? new Generator.Exhausted()
         : new Generator.Pending(end, Generators.nothing());
   }
 
-  private boolean lacksOnlyRequests() {
+  /** Returns whether requests succeed, and the load has not yet sent the missing ones. */
+  private boolean waitsOnlyForTheLoad() {
     return !functions.recent().isEmpty()
         && Collections.disjoint(functions.missing(), failedFunctions)
         && awaitingRequest.containsAll(silentNodes);
