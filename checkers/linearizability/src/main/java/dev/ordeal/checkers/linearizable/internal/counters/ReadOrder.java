@@ -311,8 +311,9 @@ final class ReadOrder<S> {
   }
 
   /**
-   * Returns a cut that applies all indeterminate updates of one legal order of its ended ones.
-   * Between two distant reads, there are too many overdrafts to fund them one by one.
+   * Finds a legal order of the updates that must precede the read, and returns a cut that requires
+   * the indeterminate updates of that order. Between two distant reads, there are too many
+   * overdrafts to fund them one by one.
    */
   private Optional<Cut<S>> funded(Cut<S> cut, int width) {
     int[] updates = sorted(Stream.concat(cut.ended.stream(), cut.spare.stream()));
