@@ -107,6 +107,10 @@ public final class Locks {
    * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
    * later sends another release on behalf of the process that performed that operation.
    *
+   * <p>A client holds the lock for up to 2 s. While the connections of all other clients are
+   * refused or closed, it keeps the lock, so that a server that restarts slowly must remember its
+   * holder.
+   *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a
    * correct lock that never expires can stay orphaned, which makes the run inconclusive, depends on
@@ -131,7 +135,7 @@ public final class Locks {
     return exclusively(
             LockClient.connector(onOwnThreads(connector), CLEANUPS),
             LONG_HOLD,
-            OrphanReleases::during,
+            turns -> OrphanReleases.during(OutageHold.of(turns)),
             LockCheckers.exclusive(),
             "lock-exclusive")
         .expects(HELD);
