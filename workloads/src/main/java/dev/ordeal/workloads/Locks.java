@@ -107,9 +107,8 @@ public final class Locks {
    * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
    * later sends another release on behalf of the process that performed that operation.
    *
-   * <p>A client holds the lock for up to 2 s. While the connections of all other clients are
-   * refused or closed, it keeps the lock, so that a server that restarts slowly must remember its
-   * holder.
+   * <p>A client holds the lock for at most 2 s, unless a fault takes the lock service down. It then
+   * keeps the lock until the service is back, so that a restarted server must remember its holder.
    *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a
@@ -135,7 +134,7 @@ public final class Locks {
     return exclusively(
             LockClient.connector(onOwnThreads(connector), CLEANUPS),
             LONG_HOLD,
-            turns -> OrphanReleases.during(OutageHold.of(turns)),
+            turns -> OrphanReleases.during(OutageHold.during(turns)),
             LockCheckers.exclusive(),
             "lock-exclusive")
         .expects(HELD);

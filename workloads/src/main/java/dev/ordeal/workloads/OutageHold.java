@@ -1,129 +1,111 @@
 package dev.ordeal.workloads;
 
+import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A generator that keeps a lock's holder from releasing while the lock service is down. Such a
- * release is often indeterminate, and would then hide that the restarted service forgot the holder.
- *
- * <p>The service counts as down if it has stopped responding to every other client, and acquires
- * keep failing immediately. A paused or silent service does not prolong a hold.
+ * A generator that keeps a lock's holder from releasing while a fault has taken the lock service
+ * down. Such a release is often indeterminate, and would then hide that the restarted service
+ * forgot the holder.
  *
  * @param turns the generator of all operations
- * @param invoked when the latest acquire of each client began, by slot
+ * @param grant the latest successful acquire, unless the lock may have been released since
+ * @param former the delay of a process that still held the lock when another acquired it
  */
-record OutageHold(Generator turns, Map<Integer, Long> invoked, Hold hold, Delay delay)
+record OutageHold(Generator turns, LockAvailability service, @Nullable Op grant, Delay former)
     implements Generator {
-  /** A failure that takes less time is a refused or closed connection. */
-  private static final Duration IMMEDIATE = Duration.ofMillis(100);
-
-  /** Clients retry far more often, so after this time they must be waiting for the lock again. */
-  private static final Duration SILENCE = Duration.ofSeconds(1);
-
-  /** The release must follow the first response, because ops with equal times are concurrent. */
+  /** A former holder waits this long after the grant, because ops at one time are concurrent. */
   private static final Duration MARGIN = Duration.ofMillis(20);
 
-  /**
-   * What the other clients have observed since a process acquired the lock.
-   *
-   * @param hasRejected whether the service has rejected one of them. If not, the lock may be a
-   *     blocking one, whose clients time out for as long as it is held
-   * @param unserved the slots of those that have found the service down since its last response
-   */
-  private record Hold(int process, boolean hasRejected, Set<Integer> unserved) {
-    static final Hold NONE = new Hold(-1, false, Set.of());
-
-    Hold after(Op acquire, int slot) {
-      FailureCause cause = acquire.cause();
-      if (cause == null) {
-        return new Hold(acquire.process(), false, Set.of());
-      }
-      if (cause.isResponse() || (cause == FailureCause.NO_RESPONSE && !hasRejected)) {
-        return new Hold(process, hasRejected || cause == FailureCause.REJECTED, Set.of());
-      }
-      var more = new HashSet<>(unserved);
-      more.add(slot);
-      return new Hold(process, hasRejected, more);
-    }
-
-    boolean isCutOff(int clients) {
-      return process != NONE.process && unserved.size() >= clients - 1;
-    }
-  }
+  /** The longest delay after the final heal, which counts against the recovery time. */
+  private static final Duration LONGEST_FINAL_DELAY = Duration.ofSeconds(1);
 
   /** A process invokes nothing before this time. */
   private record Delay(int process, long until) {
-    static final Delay NONE = new Delay(-1, Long.MIN_VALUE);
+    static final Delay NONE = new Delay(0, Long.MIN_VALUE);
   }
 
-  static Generator of(Generator turns) {
-    return new OutageHold(turns, Map.of(), Hold.NONE, Delay.NONE);
+  /** Returns {@code turns} with this delay. A final phase continues from its history. */
+  static Generator during(Generator turns) {
+    return context -> {
+      var state = new OutageHold(turns, LockAvailability.UNKNOWN, null, Delay.NONE);
+      boolean isBeforeFaults = true;
+      for (Op op : context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()))) {
+        if (!op.isNemesis()) {
+          state = state.after(op, context.processes().concurrency(), isBeforeFaults);
+        } else if (!EventCodec.isMark(op.f())) {
+          isBeforeFaults = false;
+        }
+      }
+      return state.next(context);
+    };
   }
 
   @Override
   public Next next(Context context) {
-    if (context.time() >= delay.until()) {
+    Delay delay = context.time() < former.until() ? former : delayOfHolder(context);
+    if (context.disturbed() == 0 || context.time() >= delay.until()) {
       return turns.next(context).withRest(this::with);
     }
-    Next next = turns.next(occupying(delay.process(), context)).withRest(this::with);
+    var others =
+        new Context(
+            context.time(),
+            context.processes(),
+            context.free().without(delay.process()),
+            context.seed(),
+            context.disturbed(),
+            context.finalPhase(),
+            context.load());
+    Next next = turns.next(others).withRest(this::with);
     return next instanceof Pending pending
         ? new Pending(Math.min(pending.wake(), delay.until()), pending.rest())
         : next;
   }
 
-  private static Context occupying(int process, Context context) {
-    return new Context(
-        context.time(),
-        context.processes(),
-        context.free().without(process),
-        context.seed(),
-        context.disturbed(),
-        context.finalPhase(),
-        context.load());
+  private Delay delayOfHolder(Context context) {
+    long disturbed = context.disturbed();
+    if (grant == null || disturbed < grant.time()) {
+      return Delay.NONE;
+    }
+    long until =
+        service.downUntil(context.time(), disturbed, context.processes().concurrency() - 1);
+    long latest =
+        context.finalPhase().isPresent() ? disturbed + LONGEST_FINAL_DELAY.toNanos() : until;
+    return new Delay(grant.process(), Math.min(until, latest));
   }
 
   @Override
   public Generator update(Context context, Op event) {
-    return after(event, context.processes().concurrency()).with(turns.update(context, event));
+    return after(event, context.processes().concurrency(), context.disturbed() == 0)
+        .with(turns.update(context, event));
   }
 
-  private OutageHold after(Op event, int clients) {
-    if (!event.f().equals("acquire")) {
-      boolean mayRelease = event.type().completes() && event.type() != Op.Type.FAIL;
-      return mayRelease && event.process() == hold.process()
-          ? new OutageHold(turns, invoked, Hold.NONE, delay)
-          : this;
+  private OutageHold after(Op event, int clients, boolean isBeforeFaults) {
+    if (!event.type().completes()) {
+      return this;
     }
-    int slot = event.process() % clients;
-    if (event.type() == Op.Type.INVOKE) {
-      var more = new HashMap<>(invoked);
-      more.put(slot, event.time());
-      return new OutageHold(turns, more, hold, delay);
+    if (event.f().equals("acquire")) {
+      var seen = service.after(event, event.process() % clients, isBeforeFaults && grant != null);
+      if (event.type() != Op.Type.OK) {
+        return new OutageHold(turns, seen, grant, former);
+      }
+      long until = event.time() + MARGIN.toNanos();
+      return new OutageHold(
+          turns, seen, event, grant == null ? former : new Delay(grant.process(), until));
     }
-    Hold next = hold.after(event, slot);
-    return new OutageHold(turns, invoked, next, delayAfter(event, slot, next, clients));
-  }
-
-  private Delay delayAfter(Op acquire, int slot, Hold next, int clients) {
-    long now = acquire.time();
-    if (next.unserved().isEmpty()) {
-      return new Delay(delay.process(), Math.min(delay.until(), now + MARGIN.toNanos()));
-    }
-    boolean isImmediate = now - invoked.getOrDefault(slot, now) < IMMEDIATE.toNanos();
-    return isImmediate && next.isCutOff(clients)
-        ? new Delay(next.process(), now + SILENCE.toNanos())
-        : delay;
+    boolean mayRelease =
+        grant != null && event.process() == grant.process() && event.type() != Op.Type.FAIL;
+    return mayRelease ? new OutageHold(turns, service, null, former) : this;
   }
 
   private OutageHold with(Generator rest) {
-    return new OutageHold(rest, invoked, hold, delay);
+    return new OutageHold(rest, service, grant, former);
   }
 }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
@@ -20,6 +21,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link Locks#exclusive} with a server that is down for longer than any usual hold. */
@@ -30,6 +33,13 @@ class LockOutageTest {
   private static final Duration DOWNTIME = ofSeconds(5);
 
   @TempDir private Path store;
+
+  /** What a client gets while the server is down. */
+  enum Symptom {
+    REFUSED,
+    NO_RESPONSE,
+    ERROR
+  }
 
   /** A lock server whose clients keep their connections, and notice a crash at the next request. */
   private final class Server {
@@ -57,18 +67,16 @@ class LockOutageTest {
       return op.ok();
     }
 
-    /** A proxy accepts connections while the server is down, and closes them. */
-    Run crash(boolean hasProxy) {
-      Client.Connector connector =
+    Client.Connector connector(Symptom symptom) {
+      return testbed.inVirtualTime(
           node -> {
-            if (!hasProxy && !testbed.isUp(node.name())) {
+            if (symptom == Symptom.REFUSED && !testbed.isUp(node.name())) {
               throw new ConnectException("Connection refused");
             }
             int connectedAfter = testbed.isUp(node.name()) ? crashes : -1;
-            return op ->
-                connectedAfter == crashes ? serve(op) : op.info(FailureCause.NO_RESPONSE, "closed");
-          };
-      return trial(testbed.inVirtualTime(connector)).run();
+            var cause = symptom == Symptom.ERROR ? FailureCause.ERROR : FailureCause.NO_RESPONSE;
+            return op -> connectedAfter == crashes ? serve(op) : op.info(cause, "down");
+          });
     }
 
     Trial trial(Client.Connector connector) {
@@ -85,21 +93,24 @@ class LockOutageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_server_that_forgets_its_holder_is_invalid(boolean hasProxy) {
+  @CsvSource({"REFUSED, 14", "NO_RESPONSE, 14", "ERROR, 14", "REFUSED, 6"})
+  void a_server_that_forgets_its_holder_is_invalid(Symptom symptom, int seconds) {
     int found = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
-      var anomalies = new Server(seed, false).crash(hasProxy).verdict().anomalies();
-      found += anomalies.stream().anyMatch(one -> one.name().equals("mutual-exclusion")) ? 1 : 0;
+      var server = new Server(seed, false);
+      Run run = server.trial(server.connector(symptom)).time(ofSeconds(seconds)).run();
+      var names = run.verdict().anomalies().stream().map(Anomaly::name).toList();
+      found += names.contains("mutual-exclusion") ? 1 : 0;
     }
     assertThat(found).as("a kill may also meet a free lock").isGreaterThan(SEEDS / 2);
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_server_that_keeps_its_holder_is_valid(boolean hasProxy) {
+  @EnumSource
+  void a_server_that_keeps_its_holder_is_valid(Symptom symptom) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      new Server(seed, true).crash(hasProxy).assertValid();
+      var server = new Server(seed, true);
+      server.trial(server.connector(symptom)).run().assertValid();
     }
   }
 
