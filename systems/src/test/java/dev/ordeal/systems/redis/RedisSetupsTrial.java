@@ -73,10 +73,10 @@ class RedisSetupsTrial {
   }
 
   /**
-   * Returns a client whose lock expiry outlasts a one-second hold but soon frees a lock abandoned
-   * after a kill.
+   * Returns a client whose lock outlasts a hold and a slow restart. If it is abandoned after a
+   * kill, it expires within the recovery time.
    */
   private Client longTimeoutClient(Node node) {
-    return RedisLockTrial.client(new RedisLock(redis, ofMillis(2500)));
+    return RedisLockTrial.client(new RedisLock(redis, ofSeconds(10)));
   }
 }
