@@ -83,7 +83,7 @@ public final class Locks {
   private static final Duration RETRY = Duration.ofMillis(30);
   private static final Duration WORK = Duration.ofMillis(20);
   private static final Duration SHORT_HOLD = Duration.ofMillis(20);
-  private static final Duration LONG_HOLD = Duration.ofSeconds(1);
+  static final Duration LONG_HOLD = Duration.ofSeconds(1);
 
   /** How long a lock is held beyond its lease, so that another client has time to acquire it. */
   private static final Duration BEYOND = Duration.ofMillis(500);
@@ -107,8 +107,10 @@ public final class Locks {
    * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
    * later sends another release on behalf of the process that performed that operation.
    *
-   * <p>A client holds the lock for at most 2 s, unless a fault takes the lock service down. It then
-   * keeps the lock until the service is back, so that a restarted server must remember its holder.
+   * <p>A client holds the lock for at most 2 s. If a fault begins or ends meanwhile, it keeps the
+   * lock until the service rejects other clients, so that a restarted server must remember its
+   * holder. An {@code acquire} that blocks gives no such evidence, so a crash during a hold then
+   * makes the run inconclusive ({@code check-undecided:lock-state}).
    *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a
@@ -134,7 +136,7 @@ public final class Locks {
     return exclusively(
             LockClient.connector(onOwnThreads(connector), CLEANUPS),
             LONG_HOLD,
-            turns -> OrphanReleases.during(OutageHold.during(turns)),
+            turns -> OrphanReleases.during(ReleaseGate.during(turns)),
             LockCheckers.exclusive(),
             "lock-exclusive")
         .expects(HELD);
@@ -172,10 +174,15 @@ public final class Locks {
     return eachProcess(sequence(first, turn));
   }
 
+  /** Returns the events before the final phase, or none during the main phase. */
+  static History earlierHistory(Context context) {
+    return context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()));
+  }
+
   /** Returns the grant that the one process of this context has not released. */
   private static Optional<Op> stillHeld(Context context) {
     int process = context.processes().stream().findFirst().orElseThrow();
-    History history = context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()));
+    History history = earlierHistory(context);
     for (int at = history.size() - 1; at >= 0; at--) {
       if (history.process(at) == process && history.type(at) == Op.Type.OK) {
         if (history.f(at).equals("release")) {

@@ -1,10 +1,8 @@
 package dev.ordeal.workloads;
 
 import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +32,7 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
   static Generator during(Generator turns) {
     return context -> {
       var state = new OrphanReleases(turns, List.of(), NONE, 0);
-      for (Op op : context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()))) {
+      for (Op op : Locks.earlierHistory(context)) {
         state = state.after(op);
       }
       return state.next(context);

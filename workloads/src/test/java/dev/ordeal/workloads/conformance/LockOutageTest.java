@@ -1,10 +1,11 @@
 package dev.ordeal.workloads.conformance;
 
+import static dev.ordeal.checkers.Obligation.Status.NOT_APPLICABLE;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
@@ -19,10 +20,13 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link Locks#exclusive} with a server that is down for longer than any usual hold. */
@@ -31,6 +35,8 @@ class LockOutageTest {
   private static final int FREE = -1;
   private static final Duration KILL = ofSeconds(3);
   private static final Duration DOWNTIME = ofSeconds(5);
+  private static final Duration POLL = ofMillis(5);
+  private static final String FINDING = "check-undecided:lock-state";
 
   @TempDir private Path store;
 
@@ -38,7 +44,9 @@ class LockOutageTest {
   enum Symptom {
     REFUSED,
     NO_RESPONSE,
-    ERROR
+    ERROR,
+    /** The client mistakes the error of an acquire for a rejection. */
+    REJECTED
   }
 
   /** A lock server whose clients keep their connections, and notice a crash at the next request. */
@@ -75,7 +83,48 @@ class LockOutageTest {
             }
             int connectedAfter = testbed.isUp(node.name()) ? crashes : -1;
             var cause = symptom == Symptom.ERROR ? FailureCause.ERROR : FailureCause.NO_RESPONSE;
-            return op -> connectedAfter == crashes ? serve(op) : op.info(cause, "down");
+            return op -> {
+              if (connectedAfter == crashes) {
+                return serve(op);
+              }
+              return symptom == Symptom.REJECTED
+                      && op.f().equals("acquire")
+                      && !testbed.isUp(node.name())
+                  ? op.fail("held")
+                  : op.info(cause, "down");
+            };
+          });
+    }
+
+    /** Returns clients whose pool waits for the server, and whose release never fails. */
+    Client.Connector pooled(Duration timeout, UnaryOperator<Op> onTimeout) {
+      AsyncClient client =
+          op -> {
+            var completion = new CompletableFuture<Op>();
+            poll(op, timeout.dividedBy(POLL), completion);
+            return completion.thenApply(
+                result -> result.type() == Op.Type.OK ? result : onTimeout.apply(op));
+          };
+      return node -> client;
+    }
+
+    Client.Connector blocking() {
+      return pooled(ofSeconds(3), op -> op.info(FailureCause.NO_RESPONSE, "timeout"));
+    }
+
+    private void poll(Op op, long retries, CompletableFuture<Op> completion) {
+      testbed.after(
+          1 + testbed.upTo(POLL.multipliedBy(2)),
+          () -> {
+            if (!testbed.isUp("n1")) {
+              poll(op, retries, completion);
+            } else if (serve(op).type() == Op.Type.OK || op.f().equals("release")) {
+              completion.complete(op.ok());
+            } else if (retries > 0) {
+              poll(op, retries - 1, completion);
+            } else {
+              completion.complete(op.fail("held"));
+            }
           });
     }
 
@@ -95,23 +144,68 @@ class LockOutageTest {
   @ParameterizedTest
   @CsvSource({"REFUSED, 14", "NO_RESPONSE, 14", "ERROR, 14", "REFUSED, 6"})
   void a_server_that_forgets_its_holder_is_invalid(Symptom symptom, int seconds) {
-    int found = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
-      var server = new Server(seed, false);
-      Run run = server.trial(server.connector(symptom)).time(ofSeconds(seconds)).run();
-      var names = run.verdict().anomalies().stream().map(Anomaly::name).toList();
-      found += names.contains("mutual-exclusion") ? 1 : 0;
-    }
-    assertThat(found).as("a kill may also meet a free lock").isGreaterThan(SEEDS / 2);
+    assertEachRunWithAHolder(
+        false,
+        server -> server.trial(server.connector(symptom)).time(ofSeconds(seconds)),
+        run -> run.assertAnomaly("mutual-exclusion"));
   }
 
   @ParameterizedTest
-  @EnumSource
-  void a_server_that_keeps_its_holder_is_valid(Symptom symptom) {
-    for (long seed = 0; seed < SEEDS; seed++) {
-      var server = new Server(seed, true);
-      server.trial(server.connector(symptom)).run().assertValid();
-    }
+  @CsvSource({"REFUSED, 14", "NO_RESPONSE, 14", "ERROR, 14", "REFUSED, 6"})
+  void a_server_that_keeps_its_holder_is_valid(Symptom symptom, int seconds) {
+    assertEachRunWithAHolder(
+        true,
+        server -> server.trial(server.connector(symptom)).time(ofSeconds(seconds)),
+        Run::assertValid);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 900})
+  void an_acquire_may_wait_for_a_while_before_it_is_rejected(int millis) {
+    Function<Server, Trial> trial =
+        server -> server.trial(server.pooled(ofMillis(millis), op -> op.fail("held")));
+    assertEachRunWithAHolder(true, trial, Run::assertValid);
+    assertEachRunWithAHolder(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_blocking_acquire_leaves_a_crash_undecided(boolean isDurable) {
+    assertEachRunWithAHolder(
+        isDurable,
+        server -> server.trial(server.blocking()),
+        run -> assertUndecided(run, "no acquire was rejected"));
+  }
+
+  @Test
+  void rejections_by_a_server_that_is_down_are_no_evidence() {
+    assertEachRunWithAHolder(
+        false,
+        server -> server.trial(server.connector(Symptom.REJECTED)),
+        run -> assertUndecided(run, "while all nodes were down"));
+  }
+
+  @Test
+  void the_waiver_makes_a_blocking_lock_valid() {
+    assertEachRunWithAHolder(
+        true, server -> server.trial(server.blocking()).waive(FINDING), Run::assertValid);
+  }
+
+  @Test
+  void the_rejections_of_a_starting_server_do_not_stall_a_blocking_lock() {
+    var server = new Server(1, true);
+    Client.Connector blocking = server.blocking();
+    Client.Connector starting =
+        node -> {
+          var client = (AsyncClient) blocking.connect(node);
+          return (AsyncClient)
+              op ->
+                  server.testbed.now() < ofMillis(200).toNanos()
+                      ? CompletableFuture.completedStage(op.fail("no leader"))
+                      : client.begin(op);
+        };
+
+    assertGrantsResume(server.trial(starting).run());
   }
 
   @ParameterizedTest
@@ -134,8 +228,38 @@ class LockOutageTest {
           return completion;
         };
 
-    Run run = server.trial(node -> blocking).run();
+    assertGrantsResume(server.trial(node -> blocking).run());
+  }
 
+  /** Runs a trial with each seed, and checks the runs in which the kill met a holder. */
+  private void assertEachRunWithAHolder(
+      boolean isDurable, Function<Server, Trial> trial, Consumer<Run> check) {
+    int checked = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      var server = new Server(seed, isDurable);
+      Run run = trial.apply(server).run();
+      if (!isUntested(run)) {
+        assertThatCode(() -> check.accept(run)).as("seed %d", seed).doesNotThrowAnyException();
+        checked++;
+      }
+    }
+    assertThat(checked).as("a kill may also meet a free lock").isGreaterThan(SEEDS / 2);
+  }
+
+  private static boolean isUntested(Run run) {
+    return run.verdict().evidence().obligations().stream()
+        .anyMatch(one -> one.subject().equals("lock-state") && one.status() == NOT_APPLICABLE);
+  }
+
+  private static void assertUndecided(Run run, String reason) {
+    assertThat(run.verdict().anomalies()).isEmpty();
+    assertThat(run.verdict().evidence().causes())
+        .singleElement()
+        .satisfies(gap -> assertThat(gap.code()).isEqualTo(FINDING))
+        .satisfies(gap -> assertThat(gap.text()).contains(reason));
+  }
+
+  private static void assertGrantsResume(Run run) {
     long period = ofSeconds(2).toNanos();
     assertThat(run.history().oks("acquire").map(grant -> grant.time() / period))
         .as("the periods of 2 s with a grant, before and after the outage")

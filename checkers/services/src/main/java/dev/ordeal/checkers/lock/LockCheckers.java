@@ -6,6 +6,7 @@ import static dev.ordeal.checkers.lock.NonHolderReleases.withoutStale;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
@@ -40,10 +41,11 @@ public final class LockCheckers {
    * Returns {@code lock-exclusive}, which checks that no two processes hold the lock at once
    * ({@link OwnerAwareMutex}), and that every process can acquire it after the final heal. Only
    * acquire and release operations are checked. A lack of progress is inconclusive if the lock may
-   * still be held by a process that stopped after an indeterminate operation.
+   * still be held by a process that stopped after an indeterminate operation. So is a crash during
+   * a hold, unless another process got a response to an acquire before the release.
    */
   public static Checker exclusive() {
-    return exclusive("lock-exclusive", new OrphanedLock(PROGRESS));
+    return exclusive("lock-exclusive", HoldsAcrossCrashes::in, new OrphanedLock(PROGRESS));
   }
 
   /**
@@ -51,16 +53,21 @@ public final class LockCheckers {
    * Such a lock must become free even if its holder is gone.
    */
   public static Checker exclusiveLeased() {
-    return exclusive("lock-exclusive-leased", PROGRESS);
+    return exclusive("lock-exclusive-leased", any -> Evidence.none(), PROGRESS);
   }
 
-  private static Checker exclusive(String name, Checker progress) {
+  private static Checker exclusive(
+      String name, Function<History, Evidence> evidence, Checker progress) {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
         safety.vocabulary().besides("read", "write").spokenBy(name),
-        reading ->
-            safety.judge(
-                reread(reading, EndedHolders.withoutTheirGrants(withoutMarked(reading.plain())))),
+        reading -> {
+          History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()));
+          Verdict verdict = safety.judge(reread(reading, holds));
+          return verdict.validity() == Validity.VALID
+              ? verdict.withEvidence(evidence.apply(holds))
+              : verdict;
+        },
         progress);
   }
 

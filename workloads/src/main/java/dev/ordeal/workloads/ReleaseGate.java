@@ -1,0 +1,152 @@
+package dev.ordeal.workloads;
+
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A generator that delays the release of a lock until the service rejects other clients, if the
+ * nemesis has acted during the hold. A release during an outage is often indeterminate, and would
+ * hide that the restarted service forgot the holder.
+ *
+ * <p>A lock whose {@code acquire} blocks rejects no client, so its releases are not delayed. The
+ * checker does not rely on this class: it reports each crash whose effect on a hold went unseen.
+ *
+ * @param turns the generator of all operations
+ * @param grant the latest successful acquire, unless the lock may have been released since
+ * @param lastRejection when an acquire was last rejected; {@link #NEVER} if none is expected
+ * @param delayed the release that is due, but has not been invoked
+ */
+record ReleaseGate(
+    Generator turns, @Nullable Op grant, long lastRejection, @Nullable DelayedRelease delayed)
+    implements Generator {
+  private static final long NEVER = Long.MIN_VALUE;
+
+  /**
+   * The time between the first response to another client and the release. A rejection can overtake
+   * the response to a grant, and a release that is concurrent with that grant would excuse it.
+   */
+  private static final long MARGIN = Duration.ofMillis(100).toNanos();
+
+  /** The part of the recovery time that a holder leaves to the other clients. */
+  private static final long RESERVE = Duration.ofSeconds(1).toNanos();
+
+  /**
+   * The release of one process.
+   *
+   * @param earliest one margin after the first response to another client, or {@link #NEVER}
+   */
+  private record DelayedRelease(int process, long earliest) {
+    DelayedRelease afterResponse(long time) {
+      return earliest == NEVER ? new DelayedRelease(process, time + MARGIN) : this;
+    }
+  }
+
+  /** Returns {@code turns} with these delays. A final phase continues from its history. */
+  static Generator during(Generator turns) {
+    return context -> {
+      var state = new ReleaseGate(turns, null, NEVER, null);
+      for (Op op : Locks.earlierHistory(context)) {
+        state = state.after(op);
+      }
+      return state.next(context);
+    };
+  }
+
+  @Override
+  public Next next(Context context) {
+    if (delayed != null && context.time() < opensAt(delayed, context)) {
+      Next next = turns.next(without(delayed.process(), context)).withRest(this::with);
+      return next instanceof Pending pending
+          ? new Pending(Math.min(pending.wake(), opensAt(delayed, context)), pending.rest())
+          : next;
+    }
+    Next next = turns.next(context);
+    if (next instanceof Emit emit && needsDelay(emit.op().process(), context)) {
+      var release = new DelayedRelease(emit.op().process(), NEVER);
+      return new Pending(context.time(), new ReleaseGate(turns, grant, lastRejection, release));
+    }
+    return next.withRest(this::with);
+  }
+
+  private boolean needsDelay(int process, Context context) {
+    return grant != null
+        && grant.process() == process
+        && grant.time() <= context.disturbed()
+        && lastRejection != NEVER
+        && (delayed == null || delayed.process() != process);
+  }
+
+  /** Returns when a release may be invoked, unless another event occurs. */
+  private long opensAt(DelayedRelease release, Context context) {
+    if (grant == null || grant.process() != release.process()) {
+      return release.earliest();
+    }
+    boolean isNemesisBusy = context.disturbed() == context.time();
+    if (release.earliest() != NEVER
+        && lastRejection >= release.earliest()
+        && (isNemesisBusy || lastRejection >= context.disturbed())) {
+      return lastRejection;
+    }
+    return context
+        .finalPhase()
+        .map(phase -> phase.deadline() - RESERVE)
+        .orElse(context.disturbed() + Thresholds.LONGEST_TIMEOUT.toNanos());
+  }
+
+  private static Context without(int process, Context context) {
+    return new Context(
+        context.time(),
+        context.processes(),
+        context.free().without(process),
+        context.seed(),
+        context.disturbed(),
+        context.finalPhase(),
+        context.load());
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    return after(event).with(turns.update(context, event));
+  }
+
+  private ReleaseGate after(Op event) {
+    if (event.isNemesis()) {
+      return this;
+    } else if (!event.type().completes()) {
+      boolean isDelayed = delayed != null && delayed.process() == event.process();
+      return isDelayed ? new ReleaseGate(turns, grant, lastRejection, null) : this;
+    } else if (event.f().equals("acquire")) {
+      return afterAcquire(event);
+    } else if (grant == null
+        || event.process() != grant.process()
+        || event.type() == Op.Type.FAIL) {
+      return this;
+    }
+    // Without a rejection in a long hold, earlier ones had another reason, such as an election.
+    boolean blocks =
+        event.type() == Op.Type.OK
+            && lastRejection < grant.time()
+            && event.time() - grant.time() >= Locks.LONG_HOLD.toNanos();
+    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, delayed);
+  }
+
+  private ReleaseGate afterAcquire(Op result) {
+    long now = result.time();
+    if (result.type() == Op.Type.OK) {
+      var former = delayed == null ? null : new DelayedRelease(delayed.process(), now + MARGIN);
+      return new ReleaseGate(turns, result, lastRejection, former);
+    }
+    return result.cause() == FailureCause.REJECTED
+        ? new ReleaseGate(turns, grant, now, delayed == null ? null : delayed.afterResponse(now))
+        : this;
+  }
+
+  private ReleaseGate with(Generator rest) {
+    return new ReleaseGate(rest, grant, lastRejection, delayed);
+  }
+}
