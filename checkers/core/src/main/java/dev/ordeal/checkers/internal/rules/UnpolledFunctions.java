@@ -67,10 +67,11 @@ final class UnpolledFunctions {
    */
   private Requests unshared(Requests failing, List<Requests> polled) {
     long length = faults.faultFreeUntil(failing.ended()) - faults.faultFreeUntil(failing.began());
+    boolean isLasting = Liveness.isLasting(length, window);
     Requests unshared = failing;
     for (Requests other : polled) {
       Set<Integer> errors =
-          Liveness.isLasting(length, window)
+          isLasting
               ? consecutiveErrors(other.after(failing.first()), Thresholds.CONSECUTIVE_FAILURES)
               : consecutiveErrors(other, 1);
       int[] invocations = other.invocations().toArray();
