@@ -107,7 +107,7 @@ public final class Locks {
    * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
    * later sends another release on behalf of the process that performed that operation.
    *
-   * <p>A client holds the lock for at most 2 s. If a fault begins or ends meanwhile, it keeps the
+   * <p>A client holds the lock for up to 1 s. If a fault begins or ends meanwhile, it keeps the
    * lock until the service rejects other clients, so that a restarted server must remember its
    * holder. An {@code acquire} that blocks gives no such evidence, so a crash during a hold then
    * makes the run inconclusive ({@code check-undecided:lock-state}).

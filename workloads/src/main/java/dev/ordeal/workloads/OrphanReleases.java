@@ -4,6 +4,8 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +30,10 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
   /** A grant shows that no suspect holds the lock, but a recent request may still be in flight. */
   private static final int RECENT = 8;
 
+  /** A former holder is the likeliest suspect, so a flood of timeouts must not displace it. */
+  private static final Comparator<Op> HOLDER_FIRST =
+      Comparator.comparing(OrphanReleases::isAcquire);
+
   /** Returns {@code turns} with these releases. A final phase continues from its history. */
   static Generator during(Generator turns) {
     return context -> {
@@ -45,7 +51,8 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
       Op suspect = suspects.get(0);
       Optional<Op> release = bySuccessor(suspect, context);
       if (release.isPresent()) {
-        var rotated = Stream.concat(suspects.stream().skip(1), Stream.of(suspect)).toList();
+        var others = suspects.stream().skip(1).sorted(HOLDER_FIRST);
+        var rotated = Stream.concat(others, Stream.of(suspect)).toList();
         return new Emit(release.get(), new OrphanReleases(turns, rotated, NONE, 0));
       }
     }
@@ -70,20 +77,32 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
     if (event.isNemesis() || !event.type().completes() || LockClient.isMarked(event)) {
       return this;
     }
-    boolean isAcquire = event.f().equals("acquire");
+    boolean isAcquire = isAcquire(event);
     if (event.type() == Op.Type.OK && isAcquire) {
       return new OrphanReleases(
-          turns, suspects.stream().limit(RECENT).toList(), event.process(), 0);
+          turns,
+          suspects.stream().filter(OrphanReleases::isAcquire).limit(RECENT).toList(),
+          event.process(),
+          0);
     }
     boolean endsHold = event.process() == holder && event.type() != Op.Type.FAIL;
     boolean isMiss = isAcquire && holder == NONE && event.cause() != FailureCause.NOT_SENT;
     return new OrphanReleases(
         turns,
-        event.type() == Op.Type.INFO
-            ? Stream.concat(Stream.of(event), suspects.stream()).toList()
-            : suspects,
+        event.type() == Op.Type.INFO ? suspecting(event) : suspects,
         endsHold ? NONE : holder,
         isMiss ? misses + 1 : misses);
+  }
+
+  /** The newest suspect is the next one, unless it is the turn of a former holder. */
+  private List<Op> suspecting(Op indeterminate) {
+    var more = new ArrayList<>(suspects);
+    more.add(suspects.isEmpty() || isAcquire(suspects.get(0)) ? 0 : 1, indeterminate);
+    return more;
+  }
+
+  private static boolean isAcquire(Op op) {
+    return op.f().equals("acquire");
   }
 
   private OrphanReleases with(Generator rest) {

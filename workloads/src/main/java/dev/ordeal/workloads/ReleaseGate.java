@@ -6,6 +6,8 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,37 +21,25 @@ import org.jspecify.annotations.Nullable;
  * @param turns the generator of all operations
  * @param grant the latest successful acquire, unless the lock may have been released since
  * @param lastRejection when an acquire was last rejected; {@link #NEVER} if none is expected
+ * @param acquires the invocation time of each acquire in flight, by process
  * @param delayed the release that is due, but has not been invoked
  */
 record ReleaseGate(
-    Generator turns, @Nullable Op grant, long lastRejection, @Nullable DelayedRelease delayed)
+    Generator turns,
+    @Nullable Op grant,
+    long lastRejection,
+    Map<Integer, Long> acquires,
+    @Nullable DelayedRelease delayed)
     implements Generator {
   private static final long NEVER = Long.MIN_VALUE;
-
-  /**
-   * The time between the first response to another client and the release. A rejection can overtake
-   * the response to a grant, and a release that is concurrent with that grant would excuse it.
-   */
-  private static final long MARGIN = Duration.ofMillis(100).toNanos();
 
   /** The part of the recovery time that a holder leaves to the other clients. */
   private static final long RESERVE = Duration.ofSeconds(1).toNanos();
 
-  /**
-   * The release of one process.
-   *
-   * @param earliest one margin after the first response to another client, or {@link #NEVER}
-   */
-  private record DelayedRelease(int process, long earliest) {
-    DelayedRelease afterResponse(long time) {
-      return earliest == NEVER ? new DelayedRelease(process, time + MARGIN) : this;
-    }
-  }
-
   /** Returns {@code turns} with these delays. A final phase continues from its history. */
   static Generator during(Generator turns) {
     return context -> {
-      var state = new ReleaseGate(turns, null, NEVER, null);
+      var state = new ReleaseGate(turns, null, NEVER, Map.of(), null);
       for (Op op : Locks.earlierHistory(context)) {
         state = state.after(op);
       }
@@ -67,8 +57,7 @@ record ReleaseGate(
     }
     Next next = turns.next(context);
     if (next instanceof Emit emit && needsDelay(emit.op().process(), context)) {
-      var release = new DelayedRelease(emit.op().process(), NEVER);
-      return new Pending(context.time(), new ReleaseGate(turns, grant, lastRejection, release));
+      return new Pending(context.time(), with(DelayedRelease.of(emit.op().process())));
     }
     return next.withRest(this::with);
   }
@@ -87,8 +76,7 @@ record ReleaseGate(
       return release.earliest();
     }
     boolean isNemesisBusy = context.disturbed() == context.time();
-    if (release.earliest() != NEVER
-        && lastRejection >= release.earliest()
+    if (release.isConfirmedBy(lastRejection, acquires.values())
         && (isNemesisBusy || lastRejection >= context.disturbed())) {
       return lastRejection;
     }
@@ -115,13 +103,11 @@ record ReleaseGate(
   }
 
   private ReleaseGate after(Op event) {
-    if (event.isNemesis()) {
-      return this;
+    if (event.f().equals("acquire")) {
+      return afterAcquire(event);
     } else if (!event.type().completes()) {
       boolean isDelayed = delayed != null && delayed.process() == event.process();
-      return isDelayed ? new ReleaseGate(turns, grant, lastRejection, null) : this;
-    } else if (event.f().equals("acquire")) {
-      return afterAcquire(event);
+      return isDelayed ? new ReleaseGate(turns, grant, lastRejection, acquires, null) : this;
     } else if (grant == null
         || event.process() != grant.process()
         || event.type() == Op.Type.FAIL) {
@@ -132,21 +118,33 @@ record ReleaseGate(
         event.type() == Op.Type.OK
             && lastRejection < grant.time()
             && event.time() - grant.time() >= Locks.LONG_HOLD.toNanos();
-    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, delayed);
+    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, acquires, delayed);
   }
 
-  private ReleaseGate afterAcquire(Op result) {
-    long now = result.time();
-    if (result.type() == Op.Type.OK) {
-      var former = delayed == null ? null : new DelayedRelease(delayed.process(), now + MARGIN);
-      return new ReleaseGate(turns, result, lastRejection, former);
+  private ReleaseGate afterAcquire(Op event) {
+    long now = event.time();
+    var open = new HashMap<>(acquires);
+    if (!event.type().completes()) {
+      open.put(event.process(), now);
+      return new ReleaseGate(turns, grant, lastRejection, open, delayed);
     }
-    return result.cause() == FailureCause.REJECTED
-        ? new ReleaseGate(turns, grant, now, delayed == null ? null : delayed.afterResponse(now))
-        : this;
+    open.remove(event.process());
+    if (event.type() == Op.Type.OK) {
+      return new ReleaseGate(
+          turns, event, lastRejection, open, delayed == null ? null : delayed.afterGrant(now));
+    } else if (event.cause() != FailureCause.REJECTED) {
+      return new ReleaseGate(turns, grant, lastRejection, open, delayed);
+    }
+    long invoked = acquires.getOrDefault(event.process(), now);
+    var release = delayed == null ? null : delayed.afterRejection(invoked, now, lastRejection);
+    return new ReleaseGate(turns, grant, now, open, release);
+  }
+
+  private ReleaseGate with(DelayedRelease release) {
+    return new ReleaseGate(turns, grant, lastRejection, acquires, release);
   }
 
   private ReleaseGate with(Generator rest) {
-    return new ReleaseGate(rest, grant, lastRejection, delayed);
+    return new ReleaseGate(rest, grant, lastRejection, acquires, delayed);
   }
 }

@@ -20,8 +20,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@link Locks#exclusive} with a server that is down for longer than any usual hold. */
 class LockOutageTest {
   private static final int SEEDS = 10;
+  private static final int CLIENTS = 4;
   private static final int FREE = -1;
   private static final Duration KILL = ofSeconds(3);
   private static final Duration DOWNTIME = ofSeconds(5);
@@ -112,6 +116,36 @@ class LockOutageTest {
       return pooled(ofSeconds(3), op -> op.info(FailureCause.NO_RESPONSE, "timeout"));
     }
 
+    /** Returns blocking clients, some of whose releases are lost. */
+    Client.Connector losingReleases(Predicate<Op> isLost) {
+      return node -> {
+        var client = (AsyncClient) blocking().connect(node);
+        return (AsyncClient)
+            op ->
+                op.f().equals("release") && isLost.test(op)
+                    ? delayed(op.info(FailureCause.NO_RESPONSE, "lost"), POLL)
+                    : client.begin(op);
+      };
+    }
+
+    /** Returns clients whose acquires behave differently once the server has restarted. */
+    Client.Connector afterRestart(BiFunction<Op, AsyncClient, CompletionStage<Op>> acquire) {
+      return node -> {
+        var client = (AsyncClient) connector(Symptom.REFUSED).connect(node);
+        return (AsyncClient)
+            op ->
+                op.f().equals("acquire") && crashes > 0 && testbed.isUp("n1")
+                    ? acquire.apply(op, client)
+                    : client.begin(op);
+      };
+    }
+
+    CompletionStage<Op> delayed(Op result, Duration delay) {
+      var completion = new CompletableFuture<Op>();
+      testbed.after(delay.toNanos(), () -> completion.complete(result));
+      return completion;
+    }
+
     private void poll(Op op, long retries, CompletableFuture<Op> completion) {
       testbed.after(
           1 + testbed.upTo(POLL.multipliedBy(2)),
@@ -133,7 +167,7 @@ class LockOutageTest {
           .on(testbed.cluster)
           .workload(Locks.exclusive(connector))
           .faults(new Outage(testbed, testbed.nodes(), KILL, DOWNTIME))
-          .concurrency(4)
+          .concurrency(CLIENTS)
           .time(ofSeconds(14))
           .seed(seed)
           .store(RunStore.at(store))
@@ -174,7 +208,7 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         isDurable,
         server -> server.trial(server.blocking()),
-        run -> assertUndecided(run, "no acquire was rejected"));
+        run -> assertUndecided(run, "no other client was rejected"));
   }
 
   @Test
@@ -182,7 +216,70 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         false,
         server -> server.trial(server.connector(Symptom.REJECTED)),
-        run -> assertUndecided(run, "while all nodes were down"));
+        run -> assertUndecided(run, "the service was unavailable"));
+  }
+
+  @Test
+  void rejections_by_a_server_that_is_loading_are_no_evidence() {
+    assertEachRunWithAHolder(
+        false,
+        server ->
+            server.trial(
+                server.afterRestart(
+                    (op, client) ->
+                        server.testbed.now() < ofSeconds(11).toNanos()
+                            ? server.delayed(op.fail("loading"), POLL)
+                            : client.begin(op))),
+        run -> assertUndecided(run, "the service was unavailable"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 1500, 3000})
+  void rejections_that_overtake_a_grant_are_no_evidence(int millis) {
+    assertEachRunWithAHolder(
+        false,
+        server ->
+            server.trial(
+                server.afterRestart(
+                    (op, client) ->
+                        client
+                            .begin(op)
+                            .thenCompose(
+                                result ->
+                                    server.delayed(
+                                        result,
+                                        ofMillis(result.type() == Op.Type.OK ? millis : 0))))),
+        run -> {
+          if (millis < 2000) {
+            run.assertAnomaly("mutual-exclusion");
+          } else {
+            assertUndecided(run, "no other client was rejected");
+          }
+        });
+  }
+
+  @Test
+  void timeouts_do_not_keep_an_orphaned_lock_from_being_released() {
+    assertEachRunWithAHolder(
+        true,
+        server ->
+            server
+                .trial(
+                    server.losingReleases(
+                        op -> op.process() < CLIENTS && !server.testbed.isUp("n1")))
+                .waive(FINDING),
+        Run::assertValid);
+  }
+
+  @Test
+  void clients_that_wait_for_an_orphaned_lock_show_no_violation() {
+    var server = new Server(1, true);
+
+    Run run = server.trial(server.losingReleases(op -> server.crashes > 0)).run();
+
+    assertThat(run.verdict().anomalies()).isEmpty();
+    assertThat(run.verdict().evidence().gaps())
+        .anyMatch(text -> text.contains("may only have waited for the lock"));
   }
 
   @Test

@@ -7,19 +7,23 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.internal.timeline.FaultWindows;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a run could have shown a lock service that forgets its holder in a crash. That needs
@@ -31,11 +35,11 @@ final class HoldsAcrossCrashes {
 
   /** What the other clients saw of a hold after a crash, from the weakest to the strongest. */
   private enum Sighting {
-    /** The lock was free, or the last response may have preceded the crash. */
+    /** The lock was free, or the crash coincided with its release. */
     NO_HOLD,
-    /** They got no response. */
+    /** They got no response that the holder must have caused. */
     UNSEEN,
-    /** They reported rejections while all their nodes were down, and none after the restart. */
+    /** They reported errors as rejections. */
     MISREPORTED,
     SEEN
   }
@@ -45,9 +49,24 @@ final class HoldsAcrossCrashes {
   private final History history;
   private final List<String> serving;
 
-  private HoldsAcrossCrashes(History history) {
-    this.history = history;
+  /** The errors of the rejections during the holds that no fault overlapped. */
+  private final Set<@Nullable Object> usualErrors = new HashSet<>();
+
+  private HoldsAcrossCrashes(FaultTimeline timeline) {
+    this.history = timeline.history();
     this.serving = ClientNodes.in(history).names();
+    FaultWindows faults = timeline.windows();
+    int grant = -1;
+    for (int at = 0; at < history.size(); at++) {
+      Budget.spend(1);
+      grant = isGrant(at) ? at : grant;
+      if (grant >= 0
+          && isRejection(at)
+          && history.partner(at) > grant
+          && !faults.meet(history.time(grant), history.time(at))) {
+        usualErrors.add(history.get(at).error());
+      }
+    }
   }
 
   /**
@@ -57,63 +76,83 @@ final class HoldsAcrossCrashes {
    * @param history a history in which the releases of non-holders have failed
    */
   static Evidence in(History history) {
-    var holds = new HoldsAcrossCrashes(history);
-    var best = new LinkedHashMap<Set<String>, Observation>();
-    for (AppliedFault fault : FaultTimeline.inferred(history).faults()) {
-      if (fault.isCrash() && fault.isConfirmed()) {
-        best.merge(
-            Set.copyOf(fault.targets().nodes()),
-            new Observation(fault, holds.after(fault)),
-            BinaryOperator.maxBy(Comparator.comparing(Observation::sighting)));
-      }
-    }
-    if (best.isEmpty()) {
+    var timeline = FaultTimeline.inferred(history);
+    var crashes =
+        timeline.faults().stream().filter(one -> one.isCrash() && one.isConfirmed()).toList();
+    if (crashes.isEmpty()) {
       return Evidence.none();
     }
+    var holds = new HoldsAcrossCrashes(timeline);
+    var best = new LinkedHashMap<Set<String>, Observation>();
+    for (AppliedFault crash : crashes) {
+      best.merge(
+          Set.copyOf(crash.targets().nodes()),
+          new Observation(crash, holds.after(crash)),
+          BinaryOperator.maxBy(Comparator.comparing(Observation::sighting)));
+    }
+    var seen = new TreeSet<String>();
+    for (Observation one : best.values()) {
+      if (one.sighting() == Sighting.SEEN) {
+        seen.add(victims(one.crash()));
+      } else if (one.sighting() != Sighting.NO_HOLD) {
+        return Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, explanation(one));
+      }
+    }
     var obligation = Obligation.open(Obligation.Kind.CHECK, SUBJECT);
-    boolean isSeen = best.values().stream().anyMatch(one -> one.sighting() == Sighting.SEEN);
-    return best.values().stream()
-        .filter(one -> one.sighting() == Sighting.UNSEEN || one.sighting() == Sighting.MISREPORTED)
-        .findFirst()
-        .map(one -> Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, explanation(one)))
-        .orElse(
-            Evidence.of(
-                List.of(
-                    isSeen
-                        ? obligation.met("another client asked for the held lock after a crash")
-                        : obligation.notApplicable("no crash occurred while the lock was held"))));
+    return Evidence.of(
+        List.of(
+            seen.isEmpty()
+                ? obligation.notApplicable("the lock was free or changing hands at each crash")
+                : obligation.met("it was still held after a crash of " + String.join("; ", seen))));
   }
 
   private Sighting after(AppliedFault crash) {
     int applied = crash.applied().position();
+    int healing = crash.healing().position();
     int end = grantBefore(applied).map(this::endOfHold).orElse(-1);
     if (end < applied) {
       return Sighting.NO_HOLD;
     }
-    var responses = new ArrayList<Op>();
-    for (int at = applied; at < end; at++) {
-      Budget.spend(1);
-      if (isGrant(at) || isRejection(at)) {
-        responses.add(history.get(at));
-      }
-    }
+    Budget.spend(end - applied);
+    var all =
+        IntStream.range(applied, end).filter(at -> isGrant(at) || isRejection(at)).boxed().toList();
+    var responses =
+        all.stream().filter(at -> history.partner(at) > applied || at > healing).toList();
     if (responses.isEmpty()) {
-      return Sighting.UNSEEN;
-    }
-    responses.removeIf(
-        one -> history.partner(one.index()) < applied && one.index() < crash.healing().position());
-    if (responses.isEmpty()) {
-      return Sighting.NO_HOLD;
+      return all.isEmpty() ? Sighting.UNSEEN : Sighting.NO_HOLD;
     }
     boolean areAllDown =
         crash.has(FaultTrait.KEEPS_DOWN)
             && !serving.isEmpty()
             && crash.targets().nodes().containsAll(serving);
-    boolean isMisreported =
-        areAllDown
-            && responses.get(0).index() < crash.healing().position()
-            && responses.get(responses.size() - 1).index() < crash.healed().position();
-    return isMisreported ? Sighting.MISREPORTED : Sighting.SEEN;
+    int trusted = areAllDown && responses.get(0) < healing ? crash.healed().position() : applied;
+    var first = responses.stream().filter(at -> at > trusted && !isUnusual(at)).findFirst();
+    if (first.isEmpty()) {
+      return Sighting.MISREPORTED;
+    }
+    boolean isAmbiguous =
+        IntStream.range(applied, first.get()).anyMatch(at -> mayOvertake(at, end, healing));
+    return !isAmbiguous ? Sighting.SEEN : areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
+  }
+
+  /** If a held lock always gave the same error, a different one has another reason. */
+  private boolean isUnusual(int at) {
+    return isRejection(at)
+        && usualErrors.size() == 1
+        && !usualErrors.contains(history.get(at).error());
+  }
+
+  /**
+   * Returns whether an acquire that is still in flight at the release may have got the lock long
+   * before, and so have caused the rejections.
+   */
+  private boolean mayOvertake(int invocation, int release, int healing) {
+    if (history.type(invocation) != Type.INVOKE || !history.f(invocation).equals("acquire")) {
+      return false;
+    }
+    int completion = history.partner(invocation);
+    return completion > release
+        && (isGrant(completion) || (history.type(completion) == Type.INFO && invocation > healing));
   }
 
   private Optional<Op> grantBefore(int position) {
@@ -148,20 +187,22 @@ final class HoldsAcrossCrashes {
     return history.f(at).equals("acquire") && history.get(at).cause() == FailureCause.REJECTED;
   }
 
+  private static String victims(AppliedFault crash) {
+    List<String> nodes = crash.targets().nodes();
+    return nodes.isEmpty() ? "a node" : String.join(", ", nodes);
+  }
+
   private static String explanation(Observation observation) {
     AppliedFault crash = observation.crash();
     String fact =
         "Nothing shows that the lock was still held after the %s of %s at %s: "
-            .formatted(
-                crash.kind(),
-                String.join(", ", crash.targets().nodes()),
-                Notation.moment(crash.applied().time()));
+            .formatted(crash.kind(), victims(crash), Notation.moment(crash.applied().time()));
     return fact
         + (observation.sighting() == Sighting.MISREPORTED
-            ? "acquire reported rejections even while all nodes were down. Let it throw its"
-                + " connection errors, and return fail only if another client holds the lock."
-            : "no acquire was rejected before the holder released it. Let acquire return fail"
-                + " instead of waiting for the lock, as tryLock() does. If it already does, raise"
-                + " .recovery(...).");
+            ? "acquire returned fail because the service was unavailable. Let it throw such errors,"
+                + " and return fail only if another client holds the lock."
+            : "no other client was rejected in time. Use at least two clients, and let acquire"
+                + " return fail instead of waiting, as tryLock() does. If the service is slow to"
+                + " restart, raise .recovery(...).");
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.rules;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.NodeAnomalies;
@@ -19,10 +20,10 @@ import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public final class RecoveryRule {
   private final NodeResponses responses;
   private final FinalWindow window;
   private final DamagedNodes damaged;
+  private final Optional<Lease> lease;
 
   /** The position of the op that healed the last fault, or -1. */
   private final int lastFault;
@@ -52,13 +54,15 @@ public final class RecoveryRule {
   private final List<Gap> gaps = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  private RecoveryRule(FaultTimeline timeline, NodeResponses responses, Duration recovery) {
-    this.timeline = timeline;
+  private RecoveryRule(RunFacts facts, NodeResponses responses) {
+    this.timeline = facts.timeline();
+    this.lease = facts.expected().lease();
     this.history = timeline.history();
     this.responses = responses;
     this.damaged = DamagedNodes.in(timeline);
     this.window =
-        FinalWindow.in(history, timeline.finalHeal(), new FinalHeal(responses.nodes(), recovery));
+        FinalWindow.in(
+            history, timeline.finalHeal(), new FinalHeal(responses.nodes(), facts.recovery()));
     this.lastFault = lastHeal(any -> true);
   }
 
@@ -68,7 +72,7 @@ public final class RecoveryRule {
       return Verdict.valid();
     }
     var responses = new NodeResponses(facts.timeline(), facts.nodes(), facts.expected().exempt());
-    var rule = new RecoveryRule(facts.timeline(), responses, facts.recovery());
+    var rule = new RecoveryRule(facts, responses);
     var obligations =
         IntStream.range(0, responses.nodes().size()).mapToObj(rule::checkNode).toList();
 
@@ -104,6 +108,12 @@ public final class RecoveryRule {
               .formatted(name, damage.get().kind(), Notation.moment(damage.get().began().time())));
       return obligation.notApplicable("its files are damaged");
     }
+    if (isFailing && lease.filter(held -> mayWaitFor(held, failing)).isPresent()) {
+      String why =
+          "its clients timed out, but may only have waited for the " + lease.get().what() + ".";
+      gaps.add(Gap.of(Gap.Cause.NODE_NOT_RECOVERED, name, notRecovered(name, why)));
+      return obligation;
+    }
     if (isFailing) {
       var unserved = new Unserved(name, notRecovered(name, "it served no request"), failing);
       new Liveness(all, Legal.ERRORS_AND_REJECTIONS, lastFault, Optional.of(window))
@@ -123,6 +133,21 @@ public final class RecoveryRule {
     return affected < 0
         ? obligation.notApplicable("no fault affected it, and no client used it")
         : unused(obligation);
+  }
+
+  /**
+   * Returns whether requests may have timed out because a lease was never returned. A service that
+   * makes its clients wait, instead of rejecting them, then looks like one that hangs. Only the
+   * workload's checker knows whether the lease had to expire.
+   */
+  private boolean mayWaitFor(Lease held, Requests failing) {
+    Op last = history.get(failing.end(failing.last()));
+    return last.f().equals(held.gained())
+        && last.cause() == FailureCause.NO_RESPONSE
+        && history.last(Op.Type.OK, last.f()).filter(op -> op.index() < failing.first()).isPresent()
+        && history
+            .clientOps()
+            .noneMatch(op -> op.f().equals(last.f()) && op.cause() == FailureCause.REJECTED);
   }
 
   private Obligation unused(Obligation obligation) {
