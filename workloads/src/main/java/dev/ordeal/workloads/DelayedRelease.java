@@ -31,6 +31,11 @@ record DelayedRelease(int process, long first, long timeout) {
     return timeout == 0 || silence > timeout ? new DelayedRelease(process, completed, wait) : this;
   }
 
+  /** Returns the state after an indeterminate acquire, which may have caused the rejections. */
+  DelayedRelease afterIndeterminate(long invoked, long completed) {
+    return timeout > 0 && invoked <= first && completed <= first + timeout ? of(process) : this;
+  }
+
   /** Returns the state after another process has acquired the lock. */
   DelayedRelease afterGrant(long completed) {
     return new DelayedRelease(process, completed, LONGEST_TIMEOUT);

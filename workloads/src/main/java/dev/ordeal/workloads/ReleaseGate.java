@@ -72,12 +72,16 @@ record ReleaseGate(
 
   /** Returns when a release may be invoked, unless another event occurs. */
   private long opensAt(DelayedRelease release, Context context) {
-    if (grant == null || grant.process() != release.process()) {
+    if (!isOfHolder(release)) {
       return release.earliest();
     }
+    // A fault that is being injected may take effect at any moment, but a restart can take long.
     boolean isNemesisBusy = context.disturbed() == context.time();
-    if (release.isConfirmedBy(lastRejection, acquires.values())
-        && (isNemesisBusy || lastRejection >= context.disturbed())) {
+    boolean isRecent =
+        isNemesisBusy
+            ? lastRejection - Locks.LONG_HOLD.toNanos() >= release.first()
+            : lastRejection >= context.disturbed();
+    if (isRecent && release.isConfirmedBy(lastRejection, acquires.values())) {
       return lastRejection;
     }
     return context
@@ -129,15 +133,23 @@ record ReleaseGate(
       return new ReleaseGate(turns, grant, lastRejection, open, delayed);
     }
     open.remove(event.process());
-    if (event.type() == Op.Type.OK) {
-      return new ReleaseGate(
-          turns, event, lastRejection, open, delayed == null ? null : delayed.afterGrant(now));
-    } else if (event.cause() != FailureCause.REJECTED) {
-      return new ReleaseGate(turns, grant, lastRejection, open, delayed);
-    }
     long invoked = acquires.getOrDefault(event.process(), now);
-    var release = delayed == null ? null : delayed.afterRejection(invoked, now, lastRejection);
-    return new ReleaseGate(turns, grant, now, open, release);
+    boolean isRejected = event.cause() == FailureCause.REJECTED;
+    DelayedRelease release = delayed;
+    if (release != null && event.type() == Op.Type.OK) {
+      release = release.afterGrant(now);
+    } else if (release != null && isRejected) {
+      release = release.afterRejection(invoked, now, lastRejection);
+    } else if (release != null && event.type() == Op.Type.INFO && isOfHolder(release)) {
+      release = release.afterIndeterminate(invoked, now);
+    }
+    Op latest = event.type() == Op.Type.OK ? event : grant;
+    return new ReleaseGate(turns, latest, isRejected ? now : lastRejection, open, release);
+  }
+
+  /** Returns false once the lock has been granted to another process. */
+  private boolean isOfHolder(DelayedRelease release) {
+    return grant != null && grant.process() == release.process();
   }
 
   private ReleaseGate with(DelayedRelease release) {

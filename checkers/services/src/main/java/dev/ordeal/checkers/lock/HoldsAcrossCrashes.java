@@ -126,13 +126,22 @@ final class HoldsAcrossCrashes {
             && !serving.isEmpty()
             && crash.targets().nodes().containsAll(serving);
     int trusted = areAllDown && responses.get(0) < healing ? crash.healed().position() : applied;
-    var first = responses.stream().filter(at -> at > trusted && !isUnusual(at)).findFirst();
-    if (first.isEmpty()) {
+    var credible = responses.stream().filter(at -> at > trusted && !isUnusual(at)).toList();
+    if (credible.isEmpty()) {
       return Sighting.MISREPORTED;
     }
-    boolean isAmbiguous =
-        IntStream.range(applied, first.get()).anyMatch(at -> mayOvertake(at, end, healing));
-    return !isAmbiguous ? Sighting.SEEN : areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
+    var rivals =
+        IntStream.range(applied, end).filter(at -> mayBeGranted(at, end, healing)).boxed().toList();
+    if (credible.stream().anyMatch(response -> !overlapsAny(response, rivals))) {
+      return Sighting.SEEN;
+    }
+    return areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
+  }
+
+  private boolean overlapsAny(int completion, List<Integer> invocations) {
+    Budget.spend(invocations.size());
+    return invocations.stream()
+        .anyMatch(at -> at < completion && history.partner(at) > history.partner(completion));
   }
 
   /** If a held lock always gave the same error, a different one has another reason. */
@@ -143,16 +152,17 @@ final class HoldsAcrossCrashes {
   }
 
   /**
-   * Returns whether an acquire that is still in flight at the release may have got the lock long
-   * before, and so have caused the rejections.
+   * Returns whether an acquire may have got the lock before the release, without showing a
+   * violation. It would then have caused the rejections that overlap it.
    */
-  private boolean mayOvertake(int invocation, int release, int healing) {
-    if (history.type(invocation) != Type.INVOKE || !history.f(invocation).equals("acquire")) {
+  private boolean mayBeGranted(int invocation, int release, int healing) {
+    int completion = history.partner(invocation);
+    if (completion < invocation || !history.f(invocation).equals("acquire")) {
       return false;
     }
-    int completion = history.partner(invocation);
-    return completion > release
-        && (isGrant(completion) || (history.type(completion) == Type.INFO && invocation > healing));
+    return isGrant(completion)
+        ? completion > release
+        : history.type(completion) == Type.INFO && invocation > healing;
   }
 
   private Optional<Op> grantBefore(int position) {

@@ -22,6 +22,9 @@ class HoldsAcrossCrashesTest {
           Map.entry("rejection", "p1 invoke acquire; p1 fail acquire"),
           Map.entry("request", "p1 invoke acquire"),
           Map.entry("response", "p1 fail acquire"),
+          Map.entry("rival", "p2 invoke acquire"),
+          Map.entry("rival-granted", "p2 ok acquire"),
+          Map.entry("rival-lost", "p2 info acquire"),
           Map.entry("kill-n1", "nemesis invoke kill; nemesis info kill nodes [n1] bit true"),
           Map.entry("kill-n2", "nemesis invoke kill; nemesis info kill nodes [n2] bit true"),
           Map.entry("missed-kill", "nemesis invoke kill; nemesis info kill nodes [n1] bit false"),
@@ -39,6 +42,10 @@ class HoldsAcrossCrashesTest {
     "grant kill-n1 heal release grant kill-n2 heal rejection release, check-undecided:lock-state",
     "grant release kill-n1 heal rejection, NOT_APPLICABLE",
     "grant request kill-n1 response release heal, NOT_APPLICABLE",
+    "grant kill-n1 heal rival rejection release rival-granted, NOT_APPLICABLE",
+    "grant kill-n1 heal rival rejection rival-lost release, NOT_APPLICABLE",
+    "grant kill-n1 heal rival rejection rival-lost rejection release, MET",
+    "grant kill-n1 heal rejection rival rejection release rival-granted, MET",
     "grant missed-kill heal release, ''",
     "grant pause heal release, ''"
   })
