@@ -140,6 +140,20 @@ class LockOutageTest {
       };
     }
 
+    /**
+     * Returns clients that cannot tell a held lock from a restarted server that grants none yet.
+     */
+    Client.Connector withGracePeriod(Duration end, Duration latency) {
+      return node -> {
+        var client = (AsyncClient) connector(Symptom.REFUSED).connect(node);
+        return (AsyncClient)
+            op ->
+                crashes > 0 && testbed.isUp("n1") && testbed.now() < end.toNanos()
+                    ? delayed(op.f().equals("acquire") ? op.fail("rejected") : op.ok(), latency)
+                    : client.begin(op);
+      };
+    }
+
     CompletionStage<Op> delayed(Op result, Duration delay) {
       var completion = new CompletableFuture<Op>();
       testbed.after(delay.toNanos(), () -> completion.complete(result));
@@ -231,6 +245,15 @@ class LockOutageTest {
                             ? server.delayed(op.fail("loading"), POLL)
                             : client.begin(op))),
         run -> assertUndecided(run, "the service was unavailable"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 200})
+  void rejections_during_a_grace_period_are_no_evidence(int millis) {
+    assertEachRunWithAHolder(
+        false,
+        server -> server.trial(server.withGracePeriod(ofSeconds(11), ofMillis(millis))),
+        run -> assertUndecided(run, "after the lock was released"));
   }
 
   @ParameterizedTest

@@ -9,7 +9,6 @@ import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultWindows;
 import dev.ordeal.checkers.timeline.FaultTrait;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -32,28 +31,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = "lock-state";
+  private static final String THROW =
+      "Let it return fail only if another client holds the lock, and throw otherwise.";
 
   /** What the other clients saw of a hold after a crash, from the weakest to the strongest. */
   private enum Sighting {
-    /** The lock was free, or the crash coincided with its release. */
+    /** The lock was free, the crash coincided with its release, or it was never released. */
     NO_HOLD,
     /** They got no response that the holder must have caused. */
     UNSEEN,
     /** They reported errors as rejections. */
     MISREPORTED,
+    /** They were also rejected while the lock was free. */
+    SPURIOUS,
     SEEN
   }
 
   private record Observation(AppliedFault crash, Sighting sighting) {}
 
   private final History history;
+  private final Rejections rejections;
   private final List<String> serving;
 
   /** The errors of the rejections during the holds that no fault overlapped. */
   private final Set<@Nullable Object> usualErrors = new HashSet<>();
 
-  private HoldsAcrossCrashes(FaultTimeline timeline) {
+  private HoldsAcrossCrashes(FaultTimeline timeline, Rejections rejections) {
     this.history = timeline.history();
+    this.rejections = rejections;
     this.serving = ClientNodes.in(history).names();
     FaultWindows faults = timeline.windows();
     int grant = -1;
@@ -61,7 +66,7 @@ final class HoldsAcrossCrashes {
       Budget.spend(1);
       grant = isGrant(at) ? at : grant;
       if (grant >= 0
-          && isRejection(at)
+          && rejections.contains(at)
           && history.partner(at) > grant
           && !faults.meet(history.time(grant), history.time(at))) {
         usualErrors.add(history.get(at).error());
@@ -74,15 +79,16 @@ final class HoldsAcrossCrashes {
    * crashes. Whether a crash meets a holder at all is random, so that is only reported as untested.
    *
    * @param history a history in which the releases of non-holders have failed
+   * @param recorded the same history with the results that the clients got
    */
-  static Evidence in(History history) {
+  static Evidence in(History history, History recorded) {
     var timeline = FaultTimeline.inferred(history);
     var crashes =
         timeline.faults().stream().filter(one -> one.isCrash() && one.isConfirmed()).toList();
     if (crashes.isEmpty()) {
       return Evidence.none();
     }
-    var holds = new HoldsAcrossCrashes(timeline);
+    var holds = new HoldsAcrossCrashes(timeline, new Rejections(recorded));
     var best = new LinkedHashMap<Set<String>, Observation>();
     for (AppliedFault crash : crashes) {
       best.merge(
@@ -102,7 +108,8 @@ final class HoldsAcrossCrashes {
     return Evidence.of(
         List.of(
             seen.isEmpty()
-                ? obligation.notApplicable("the lock was free or changing hands at each crash")
+                ? obligation.notApplicable(
+                    "the lock was free, changing hands or orphaned at each crash")
                 : obligation.met("it was still held after a crash of " + String.join("; ", seen))));
   }
 
@@ -115,7 +122,10 @@ final class HoldsAcrossCrashes {
     }
     Budget.spend(end - applied);
     var all =
-        IntStream.range(applied, end).filter(at -> isGrant(at) || isRejection(at)).boxed().toList();
+        IntStream.range(applied, end)
+            .filter(at -> isGrant(at) || rejections.contains(at))
+            .boxed()
+            .toList();
     var responses =
         all.stream().filter(at -> history.partner(at) > applied || at > healing).toList();
     if (responses.isEmpty()) {
@@ -132,10 +142,14 @@ final class HoldsAcrossCrashes {
     }
     var rivals =
         IntStream.range(applied, end).filter(at -> mayBeGranted(at, end, healing)).boxed().toList();
-    if (credible.stream().anyMatch(response -> !overlapsAny(response, rivals))) {
+    var unrivalled = credible.stream().filter(response -> !overlapsAny(response, rivals)).toList();
+    if (unrivalled.isEmpty()) {
+      return areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
+    }
+    if (end == history.size() || unrivalled.stream().anyMatch(rejections.endedBy(end)::test)) {
       return Sighting.SEEN;
     }
-    return areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
+    return rejections.success(end).isPresent() ? Sighting.SPURIOUS : Sighting.NO_HOLD;
   }
 
   private boolean overlapsAny(int completion, List<Integer> invocations) {
@@ -146,7 +160,7 @@ final class HoldsAcrossCrashes {
 
   /** If a held lock always gave the same error, a different one has another reason. */
   private boolean isUnusual(int at) {
-    return isRejection(at)
+    return rejections.contains(at)
         && usualErrors.size() == 1
         && !usualErrors.contains(history.get(at).error());
   }
@@ -193,10 +207,6 @@ final class HoldsAcrossCrashes {
     return history.type(at) == Type.OK && history.f(at).equals("acquire");
   }
 
-  private boolean isRejection(int at) {
-    return history.f(at).equals("acquire") && history.get(at).cause() == FailureCause.REJECTED;
-  }
-
   private static String victims(AppliedFault crash) {
     List<String> nodes = crash.targets().nodes();
     return nodes.isEmpty() ? "a node" : String.join(", ", nodes);
@@ -208,11 +218,13 @@ final class HoldsAcrossCrashes {
         "Nothing shows that the lock was still held after the %s of %s at %s: "
             .formatted(crash.kind(), victims(crash), Notation.moment(crash.applied().time()));
     return fact
-        + (observation.sighting() == Sighting.MISREPORTED
-            ? "acquire returned fail because the service was unavailable. Let it throw such errors,"
-                + " and return fail only if another client holds the lock."
-            : "no other client was rejected in time. Use at least two clients, and let acquire"
-                + " return fail instead of waiting, as tryLock() does. If the service is slow to"
-                + " restart, raise .recovery(...).");
+        + switch (observation.sighting()) {
+          case MISREPORTED -> "acquire returned fail because the service was unavailable. " + THROW;
+          case SPURIOUS -> "acquire also returned fail after the lock was released. " + THROW;
+          default ->
+              "no other client was rejected in time. Use at least two clients, and let acquire"
+                  + " return fail instead of waiting, as tryLock() does. If the service is slow to"
+                  + " restart, raise .recovery(...).";
+        };
   }
 }

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -53,11 +54,11 @@ public final class LockCheckers {
    * Such a lock must become free even if its holder is gone.
    */
   public static Checker exclusiveLeased() {
-    return exclusive("lock-exclusive-leased", any -> Evidence.none(), PROGRESS);
+    return exclusive("lock-exclusive-leased", (holds, recorded) -> Evidence.none(), PROGRESS);
   }
 
   private static Checker exclusive(
-      String name, Function<History, Evidence> evidence, Checker progress) {
+      String name, BiFunction<History, History, Evidence> evidence, Checker progress) {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
         safety.vocabulary().besides("read", "write").spokenBy(name),
@@ -65,7 +66,7 @@ public final class LockCheckers {
           History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()));
           Verdict verdict = safety.judge(reread(reading, holds));
           return verdict.validity() == Validity.VALID
-              ? verdict.withEvidence(evidence.apply(holds))
+              ? verdict.withEvidence(evidence.apply(holds, reading.plain()))
               : verdict;
         },
         progress);

@@ -19,6 +19,12 @@ class HoldsAcrossCrashesTest {
           Map.entry("grant", "p0 invoke acquire; p0 ok acquire"),
           Map.entry("release", "p0 invoke release; p0 ok release"),
           Map.entry("failed-release", "p0 invoke release; p0 fail release"),
+          Map.entry("lost-release", "p0 invoke release; p0 info release"),
+          Map.entry(
+              "orphan-release", "p3 invoke release {non-holder 0}; p3 ok release {non-holder 0}"),
+          Map.entry(
+              "contention",
+              "p1 invoke acquire; p2 invoke acquire; p1 fail acquire; p2 fail acquire"),
           Map.entry("rejection", "p1 invoke acquire; p1 fail acquire"),
           Map.entry("request", "p1 invoke acquire"),
           Map.entry("response", "p1 fail acquire"),
@@ -46,6 +52,16 @@ class HoldsAcrossCrashesTest {
     "grant kill-n1 heal rival rejection rival-lost release, NOT_APPLICABLE",
     "grant kill-n1 heal rival rejection rival-lost rejection release, MET",
     "grant kill-n1 heal rejection rival rejection release rival-granted, MET",
+    "grant kill-n1 heal rejection release rejection grant, check-undecided:lock-state",
+    "grant kill-n1 heal rejection request release response grant, MET",
+    "grant kill-n1 heal rejection release rival rejection rival-granted, MET",
+    "grant kill-n1 heal rejection release rival rival-lost rejection grant, MET",
+    "grant kill-n1 heal rejection release contention grant, MET",
+    "grant kill-n1 heal contention release contention grant, check-undecided:lock-state",
+    "grant kill-n1 heal rejection lost-release rejection rival rival-granted, NOT_APPLICABLE",
+    "grant kill-n1 heal rejection lost-release rejection orphan-release, MET",
+    "grant kill-n1 rejection lost-release rejection rival orphan-release rival-granted, MET",
+    "grant kill-n1 rejection lost-release orphan-release rejection, check-undecided:lock-state",
     "grant missed-kill heal release, ''",
     "grant pause heal release, ''"
   })
@@ -58,7 +74,8 @@ class HoldsAcrossCrashesTest {
       }
     }
 
-    Evidence evidence = HoldsAcrossCrashes.in(History.parse(text.toString()));
+    History recorded = History.parse(text.toString());
+    Evidence evidence = HoldsAcrossCrashes.in(NonHolderReleases.withoutMarked(recorded), recorded);
 
     var codes = evidence.causes().stream().map(Gap::code);
     var states = evidence.obligations().stream().map(Obligation::status).map(Enum::name);
