@@ -253,7 +253,7 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         false,
         server -> server.trial(server.withGracePeriod(ofSeconds(11), ofMillis(millis))),
-        run -> assertUndecided(run, "after the lock was released"));
+        run -> assertUndecided(run, "when the lock was free"));
   }
 
   @ParameterizedTest

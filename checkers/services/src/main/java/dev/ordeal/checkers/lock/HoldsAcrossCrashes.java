@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = "lock-state";
-  private static final String THROW =
-      "Let it return fail only if another client holds the lock, and throw otherwise.";
 
   /** What the other clients saw of a hold after a crash, from the weakest to the strongest. */
   private enum Sighting {
-    /** The lock was free, the crash coincided with its release, or it was never released. */
+    /** The lock was free, or the crash coincided with its release. */
     NO_HOLD,
+    /** They were also rejected after the release, when the lock may not have been free. */
+    AMBIGUOUS,
     /** They got no response that the holder must have caused. */
     UNSEEN,
     /** They reported errors as rejections. */
@@ -97,26 +97,28 @@ final class HoldsAcrossCrashes {
           BinaryOperator.maxBy(Comparator.comparing(Observation::sighting)));
     }
     var seen = new TreeSet<String>();
+    String untested = "the lock was free or changing hands at each crash";
     for (Observation one : best.values()) {
       if (one.sighting() == Sighting.SEEN) {
         seen.add(victims(one.crash()));
+      } else if (one.sighting() == Sighting.AMBIGUOUS) {
+        untested = holds.reason(one);
       } else if (one.sighting() != Sighting.NO_HOLD) {
-        return Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, explanation(one));
+        return Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, holds.explanation(one));
       }
     }
     var obligation = Obligation.open(Obligation.Kind.CHECK, SUBJECT);
     return Evidence.of(
         List.of(
             seen.isEmpty()
-                ? obligation.notApplicable(
-                    "the lock was free, changing hands or orphaned at each crash")
+                ? obligation.notApplicable(untested)
                 : obligation.met("it was still held after a crash of " + String.join("; ", seen))));
   }
 
   private Sighting after(AppliedFault crash) {
     int applied = crash.applied().position();
     int healing = crash.healing().position();
-    int end = grantBefore(applied).map(this::endOfHold).orElse(-1);
+    int end = endOfHoldAt(crash);
     if (end < applied) {
       return Sighting.NO_HOLD;
     }
@@ -146,10 +148,19 @@ final class HoldsAcrossCrashes {
     if (unrivalled.isEmpty()) {
       return areAllDown ? Sighting.UNSEEN : Sighting.NO_HOLD;
     }
-    if (end == history.size() || unrivalled.stream().anyMatch(rejections.endedBy(end)::test)) {
+    if (end == history.size()) {
       return Sighting.SEEN;
     }
-    return rejections.success(end).isPresent() ? Sighting.SPURIOUS : Sighting.NO_HOLD;
+    return switch (rejections.causeOf(unrivalled, end)) {
+      case HOLDER -> Sighting.SEEN;
+      case UNKNOWN -> Sighting.AMBIGUOUS;
+      case OTHER -> Sighting.SPURIOUS;
+    };
+  }
+
+  /** Returns where the latest hold before a crash ends, or -1 if there is none. */
+  private int endOfHoldAt(AppliedFault crash) {
+    return grantBefore(crash.applied().position()).map(this::endOfHold).orElse(-1);
   }
 
   private boolean overlapsAny(int completion, List<Integer> invocations) {
@@ -212,19 +223,35 @@ final class HoldsAcrossCrashes {
     return nodes.isEmpty() ? "a node" : String.join(", ", nodes);
   }
 
-  private static String explanation(Observation observation) {
+  private String reason(Observation ambiguous) {
+    return "clients were still rejected after the release at "
+        + releaseTime(ambiguous)
+        + "; an indeterminate operation may have orphaned the lock, or their acquires collided";
+  }
+
+  private String explanation(Observation observation) {
     AppliedFault crash = observation.crash();
     String fact =
         "Nothing shows that the lock was still held after the %s of %s at %s: "
             .formatted(crash.kind(), victims(crash), Notation.moment(crash.applied().time()));
     return fact
         + switch (observation.sighting()) {
-          case MISREPORTED -> "acquire returned fail because the service was unavailable. " + THROW;
-          case SPURIOUS -> "acquire also returned fail after the lock was released. " + THROW;
+          case MISREPORTED ->
+              "acquire returned fail because the service was unavailable. Let it throw such errors,"
+                  + " and return fail only if another client holds the lock.";
+          case SPURIOUS ->
+              "clients were still rejected after the release at "
+                  + releaseTime(observation)
+                  + ", when the lock was free. If the service grants no lock during a grace period,"
+                  + " let acquire throw an error in that period.";
           default ->
               "no other client was rejected in time. Use at least two clients, and let acquire"
                   + " return fail instead of waiting, as tryLock() does. If the service is slow to"
                   + " restart, raise .recovery(...).";
         };
+  }
+
+  private String releaseTime(Observation observation) {
+    return Notation.moment(history.time(endOfHoldAt(observation.crash())));
   }
 }

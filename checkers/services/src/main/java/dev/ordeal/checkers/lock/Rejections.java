@@ -7,9 +7,10 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +19,16 @@ import java.util.stream.IntStream;
  * after a restart. All operations are given by their positions.
  */
 final class Rejections {
+  /** What caused the rejections during a hold. */
+  enum Cause {
+    /** The holder: the release ended them at some node. */
+    HOLDER,
+    /** They continued after the release, but the lock may have been orphaned or contended. */
+    UNKNOWN,
+    /** Something else: they continued while the lock was free. */
+    OTHER
+  }
+
   private final History history;
   private final ClientNodes nodes;
 
@@ -46,31 +57,35 @@ final class Rejections {
     return isAcquire(at) && history.get(at).cause() == FailureCause.REJECTED;
   }
 
-  /**
-   * Returns a test for the rejections before a release, which holds if they did not recur after it.
-   * Concurrent acquires may reject each other, which casts no doubt on an uncontended one.
-   */
-  IntPredicate endedBy(int release) {
-    int freed = success(release).orElse(history.partner(release));
-    var doubted = new BitSet();
-    var doubtedUncontended = new BitSet();
-    for (int at = release, end = nextHold(release); at < end; at++) {
-      if (contains(at) && history.partner(at) > freed) {
-        doubted.set(nodeOf(at));
-        if (uncontended.get(at)) {
-          doubtedUncontended.set(nodeOf(at));
-        }
-      }
+  /** Returns the cause of some rejections, given the invocation of the release that follows. */
+  Cause causeOf(List<Integer> earlier, int release) {
+    int grant = grantAfter(release);
+    Optional<Integer> success = success(release, grant);
+    int freed = success.orElse(history.partner(release));
+    var later =
+        IntStream.range(release, grant < history.size() ? history.partner(grant) : grant)
+            .filter(at -> contains(at) && history.partner(at) > freed)
+            .boxed()
+            .toList();
+    var stillRejecting = later.stream().map(this::nodeOf).collect(Collectors.toSet());
+    if (!earlier.stream().map(this::nodeOf).allMatch(stillRejecting::contains)) {
+      return Cause.HOLDER;
     }
-    return at -> !(uncontended.get(at) ? doubtedUncontended : doubted).get(nodeOf(at));
+    boolean mayBeOrphaned =
+        success.isEmpty()
+            || IntStream.range(release, grant)
+                .filter(at -> isAcquire(at) && history.type(at) == Type.INFO)
+                .anyMatch(at -> history.partner(at) < later.get(0));
+    // Concurrent acquires may reject each other, as those of a quorum lock do.
+    boolean mayBeContended =
+        later.stream().noneMatch(uncontended::get) && earlier.stream().anyMatch(uncontended::get);
+    return mayBeOrphaned || mayBeContended ? Cause.UNKNOWN : Cause.OTHER;
   }
 
-  /**
-   * Returns the completion of a release that succeeded, or of one that repeated it successfully.
-   */
-  Optional<Integer> success(int release) {
+  /** Returns the successful completion of a release, or of a later one on its behalf. */
+  private Optional<Integer> success(int release, int nextGrant) {
     Long holder = (long) history.process(release);
-    return untilNextGrant(release)
+    return IntStream.range(release, nextGrant)
         .filter(at -> history.type(at) == Type.INVOKE && (at == release || isFor(holder, at)))
         .mapToObj(history::partner)
         .filter(at -> at > release && history.type(at) == Type.OK)
@@ -82,24 +97,14 @@ final class Rejections {
         && holder.equals(input.get(Lease.NON_HOLDER));
   }
 
-  /** Returns the earliest position at which another client may hold the lock after a release. */
-  private int nextHold(int release) {
-    return untilNextGrant(release)
-        .filter(
-            at -> isAcquire(at) && (history.type(at) == Type.OK || history.type(at) == Type.INFO))
-        .map(history::partner)
-        .min()
-        .orElse(history.size());
-  }
-
-  /** Returns the positions from a release up to and including the next grant. */
-  private IntStream untilNextGrant(int release) {
-    int last = release;
-    while (last < history.size() - 1 && !(isAcquire(last) && history.type(last) == Type.OK)) {
+  /** Returns the position of the next grant, or the history's size. */
+  private int grantAfter(int release) {
+    int at = release;
+    while (at < history.size() && !(isAcquire(at) && history.type(at) == Type.OK)) {
       Budget.spend(1);
-      last++;
+      at++;
     }
-    return IntStream.rangeClosed(release, last);
+    return at;
   }
 
   private boolean isAcquire(int at) {
