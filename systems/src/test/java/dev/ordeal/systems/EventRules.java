@@ -114,7 +114,7 @@ abstract class EventRules {
             + " FailedRestarts ImportRule";
     String checkers =
         "ActionHistory ActiveFault ActiveNodes Crashes DamagedNodes ElectionCheckers"
-            + " EndedHolders HiddenErrors LateMessages UnobservedKeys";
+            + " HiddenErrors LateMessages LockCheckers UnobservedKeys";
 
     assertThat(Library.SOURCES)
         .filteredOn(source -> reading.matcher(source.text()).find())

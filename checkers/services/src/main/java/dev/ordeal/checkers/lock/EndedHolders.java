@@ -18,12 +18,11 @@ final class EndedHolders {
   private EndedHolders() {}
 
   /** Returns the history in which those grants and their releases have failed. */
-  static History withoutTheirGrants(History history) {
+  static History withoutTheirGrants(History history, FaultTimeline timeline) {
     if (history.oks("acquire").allMatch(grant -> node(grant) == null)) {
       return history;
     }
-    var ends =
-        FaultTimeline.inferred(history).faults().stream().filter(AppliedFault::isCrash).toList();
+    var ends = timeline.faults().stream().filter(AppliedFault::isCrash).toList();
     var voided = new HashSet<Integer>();
     var held = new HashMap<Integer, Op>();
     for (Op op : history.clientOps().filter(any -> any.type().completes()).toList()) {

@@ -56,9 +56,9 @@ final class HoldsAcrossCrashes {
   /** The errors of the rejections during the holds that no fault overlapped. */
   private final Set<@Nullable Object> usualErrors = new HashSet<>();
 
-  private HoldsAcrossCrashes(FaultTimeline timeline, Rejections rejections) {
-    this.history = timeline.history();
-    this.rejections = rejections;
+  private HoldsAcrossCrashes(History history, FaultTimeline timeline) {
+    this.history = history;
+    this.rejections = new Rejections(timeline.history());
     this.serving = ClientNodes.in(history).names();
     FaultWindows faults = timeline.windows();
     int grant = -1;
@@ -79,16 +79,15 @@ final class HoldsAcrossCrashes {
    * crashes. Whether a crash meets a holder at all is random, so that is only reported as untested.
    *
    * @param history a history in which the releases of non-holders have failed
-   * @param recorded the same history with the results that the clients got
+   * @param timeline the timeline of the same history with the results that the clients got
    */
-  static Evidence in(History history, History recorded) {
-    var timeline = FaultTimeline.inferred(history);
+  static Evidence in(History history, FaultTimeline timeline) {
     var crashes =
         timeline.faults().stream().filter(one -> one.isCrash() && one.isConfirmed()).toList();
     if (crashes.isEmpty()) {
       return Evidence.none();
     }
-    var holds = new HoldsAcrossCrashes(timeline, new Rejections(recorded));
+    var holds = new HoldsAcrossCrashes(history, timeline);
     var best = new LinkedHashMap<Set<String>, Observation>();
     for (AppliedFault crash : crashes) {
       best.merge(

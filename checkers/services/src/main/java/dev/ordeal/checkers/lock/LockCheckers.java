@@ -11,6 +11,7 @@ import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.models.FencedLock;
@@ -54,19 +55,20 @@ public final class LockCheckers {
    * Such a lock must become free even if its holder is gone.
    */
   public static Checker exclusiveLeased() {
-    return exclusive("lock-exclusive-leased", (holds, recorded) -> Evidence.none(), PROGRESS);
+    return exclusive("lock-exclusive-leased", (holds, timeline) -> Evidence.none(), PROGRESS);
   }
 
   private static Checker exclusive(
-      String name, BiFunction<History, History, Evidence> evidence, Checker progress) {
+      String name, BiFunction<History, FaultTimeline, Evidence> evidence, Checker progress) {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
         safety.vocabulary().besides("read", "write").spokenBy(name),
         reading -> {
-          History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()));
+          var timeline = FaultTimeline.inferred(reading.plain());
+          History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()), timeline);
           Verdict verdict = safety.judge(reread(reading, holds));
           return verdict.validity() == Validity.VALID
-              ? verdict.withEvidence(evidence.apply(holds, reading.plain()))
+              ? verdict.withEvidence(evidence.apply(holds, timeline))
               : verdict;
         },
         progress);

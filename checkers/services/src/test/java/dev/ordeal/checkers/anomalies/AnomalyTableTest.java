@@ -58,6 +58,7 @@ class AnomalyTableTest {
           "impossible-reads",
           "in-doubt",
           "largest-share-of-ideal",
+          "lock-state",
           "lose-disk",
           "lost-writes",
           "mistake-duration-ms",

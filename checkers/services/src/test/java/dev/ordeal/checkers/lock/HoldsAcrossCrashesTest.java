@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -77,7 +78,9 @@ class HoldsAcrossCrashesTest {
     }
 
     History recorded = History.parse(text.toString());
-    Evidence evidence = HoldsAcrossCrashes.in(NonHolderReleases.withoutMarked(recorded), recorded);
+    Evidence evidence =
+        HoldsAcrossCrashes.in(
+            NonHolderReleases.withoutMarked(recorded), FaultTimeline.inferred(recorded));
 
     var codes = evidence.causes().stream().map(Gap::code);
     var states = evidence.obligations().stream().map(Obligation::status).map(Enum::name);
