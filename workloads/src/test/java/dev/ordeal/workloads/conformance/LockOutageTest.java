@@ -143,13 +143,14 @@ class LockOutageTest {
     /**
      * Returns clients that cannot tell a held lock from a restarted server that grants none yet.
      */
-    Client.Connector withGracePeriod(Duration end, Duration latency) {
+    Client.Connector withGracePeriod(Duration latency, UnaryOperator<Op> release) {
       return node -> {
         var client = (AsyncClient) connector(Symptom.REFUSED).connect(node);
         return (AsyncClient)
             op ->
-                crashes > 0 && testbed.isUp("n1") && testbed.now() < end.toNanos()
-                    ? delayed(op.f().equals("acquire") ? op.fail("rejected") : op.ok(), latency)
+                crashes > 0 && testbed.isUp("n1") && testbed.now() < ofSeconds(11).toNanos()
+                    ? delayed(
+                        op.f().equals("acquire") ? op.fail("rejected") : release.apply(op), latency)
                     : client.begin(op);
       };
     }
@@ -252,8 +253,17 @@ class LockOutageTest {
   void rejections_during_a_grace_period_are_no_evidence(int millis) {
     assertEachRunWithAHolder(
         false,
-        server -> server.trial(server.withGracePeriod(ofSeconds(11), ofMillis(millis))),
+        server -> server.trial(server.withGracePeriod(ofMillis(millis), Op::ok)),
         run -> assertUndecided(run, "when the lock was free"));
+  }
+
+  @Test
+  void an_indeterminate_release_does_not_excuse_a_grace_period() {
+    UnaryOperator<Op> release = op -> op.info(FailureCause.ERROR, "starting");
+    assertEachRunWithAHolder(
+        false,
+        server -> server.trial(server.withGracePeriod(POLL, release)),
+        run -> assertUndecided(run, "may have orphaned the lock"));
   }
 
   @ParameterizedTest

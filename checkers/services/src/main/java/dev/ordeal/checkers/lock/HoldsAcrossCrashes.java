@@ -36,12 +36,12 @@ final class HoldsAcrossCrashes {
   private enum Sighting {
     /** The lock was free, or the crash coincided with its release. */
     NO_HOLD,
-    /** They were also rejected after the release, when the lock may not have been free. */
-    AMBIGUOUS,
     /** They got no response that the holder must have caused. */
     UNSEEN,
     /** They reported errors as rejections. */
     MISREPORTED,
+    /** They were also rejected after the release, when the lock may have been orphaned. */
+    ORPHANED,
     /** They were also rejected while the lock was free. */
     SPURIOUS,
     SEEN
@@ -96,12 +96,9 @@ final class HoldsAcrossCrashes {
           BinaryOperator.maxBy(Comparator.comparing(Observation::sighting)));
     }
     var seen = new TreeSet<String>();
-    String untested = "the lock was free or changing hands at each crash";
     for (Observation one : best.values()) {
       if (one.sighting() == Sighting.SEEN) {
         seen.add(victims(one.crash()));
-      } else if (one.sighting() == Sighting.AMBIGUOUS) {
-        untested = holds.reason(one);
       } else if (one.sighting() != Sighting.NO_HOLD) {
         return Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, holds.explanation(one));
       }
@@ -110,7 +107,7 @@ final class HoldsAcrossCrashes {
     return Evidence.of(
         List.of(
             seen.isEmpty()
-                ? obligation.notApplicable(untested)
+                ? obligation.notApplicable("the lock was free or changing hands at each crash")
                 : obligation.met("it was still held after a crash of " + String.join("; ", seen))));
   }
 
@@ -152,7 +149,7 @@ final class HoldsAcrossCrashes {
     }
     return switch (rejections.causeOf(unrivalled, end)) {
       case HOLDER -> Sighting.SEEN;
-      case UNKNOWN -> Sighting.AMBIGUOUS;
+      case ORPHAN -> Sighting.ORPHANED;
       case OTHER -> Sighting.SPURIOUS;
     };
   }
@@ -222,12 +219,6 @@ final class HoldsAcrossCrashes {
     return nodes.isEmpty() ? "a node" : String.join(", ", nodes);
   }
 
-  private String reason(Observation ambiguous) {
-    return "clients were still rejected after the release at "
-        + releaseTime(ambiguous)
-        + "; an indeterminate operation may have orphaned the lock, or their acquires collided";
-  }
-
   private String explanation(Observation observation) {
     AppliedFault crash = observation.crash();
     String fact =
@@ -238,9 +229,13 @@ final class HoldsAcrossCrashes {
           case MISREPORTED ->
               "acquire returned fail because the service was unavailable. Let it throw such errors,"
                   + " and return fail only if another client holds the lock.";
+          case ORPHANED ->
+              stillRejected(observation)
+                  + ". An indeterminate operation may have orphaned the lock. Use a client that"
+                  + " reconnects after a crash, wrap it in Outcomes.standard(), or inject more"
+                  + " crashes.";
           case SPURIOUS ->
-              "clients were still rejected after the release at "
-                  + releaseTime(observation)
+              stillRejected(observation)
                   + ", when the lock was free. If the service grants no lock during a grace period,"
                   + " let acquire throw an error in that period.";
           default ->
@@ -250,7 +245,8 @@ final class HoldsAcrossCrashes {
         };
   }
 
-  private String releaseTime(Observation observation) {
-    return Notation.moment(history.time(endOfHoldAt(observation.crash())));
+  private String stillRejected(Observation observation) {
+    return "clients were still rejected after the release at "
+        + Notation.moment(history.time(endOfHoldAt(observation.crash())));
   }
 }

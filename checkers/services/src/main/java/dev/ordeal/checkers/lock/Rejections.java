@@ -6,7 +6,6 @@ import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,8 @@ final class Rejections {
   enum Cause {
     /** The holder: the release ended them at some node. */
     HOLDER,
-    /** They continued after the release, but the lock may have been orphaned or contended. */
-    UNKNOWN,
+    /** Unknown: they continued after an indeterminate operation that may have orphaned the lock. */
+    ORPHAN,
     /** Something else: they continued while the lock was free. */
     OTHER
   }
@@ -32,24 +31,10 @@ final class Rejections {
   private final History history;
   private final ClientNodes nodes;
 
-  /** The completions of the acquires that overlap no other acquire. */
-  private final BitSet uncontended = new BitSet();
-
   /** Reads a history in which the releases of non-holders have their recorded results. */
   Rejections(History history) {
     this.history = history;
     this.nodes = ClientNodes.in(history);
-    int open = 0;
-    int alone = -1;
-    for (int at = 0; at < history.size(); at++) {
-      Budget.spend(1);
-      if (isAcquire(at) && history.type(at) == Type.INVOKE) {
-        alone = open++ == 0 ? at : -1;
-      } else if (isAcquire(at)) {
-        open--;
-        uncontended.set(at, history.partner(at) == alone);
-      }
-    }
   }
 
   /** Returns whether an event is the rejection of an acquire. */
@@ -76,10 +61,7 @@ final class Rejections {
             || IntStream.range(release, grant)
                 .filter(at -> isAcquire(at) && history.type(at) == Type.INFO)
                 .anyMatch(at -> history.partner(at) < later.get(0));
-    // Concurrent acquires may reject each other, as those of a quorum lock do.
-    boolean mayBeContended =
-        later.stream().noneMatch(uncontended::get) && earlier.stream().anyMatch(uncontended::get);
-    return mayBeOrphaned || mayBeContended ? Cause.UNKNOWN : Cause.OTHER;
+    return mayBeOrphaned ? Cause.ORPHAN : Cause.OTHER;
   }
 
   /** Returns the successful completion of a release, or of a later one on its behalf. */
