@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a run could have shown a lock service that forgets its holder in a crash. That needs
  * a response to another client's acquire after the crash, and before the holder's release. Without
- * one, the release excuses any later grant.
+ * one, the release excuses any later grant. {@link Rejections} decides whether the holder caused
+ * the response.
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = "lock-state";
@@ -79,7 +80,8 @@ final class HoldsAcrossCrashes {
    * crashes. Whether a crash meets a holder at all is random, so that is only reported as untested.
    *
    * @param history a history in which the releases of non-holders have failed
-   * @param timeline the timeline of the same history with the results that the clients got
+   * @param timeline the timeline of the recorded history, in which those releases keep their
+   *     results
    */
   static Evidence in(History history, FaultTimeline timeline) {
     var crashes =

@@ -44,7 +44,7 @@ public final class LockCheckers {
    * ({@link OwnerAwareMutex}), and that every process can acquire it after the final heal. Only
    * acquire and release operations are checked. A lack of progress is inconclusive if the lock may
    * still be held by a process that stopped after an indeterminate operation. So is a crash during
-   * a hold, unless another process got a response to an acquire before the release.
+   * a hold, unless other processes were rejected after the crash, and the release ended that.
    */
   public static Checker exclusive() {
     return exclusive("lock-exclusive", HoldsAcrossCrashes::in, new OrphanedLock(PROGRESS));
