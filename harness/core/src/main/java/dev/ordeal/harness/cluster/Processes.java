@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster;
 import dev.ordeal.harness.cluster.internal.Steps;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -74,6 +75,15 @@ public interface Processes {
   }
 
   /**
+   * Shuts the given nodes down simultaneously, each as {@link #stop(Node)} does.
+   *
+   * @return the nodes that had to be killed, in the given order
+   */
+  default List<Node> stopTogether(Collection<Node> nodes) {
+    return nodes.stream().filter(node -> stop(node) == Ending.KILLED).toList();
+  }
+
+  /**
    * Restarts a killed node with its existing durable data, and returns when the node is ready. If
    * the process of a real (not simulated) node exits during startup, it is launched again until the
    * start timeout expires. The call also returns, without the node being ready, in two cases: if
@@ -93,6 +103,11 @@ public interface Processes {
 
   /** Suspends all threads of a node, as SIGSTOP does. Its connections stay open. */
   void pause(Node node);
+
+  /** Suspends the given nodes simultaneously, each as {@link #pause} does. */
+  default void pauseTogether(Collection<Node> nodes) {
+    nodes.forEach(this::pause);
+  }
 
   /** Resumes a paused node. */
   void resume(Node node);

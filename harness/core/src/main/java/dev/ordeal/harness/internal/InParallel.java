@@ -24,6 +24,15 @@ public final class InParallel {
     }
   }
 
+  /** Like {@link #run}, but the action for a single item runs in the calling thread. */
+  public static <T> void ifSeveral(String what, Collection<T> things, Consumer<? super T> work) {
+    if (things.size() > 1) {
+      run(what, things, work);
+    } else {
+      things.forEach(work);
+    }
+  }
+
   private static <T> CompletableFuture<Boolean> begin(
       String what, T thing, Consumer<? super T> work) {
     var done = new CompletableFuture<Boolean>();

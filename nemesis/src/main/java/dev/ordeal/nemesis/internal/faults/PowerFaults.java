@@ -105,11 +105,10 @@ public final class PowerFaults {
     }
     var disks = strike.cluster().capability(Disks.class).orElseThrow();
     var counts = DiskCounts.from(disks, equipped);
-    disks.losePowerTogether(equipped);
-    var others = strike.nodes().stream().filter(node -> !equipped.contains(node)).toList();
-    if (!others.isEmpty()) {
-      strike.processes().killTogether(others);
+    if (equipped.size() < strike.nodes().size()) {
+      strike.processes().killTogether(strike.nodes());
     }
+    disks.losePowerTogether(equipped);
     return ProbeResult.all(List.of(strike.areGone(), counts.lostPower()));
   }
 

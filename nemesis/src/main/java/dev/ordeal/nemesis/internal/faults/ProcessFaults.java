@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
-import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.nemesis.internal.evidence.NodeProbe;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
@@ -17,7 +16,6 @@ import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
@@ -30,7 +28,10 @@ public final class ProcessFaults {
           "restart",
           () ->
               new ProcessMechanism(
-                  Deed.KILL, always(Processes::kill), ProcessFaults::restart, NodeProbe::gone));
+                  Deed.KILL,
+                  always(Processes::killTogether),
+                  ProcessFaults::restart,
+                  NodeProbe::gone));
 
   /** Pauses nodes; the heal resumes them. */
   public static final FaultKind PAUSE =
@@ -39,7 +40,10 @@ public final class ProcessFaults {
           "resume",
           () ->
               new ProcessMechanism(
-                  Deed.PAUSE, always(Processes::pause), ProcessFaults::resume, NodeProbe::silent));
+                  Deed.PAUSE,
+                  always(Processes::pauseTogether),
+                  ProcessFaults::resume,
+                  NodeProbe::silent));
 
   /**
    * Stops nodes gracefully; the heal restarts them. It is not confirmed if a node has to be killed.
@@ -66,35 +70,34 @@ public final class ProcessFaults {
     chosen.nodes().forEach(node -> undo.add(() -> chosen.processes().resume(node)));
   }
 
-  private static BiFunction<Processes, Node, Optional<String>> always(
-      BiConsumer<Processes, Node> hit) {
-    return (processes, node) -> {
-      hit.accept(processes, node);
-      return Optional.empty();
+  private static BiFunction<Processes, List<Node>, List<String>> always(
+      BiConsumer<Processes, List<Node>> hit) {
+    return (processes, nodes) -> {
+      hit.accept(processes, nodes);
+      return List.of();
     };
   }
 
-  /** Stops a node gracefully. Returns a message if the node had to be killed. */
-  static Optional<String> stop(Processes processes, Node node) {
-    return processes.stop(node) == Ending.BY_ITSELF
-        ? Optional.empty()
-        : Optional.of(
-            node.name()
-                + " did not stop within "
-                + Processes.PATIENCE.toSeconds()
-                + " s of the request, and was killed");
+  /** Stops nodes gracefully. Returns a message for each node that had to be killed. */
+  static List<String> stop(Processes processes, List<Node> nodes) {
+    return processes.stopTogether(nodes).stream()
+        .map(
+            node ->
+                "%s did not stop within %d s of the request, and was killed"
+                    .formatted(node.name(), Processes.PATIENCE.toSeconds()))
+        .toList();
   }
 
   /**
-   * Applies one action to the processes of the target nodes.
+   * Applies one action to the processes of all target nodes simultaneously.
    *
-   * @param hit applies it to a node, and returns a reason if the fault cannot be confirmed
+   * @param hit applies it, and returns the reasons why the fault cannot be confirmed
    * @param back registers the steps that undo it
    * @param look probes a node after the action has been applied to all targets
    */
   private record ProcessMechanism(
       Deed action,
-      BiFunction<Processes, Node, Optional<String>> hit,
+      BiFunction<Processes, List<Node>, List<String>> hit,
       BiConsumer<ChosenNodes, Undo> back,
       BiFunction<NodeProbe, Node, ProbeResult> look)
       implements Mechanism {
@@ -121,10 +124,8 @@ public final class ProcessFaults {
       }
       var results = new ArrayList<ProbeResult>();
       back.accept(chosen, undo);
-      for (Node node : chosen.nodes()) {
-        hit.apply(chosen.processes(), node)
-            .ifPresent(why -> results.add(new ProbeResult(false, why)));
-      }
+      hit.apply(chosen.processes(), chosen.nodes())
+          .forEach(why -> results.add(new ProbeResult(false, why)));
       chosen.nodes().forEach(node -> results.add(look.apply(chosen.probe(), node)));
       return new Effect(chosen.done(), ProbeResult.all(results));
     }

@@ -123,7 +123,8 @@ public final class RestartFaults {
       isDown = true;
       var complaints = new ArrayList<String>();
       Node node = node();
-      Runnable stop = () -> ProcessFaults.stop(strike.processes(), node).ifPresent(complaints::add);
+      Runnable stop =
+          () -> complaints.addAll(ProcessFaults.stop(strike.processes(), List.of(node)));
       strike.outage().takeDown(node, stop);
       return complaints.stream().findFirst();
     }

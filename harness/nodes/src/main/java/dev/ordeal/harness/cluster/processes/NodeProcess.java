@@ -156,7 +156,7 @@ final class NodeProcess {
   /** Kills the process and its descendants with SIGKILL, even if they are paused. Idempotent. */
   synchronized void kill() {
     var current = process;
-    signalKill();
+    prepareKill().run();
     if (dying != null) {
       dying.finish();
       dying = null;
@@ -172,21 +172,26 @@ final class NodeProcess {
     }
   }
 
-  /** Sends SIGKILL like {@link #kill}, but does not wait for the process to exit. */
-  synchronized void signalKill() {
-    if (alive() && process != null && dying == null) {
-      var family = new ProcessTree(family(process));
-      dying = family;
-      if (!killSent) {
-        log.mark("killed");
-        killSent = true;
-      }
-      endWanted = true;
-      process.destroyForcibly();
-      family.kill();
-    } else {
-      new ProcessTree(detached.all()).kill();
+  /**
+   * Finds the processes, and returns the action that sends them SIGKILL. Unlike {@link #kill}, it
+   * does not wait for them to exit.
+   */
+  synchronized Runnable prepareKill() {
+    var current = process;
+    if (current == null || !current.isAlive() || dying != null) {
+      return new ProcessTree(detached.all())::kill;
     }
+    var family = new ProcessTree(family(current));
+    dying = family;
+    if (!killSent) {
+      log.mark("killed");
+      killSent = true;
+    }
+    endWanted = true;
+    return () -> {
+      current.destroyForcibly();
+      family.kill();
+    };
   }
 
   /** Returns the process, its descendants, and those that have left its tree. */

@@ -33,6 +33,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -308,17 +309,31 @@ final class ProcessHost extends StartingHost {
     return PosixSignals.objection(action, Platform.current());
   }
 
+  @Override
+  protected List<Runnable> prepareFreeze(List<Node> nodes) {
+    if (objection(Deed.PAUSE).isPresent()) {
+      return List.of();
+    }
+    var pids = nodes.stream().flatMap(node -> process(node).pids().stream()).toList();
+    return pids.isEmpty() ? List.of() : List.of(() -> PosixSignals.send("STOP", pids));
+  }
+
   /** Clients are refused as soon as the signal is sent, before the process exits. */
   @Override
   protected void kill(List<Node> nodes) {
-    nodes.forEach(node -> process(node).surveySharedMemory());
-    nodes.forEach(node -> process(node).signalKill());
+    signalKill(nodes.stream().map(this::process).toList());
     for (Node node : nodes) {
       refuseClients(node);
       process(node).kill();
       cleanUpAfter(node.name());
       homes.refresh(node.name());
     }
+  }
+
+  /** Finds all processes before it signals the first, because the search is slow. */
+  private static void signalKill(Collection<NodeProcess> all) {
+    all.forEach(NodeProcess::surveySharedMemory);
+    all.stream().map(NodeProcess::prepareKill).toList().forEach(Runnable::run);
   }
 
   @Override
@@ -390,8 +405,7 @@ final class ProcessHost extends StartingHost {
 
   /** Signals all processes before waiting for any, so that they exit in parallel. */
   private void killAll() {
-    processes.values().forEach(NodeProcess::surveySharedMemory);
-    processes.values().forEach(NodeProcess::signalKill);
+    signalKill(processes.values());
     Steps.runAll(processes.values().stream().<Runnable>map(process -> process::kill).toList());
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.jvm.OwnThreads;
 import dev.ordeal.harness.internal.links.LinkLayout;
@@ -234,8 +235,13 @@ final class RunningHost extends ServiceHost {
   }
 
   @Override
+  protected List<Runnable> prepareFreeze(List<Node> nodes) {
+    return nodes.stream().<Runnable>map(node -> () -> processes.freeze(node)).toList();
+  }
+
+  @Override
   protected void kill(List<Node> nodes) {
-    nodes.forEach(processes::kill);
+    InParallel.ifSeveral("killing", nodes, processes::kill);
   }
 
   @Override

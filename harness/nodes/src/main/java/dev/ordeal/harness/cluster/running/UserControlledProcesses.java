@@ -3,17 +3,22 @@ package dev.ordeal.harness.cluster.running;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.RunningRunner.Way;
+import dev.ordeal.harness.internal.nodes.FreezingKill;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Kills, stops, pauses and restarts nodes with the actions that the user supplied. */
+/**
+ * Kills, stops, pauses and restarts nodes with the actions that the user supplied. A node has one
+ * action at a time. Different nodes can be hit in parallel, but are healed one after another.
+ */
 final class UserControlledProcesses {
   private final Map<Deed, Way> ways;
   private final Consumer<Node> ended;
   private final Map<String, Way> down = new ConcurrentHashMap<>();
   private final Map<String, Way> paused = new ConcurrentHashMap<>();
+  private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
   /**
    * Creates an instance that uses the given actions.
@@ -58,14 +63,28 @@ final class UserControlledProcesses {
     }
   }
 
-  private synchronized void end(String what, Deed operation, Node node) {
+  private Object lock(Node node) {
+    return locks.computeIfAbsent(node.name(), any -> new Object());
+  }
+
+  private void end(String what, Deed operation, Node node) {
     var way = way(operation);
-    if (alive(node)) {
-      // Record it first: an action that fails halfway must be undone too.
-      down.put(node.name(), way);
-      act(what, way.there(), node);
-      paused.remove(node.name());
-      ended.accept(node);
+    synchronized (lock(node)) {
+      if (alive(node)) {
+        // Record it first: an action that fails halfway must be undone too.
+        down.put(node.name(), way);
+        act(what, way.there(), node);
+        paused.remove(node.name());
+        ended.accept(node);
+      }
+    }
+  }
+
+  /** Suspends a node ahead of its kill, if the kill action allows that. */
+  void freeze(Node node) {
+    var way = ways.get(Deed.KILL);
+    if (way != null && way.there() instanceof FreezingKill kill && alive(node)) {
+      kill.freeze().accept(node);
     }
   }
 
@@ -80,29 +99,33 @@ final class UserControlledProcesses {
 
   /** Runs the user's action that starts a node; it is repeated only if it throws. */
   synchronized void launch(Node node) {
-    var way = down.get(node.name());
-    if (way != null) {
-      act("starting", way.back(), node);
-      down.remove(node.name());
+    heal("starting", down, node);
+  }
+
+  private void heal(String what, Map<String, Way> affected, Node node) {
+    synchronized (lock(node)) {
+      var way = affected.get(node.name());
+      if (way != null) {
+        act(what, way.back(), node);
+        affected.remove(node.name());
+      }
     }
   }
 
-  synchronized void pause(Node node) {
+  void pause(Node node) {
     var way = way(Deed.PAUSE);
-    if (!alive(node)) {
-      throw new IllegalStateException(node.name() + " cannot be paused: it is not running");
-    }
-    if (paused.putIfAbsent(node.name(), way) == null) {
-      act("pausing", way.there(), node);
+    synchronized (lock(node)) {
+      if (!alive(node)) {
+        throw new IllegalStateException(node.name() + " cannot be paused: it is not running");
+      }
+      if (paused.putIfAbsent(node.name(), way) == null) {
+        act("pausing", way.there(), node);
+      }
     }
   }
 
   synchronized void resume(Node node) {
-    var way = paused.get(node.name());
-    if (way != null) {
-      act("resuming", way.back(), node);
-      paused.remove(node.name());
-    }
+    heal("resuming", paused, node);
   }
 
   boolean alive(Node node) {

@@ -125,10 +125,12 @@ final class RemoteProcess {
     return List.copyOf(unexpectedDeaths);
   }
 
-  /** Stops the processes ahead of a kill, so that they do not see other nodes die first. */
-  synchronized void freeze() {
-    current.isEndWanted = true;
-    signal("STOP");
+  /** Finds the processes, and returns the action that sends them SIGSTOP. Run it at once. */
+  Runnable prepareFreeze() {
+    String pids = host.shell().run("of_node family " + word + "; echo \"${found[*]}\"").output();
+    return pids.strip().matches("[0-9 ]+")
+        ? () -> host.shell().run("kill -STOP " + pids.strip())
+        : () -> {};
   }
 
   private void signal(String signals) {

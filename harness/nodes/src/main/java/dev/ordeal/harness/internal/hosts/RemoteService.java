@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -250,10 +251,14 @@ final class RemoteService extends StartingHost {
   }
 
   @Override
+  protected List<Runnable> prepareFreeze(List<Node> all) {
+    var signals = new CopyOnWriteArrayList<Runnable>();
+    InParallel.run("listing", all, node -> signals.add(process(node).prepareFreeze()));
+    return signals;
+  }
+
+  @Override
   protected void kill(List<Node> all) {
-    if (all.size() > 1) {
-      InParallel.run("stopping", all, node -> process(node).freeze());
-    }
     InParallel.run(
         "killing",
         all,
@@ -312,7 +317,7 @@ final class RemoteService extends StartingHost {
     isClosed = true;
     Steps.runAll(
         List.of(
-            () -> onEachNode(RemoteProcess::freeze),
+            () -> onEachNode(process -> process.prepareFreeze().run()),
             () -> onEachNode(RemoteProcess::kill),
             () -> onEachNode(process -> process.output().flush()),
             () -> nodes.keySet().forEach(this::keepData),

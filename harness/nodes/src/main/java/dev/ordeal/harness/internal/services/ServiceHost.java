@@ -170,7 +170,14 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     return Optional.empty();
   }
 
-  /** Kills the nodes as nearly at once as possible. */
+  /**
+   * Returns actions that suspend the nodes ahead of a kill or a pause. The actions of all services
+   * run in parallel, so this method does the slow work, such as finding the processes. An action
+   * does not wait until its nodes have stopped. The list is empty if they cannot be suspended.
+   */
+  protected abstract List<Runnable> prepareFreeze(List<Node> nodes);
+
+  /** Kills the nodes, which may be frozen, as nearly at once as possible. */
   protected abstract void kill(List<Node> nodes);
 
   protected abstract Ending stop(Node node, Duration grace);

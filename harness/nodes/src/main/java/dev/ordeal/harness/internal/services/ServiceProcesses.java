@@ -4,14 +4,18 @@ import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Kills, pauses and restarts nodes, each through the host of its service. */
@@ -44,14 +48,36 @@ record ServiceProcesses(ClusterParts parts, Supervisor supervisor)
 
   @Override
   public void killTogether(Collection<Node> nodes) {
-    var byHost = nodes.stream().collect(Collectors.groupingBy(this::host));
     nodes.forEach(supervisor::ending);
-    if (byHost.size() == 1) {
-      byHost.forEach(ServiceHost::kill);
-    } else {
-      InParallel.run(
-          "killing " + nodes, byHost.entrySet(), one -> one.getKey().kill(one.getValue()));
-    }
+    var byHost = byHost(nodes).entrySet();
+    frozen(
+        nodes,
+        () -> InParallel.ifSeveral("killing", byHost, one -> one.getKey().kill(one.getValue())));
+  }
+
+  private Map<ServiceHost, List<Node>> byHost(Collection<Node> nodes) {
+    return nodes.stream().collect(Collectors.groupingBy(this::host));
+  }
+
+  /**
+   * Runs an action on nodes after all of them have been frozen, so that none can react to what the
+   * action does to another. It runs even if the freeze fails, because some nodes may be frozen.
+   */
+  private void frozen(Collection<Node> nodes, Runnable action) {
+    Steps.runAll(nodes.size() > 1 ? List.of(() -> freeze(nodes), action) : List.of(action));
+  }
+
+  private void freeze(Collection<Node> nodes) {
+    var signals = new ArrayList<Runnable>();
+    byHost(nodes).forEach((host, own) -> signals.addAll(host.prepareFreeze(own)));
+    InParallel.ifSeveral("freezing", signals, Runnable::run);
+  }
+
+  @Override
+  public List<Node> stopTogether(Collection<Node> nodes) {
+    var endings = new ConcurrentHashMap<String, Ending>();
+    InParallel.ifSeveral("stopping", nodes, node -> endings.put(node.name(), stop(node)));
+    return nodes.stream().filter(node -> endings.get(node.name()) == Ending.KILLED).toList();
   }
 
   @Override
@@ -90,6 +116,11 @@ record ServiceProcesses(ClusterParts parts, Supervisor supervisor)
   @Override
   public void pause(Node node) {
     host(node).pause(node);
+  }
+
+  @Override
+  public void pauseTogether(Collection<Node> nodes) {
+    frozen(nodes, () -> InParallel.ifSeveral("pausing", nodes, this::pause));
   }
 
   @Override

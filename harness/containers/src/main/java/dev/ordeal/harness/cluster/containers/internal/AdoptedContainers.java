@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.containers.internal;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.internal.containers.links.KeptPorts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerMounts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerSockets;
 import dev.ordeal.harness.internal.containers.nodes.RestartWait;
+import dev.ordeal.harness.internal.nodes.FreezingKill;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.services.AdvertisingServer;
 import dev.ordeal.harness.internal.sockets.AddressedServer;
@@ -45,13 +47,11 @@ public record AdoptedContainers(
     var addresses =
         containers.stream().<Supplier<String>>map(container -> new Server(this, container));
     NodeAction start = node -> start(container(node));
+    NodeAction kill = reservingPorts((engine, id) -> engine.killContainerCmd(id).exec());
     return new RunningRunner(addresses.toList(), Map.of(), this::isUp, List.of())
-        .with(Deed.KILL, reservingPorts((engine, id) -> engine.killContainerCmd(id).exec()), start)
+        .with(Deed.KILL, new FreezingKill(this::freeze, kill), start)
         .with(Deed.STOP, reservingPorts((engine, id) -> engine.stopContainerCmd(id).exec()), start)
-        .with(
-            Deed.PAUSE,
-            on((engine, id) -> engine.pauseContainerCmd(id).exec()),
-            on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
+        .with(Deed.PAUSE, this::pause, on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
   }
 
   private record Server(AdoptedContainers all, Supplier<? extends ContainerState> container)
@@ -134,6 +134,24 @@ public record AdoptedContainers(
         KeptPorts.mapped(container.getCurrentContainerInfo(), port)
             .orElseGet(() -> container.getMappedPort(port));
     return new HostPort(container.getHost(), outside);
+  }
+
+  /** A container that could not be started again is not killed, and so must keep running. */
+  private void freeze(Node node) {
+    try {
+      if (!isRemovedAtExit(container(node))) {
+        pause(node);
+      }
+    } catch (DockerException cannotPause) {
+      // The container has exited, or the engine is rootless. The kills still run in parallel.
+    }
+  }
+
+  private void pause(Node node) {
+    var container = container(node);
+    if (!Boolean.TRUE.equals(container.getCurrentContainerInfo().getState().getPaused())) {
+      container.getDockerClient().pauseContainerCmd(container.getContainerId()).exec();
+    }
   }
 
   private NodeAction on(BiConsumer<DockerClient, String> command) {

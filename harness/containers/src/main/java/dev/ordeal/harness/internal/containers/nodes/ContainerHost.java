@@ -332,6 +332,11 @@ final class ContainerHost extends StartingHost {
   }
 
   @Override
+  protected List<Runnable> prepareFreeze(List<Node> nodes) {
+    return nodes.stream().<Runnable>map(node -> container(node)::freeze).toList();
+  }
+
+  @Override
   protected void kill(List<Node> nodes) {
     InParallel.run(
         "killing " + nodes,

@@ -271,6 +271,15 @@ final class NodeContainer {
     }
   }
 
+  /** Pauses the container if that is possible. A rootless engine may be unable to. */
+  synchronized void freeze() {
+    try {
+      pause();
+    } catch (IllegalStateException failure) {
+      log.mark("not paused: " + innermost(failure));
+    }
+  }
+
   synchronized void resume() {
     if (state().filter(state -> Boolean.TRUE.equals(state.getPaused())).isPresent()) {
       log.mark("resume " + name);
