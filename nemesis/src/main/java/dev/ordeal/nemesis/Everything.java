@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.nemesis.internal.catalogue.EverythingRounds;
+import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
@@ -59,6 +60,7 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
 
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    Exclusions.requireKnownNames(this, cluster, new TextSelector());
     return Optional.of(cluster)
         .filter(
             any ->

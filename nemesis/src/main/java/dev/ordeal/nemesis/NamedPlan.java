@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.literals.Quotes;
@@ -31,7 +32,8 @@ public sealed interface NamedPlan extends Plan
   /**
    * Returns a copy of this plan without the given fault, and without any fault that is in a {@link
    * Mix} with it. Use this for a fault that cannot take effect on the system, such as a slow fsync
-   * on a system without files.
+   * on a system without files. A trial fails its set-up if the argument names an unknown node, or
+   * if a timed plan has faults of this kind but none equals the argument.
    */
   NamedPlan without(Fault fault);
 
@@ -67,6 +69,7 @@ public sealed interface NamedPlan extends Plan
 
   @Override
   default Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    Exclusions.requireKnownNames(this, cluster, new TextSelector());
     return NamedPlans.supported(this, cluster, /* partitionsBackToBack= */ false, leftOut);
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.LeaderCycles;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.literals.TimeText;
@@ -63,6 +64,7 @@ public record Shifts(Duration election, List<Fault> without, List<String> exempt
 
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    Exclusions.requireKnownNames(this, cluster, new TextSelector());
     return NamedPlans.supported(this, cluster, /* partitionsBackToBack= */ true, leftOut);
   }
 }

@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@link Plan#everything}, the plan of all faults that a correct system should tolerate. */
 class EverythingTest {
@@ -155,6 +157,39 @@ class EverythingTest {
                   + " without the Membership capability: add .membership(...) to the backend.",
               "The fault 'slow-sync all 10 ms' was left out: the simulated backend cannot slow down"
                   + " fsync without the Disks capability: add .withDisks() to the backend.");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      value = {
+        "everything but kill n9 ! cannot exclude 'kill n9': a fault targets unknown node n9",
+        "everything but partition n1|n9 ! the links of unknown node n9",
+        "everything but kill n1 ! own faults, [kill one, kill majority]. To spare a node",
+        "everything but slow-sync all 20 ms ! own faults, [slow-sync all 10 ms]",
+        "turnover within 600 ms but power-loss one ! own faults, [power-loss all]",
+        "shifts within 600 ms but power-loss n9 ! unknown node n9"
+      })
+  void an_exclusion_that_would_not_prevent_its_fault_is_rejected(String text, String message)
+      throws IOException {
+    try (var testbed = new Testbed(folder)) {
+      assertThatThrownBy(() -> Plan.parse(text).fittedTo(testbed.cluster(), any -> {}))
+          .isInstanceOf(SetupFailure.class)
+          .hasMessageContaining(message);
+    }
+  }
+
+  @Test
+  void an_exclusion_of_a_kind_that_is_never_injected_is_reported() throws IOException {
+    try (var testbed = new Testbed(folder)) {
+      var leftOut = new ArrayList<String>();
+      Plan.parse("everything but stop all, kill it, crash-first-start, kill one")
+          .fittedTo(testbed.cluster(), leftOut::add);
+      assertThat(leftOut)
+          .filteredOn(line -> line.contains("exclusion"))
+          .containsExactly(
+              "The exclusion of 'stop all' had no effect: the plan injects no such fault.");
     }
   }
 

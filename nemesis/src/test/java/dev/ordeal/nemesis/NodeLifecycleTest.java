@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,6 +89,25 @@ class NodeLifecycleTest {
       Testbed.takeBack(nemesis, fault, cluster);
       assertThat(up).hasSize(3);
       assertThat(launches.get()).isGreaterThanOrEqualTo(3);
+    }
+  }
+
+  /** Each action returns only when those of the other two nodes have begun. */
+  @ParameterizedTest
+  @ValueSource(strings = {"kill all", "stop all", "power-loss all", "bounce all"})
+  void all_targets_are_hit_together(String text) throws Exception {
+    var fault = Plan.parse(text).faults().get(0);
+    var begun = new CountDownLatch(3);
+    NodeAction end =
+        node -> {
+          begun.countDown();
+          begun.await();
+          up.remove(node.name());
+        };
+    try (var cluster = open(quorum().kills(end, this::launch).stops(end, this::launch))) {
+      var nemesis = nemesis(fault);
+      assertThat(Testbed.inject(nemesis, fault, 0, cluster)).asString().contains("bit=true");
+      Testbed.takeBack(nemesis, fault, cluster);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.ForwardingCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,8 @@ final class Sabotage extends ForwardingBackend {
           Class<?> returnType = verb.getReturnType();
           if (returnType == void.class) {
             return null;
+          } else if (verb.getName().equals("stopTogether")) {
+            return List.of();
           } else if (returnType == int.class) {
             return 0;
           } else if (returnType.isEnum() && returnType.getEnclosingClass() == kind) {

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Gap;
@@ -36,6 +37,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link Plan#everything()} on a stack of services, in virtual time. */
 @Tag("ci")
@@ -294,6 +297,13 @@ class StackPlanTest {
         .anyMatch(text -> text.startsWith("stop db"))
         .anyMatch(text -> text.startsWith("silence app->db"))
         .noneMatch(text -> text.matches(".*(kill (db|n3)|silence app->pay|cache|n4).*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill dv", "silence app->dv"})
+  void an_exclusion_with_an_unknown_name_is_rejected(String exclusion) {
+    assertThatThrownBy(() -> run("everything but " + exclusion, 1))
+        .hasMessageContaining("cannot exclude '" + exclusion + "'");
   }
 
   @Test

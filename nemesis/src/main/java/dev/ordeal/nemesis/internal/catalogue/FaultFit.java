@@ -168,7 +168,7 @@ public final class FaultFit {
   }
 
   /** Returns the shapes among which a fault chooses. */
-  private static List<Shape> shapes(Fault fault) {
+  static List<Shape> shapes(Fault fault) {
     return Stream.ofNullable(fault.aim().get(Parameters.SHAPE))
         .flatMap(word -> Stream.of(word.split(",")))
         .map(Shape::of)

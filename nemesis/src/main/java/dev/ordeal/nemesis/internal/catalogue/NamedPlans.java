@@ -41,6 +41,7 @@ public final class NamedPlans {
         lacks.add(FaultFit.leftOut(fault.words(), lack.get()));
       }
     }
+    Exclusions.requireMatches(plan, possible.faults(), lacks::add);
     if (possible.faults().isEmpty()) {
       return plan;
     }

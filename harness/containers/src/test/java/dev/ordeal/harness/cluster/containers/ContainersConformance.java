@@ -17,6 +17,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.ReusedCluster;
+import dev.ordeal.harness.cluster.SimultaneousKillConformance;
 import dev.ordeal.harness.cluster.Traffic;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -119,6 +120,19 @@ abstract class ContainersConformance {
 
   @Nested
   class Links extends LinkConformance {
+    @Override
+    protected Backend backend(int nodes) {
+      return ContainersConformance.this.backend(nodes);
+    }
+
+    @Override
+    protected Optional<ReusedCluster> standing() {
+      return Optional.of(ContainersConformance.this.standing());
+    }
+  }
+
+  @Nested
+  class Kills extends SimultaneousKillConformance {
     @Override
     protected Backend backend(int nodes) {
       return ContainersConformance.this.backend(nodes);

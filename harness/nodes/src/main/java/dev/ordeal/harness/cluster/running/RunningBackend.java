@@ -115,7 +115,8 @@ public final class RunningBackend implements Backend {
 
   /**
    * Returns a copy that supports kill faults, using the given actions to kill a node and to start
-   * it again.
+   * it again. If a fault has several targets, {@code kill} is called for all of them in parallel,
+   * as are the first actions of {@link #stops} and {@link #pauses}.
    */
   public RunningBackend kills(NodeAction kill, NodeAction start) {
     return with(Deed.KILL, kill, start);

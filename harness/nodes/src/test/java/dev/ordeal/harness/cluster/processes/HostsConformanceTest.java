@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.LifecycleConformance;
 import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
+import dev.ordeal.harness.cluster.SimultaneousKillConformance;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
 import dev.ordeal.harness.internal.classpath.CodeSources;
@@ -32,6 +33,19 @@ class HostsConformanceTest {
   @AfterAll
   static void close() {
     STANDING.close();
+  }
+
+  @Nested
+  class Kills extends SimultaneousKillConformance {
+    @Override
+    protected Backend backend(int nodes) {
+      return onHosts(nodes);
+    }
+
+    @Override
+    protected Optional<ReusedCluster> standing() {
+      return Optional.of(STANDING);
+    }
   }
 
   @Nested

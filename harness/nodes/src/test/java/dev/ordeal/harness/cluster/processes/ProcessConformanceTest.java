@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.LinkConformance;
 import dev.ordeal.harness.cluster.NodeConformance;
+import dev.ordeal.harness.cluster.SimultaneousKillConformance;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -12,6 +13,14 @@ class ProcessConformanceTest {
 
   @Nested
   class Links extends LinkConformance {
+    @Override
+    protected Backend backend(int nodes) {
+      return ProcessBackend.of(nodes, TestNodes.command());
+    }
+  }
+
+  @Nested
+  class Kills extends SimultaneousKillConformance {
     @Override
     protected Backend backend(int nodes) {
       return ProcessBackend.of(nodes, TestNodes.command());

@@ -110,7 +110,9 @@ public final class TestNodeMain implements SimulatedHost {
     }
   }
 
+  /** Logs the end of a peer's connection if the peer has sent the text {@code watch NAME}. */
   private void read(Socket socket) {
+    String watched = null;
     try (socket;
         var input =
             new BufferedReader(
@@ -122,11 +124,16 @@ public final class TestNodeMain implements SimulatedHost {
         var body = (Map<String, @Nullable Object>) message.get("body");
         if (!peers.containsKey(src)) {
           clients.put(src, socket);
+        } else if (body.containsValue("watch " + src)) {
+          watched = src;
         }
         loop.execute(() -> guarded(() -> node.receive(src, body)));
       }
     } catch (IOException lost) {
       log("lost a connection: " + lost);
+    }
+    if (watched != null) {
+      log("lost its peer " + watched);
     }
   }
 
