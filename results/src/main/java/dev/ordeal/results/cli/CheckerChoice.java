@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.rules.ImportRule;
 import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.linearizable.Linearizable;
@@ -94,6 +95,9 @@ final class CheckerChoice {
       description = "Ignore the operations of this function. May be repeated.")
   private List<String> ignored = List.of();
 
+  /** The history of the file that is checked. The checker may be given other readings of it. */
+  private @Nullable History imported;
+
   /**
    * Returns the checker that the options select.
    *
@@ -176,6 +180,7 @@ final class CheckerChoice {
    * Returns the checker for a file, in which the initial value has the type of the file's values.
    */
   Checker checkerOf(Mapping.Details file) {
+    imported = file.history();
     initial = initial == null ? null : file.typing().apply(initial);
     return checker();
   }
@@ -223,14 +228,23 @@ final class CheckerChoice {
     var unused = new LinkedHashMap<String, String>();
     renamed.forEach((from, to) -> unused.put(from, "--rename " + from + "=" + to));
     ignored.forEach(f -> unused.put(f, "--ignore " + f));
+    History recorded = imported == null ? history : imported;
     if (!unused.isEmpty()) {
-      history.invocations().forEach(at -> unused.remove(history.f(at)));
+      recorded.invocations().forEach(at -> unused.remove(recorded.f(at)));
+    }
+    var ofNemesis = new HashSet<String>();
+    Events.ops(recorded).forEach(op -> ofNemesis.add(op.f()));
+    if (imported != null) {
+      unused.keySet().removeIf(f -> ofNemesis.contains(renamed.get(f)));
     }
     var notes = new ArrayList<String>();
     unused.forEach(
         (f, option) ->
             notes.add(
-                "%s had no effect: the history has no function \"%s\".".formatted(option, f)));
+                (ofNemesis.contains(f)
+                        ? "%s had no effect: \"%s\" is a function of the nemesis."
+                        : "%s had no effect: the history has no function \"%s\".")
+                    .formatted(option, f)));
     if (verdict.validity() == Validity.VALID
         && new Reads(checker.vocabulary(), history).areMissing()) {
       notes.add("No read succeeded, so this history cannot show a lost or stale value.");

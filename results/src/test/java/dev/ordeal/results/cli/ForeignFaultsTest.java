@@ -79,7 +79,14 @@ class ForeignFaultsTest {
     "kill alpha;start started, 1",
     "kill n1;start n1;partition nil;kill n1;heal nil, 2",
     "kill n1;partition nil;start n1;heal nil, 1",
-    "kill n1;partition nil;heal nil, 1"
+    "kill n1;partition nil;heal nil, 1",
+    "crash n1;restart n1;start nil;stop nil;start nil, 2",
+    "crash n1;restart n1;start nil;stop nil, 1",
+    "crash n1;start [isolated];restart n1;stop nil;start [isolated], 2",
+    "start-partition nil;stop-partition nil;stop n1;start n1;stop n1, 2",
+    "start-partition nil;stop-partition nil;stop n1;start n1, 1",
+    "kill n1;start n1;stop n1;start n1, 1",
+    "kill n1;start n1;stop n1, 2"
   })
   void an_element_is_lost_only_if_each_fault_was_healed_where_it_struck(String faults, int code)
       throws IOException {

@@ -27,6 +27,11 @@ public final class VocabularySignatures implements Signatures {
     return known.computeIfAbsent(f, this::find);
   }
 
+  @Override
+  public String renamed(String f) {
+    return vocabulary.renamed().getOrDefault(f, f);
+  }
+
   /** Returns whether the result of a function only acknowledges it, so that no checker reads it. */
   public boolean isAcknowledged(String f) {
     List<Word> words = of(f).map(one -> vocabulary.words(one.name())).orElse(List.of());

@@ -3,6 +3,7 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.history.formats.internal.readers.CommentedOps;
 import dev.ordeal.history.formats.internal.readers.FromText;
 import dev.ordeal.history.formats.internal.readers.LogLine;
 import dev.ordeal.history.formats.internal.readers.OpRecords;
@@ -55,14 +56,19 @@ public final class JepsenLog {
 
   static void read(InputStream in, OpRecords records) throws IOException {
     var ops = new LogLine(records);
+    var commented = new CommentedOps();
     // Jepsen logs in the encoding of its platform, which matters only in the value of an op.
     var decoder = StandardCharsets.UTF_8.newDecoder();
     decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(LogLine.INVALID);
     var text = new Utf8Bytes(new InputStreamReader(in, decoder));
     var lines = new Lines(text, records.options().limits());
     for (String line = lines.next(); line != null; line = lines.next()) {
+      int before = records.importer().ops().size();
       if (!line.isBlank()) {
         ops.add(lines.number(), line);
+      }
+      if (records.importer().ops().size() > before) {
+        commented.add(lines.number(), line);
       }
     }
     records.importer().endFile(lines.mayBeTruncated(ops.lacksValue));

@@ -63,6 +63,11 @@ public interface Signatures {
   /** Returns the signature of a function that a history has under this name, if it is known. */
   Optional<Signature> of(String f);
 
+  /** Returns the name that the user has given to a function of a history, or else its own. */
+  default String renamed(String f) {
+    return f;
+  }
+
   /** Returns the role of a function that a history has under this name. */
   default Role role(String f) {
     return of(f).map(Signature::role).orElseGet(() -> Role.of(f.toLowerCase(Locale.ROOT)));

@@ -15,6 +15,7 @@ import dev.ordeal.history.Op.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Jepsen's {@code drain}, which dequeues until the queue is empty and returns a list, as the
- * dequeues that it stands for.
+ * dequeues that it stands for. It likewise reads dequeues that return batches. Only an empty batch
+ * shows that the queue is empty.
  *
  * <p>They follow one another if no other client has an event during the drain. Otherwise their
  * times are unknown, so each spans the whole drain in a process of its own. An indeterminate drain
@@ -49,6 +51,7 @@ final class Drains {
   private final Map<Integer, Integer> firstProcesses = new HashMap<>();
 
   private final boolean trustsOrder;
+  private final boolean hasBatches;
   private final int missing;
   private int fresh;
 
@@ -56,15 +59,16 @@ final class Drains {
     this.trustsOrder = trustsOrder;
     this.recorded = recorded;
     this.vocabulary = vocabulary;
+    hasBatches = hasBatches(recorded, vocabulary);
     fresh = recorded.stream().mapToInt(Op::process).max().orElse(0) + 1;
     var left = new HashMap<@Nullable Object, Integer>();
     for (Op op : recorded) {
       if (op.type() == Type.INVOKE && is(op, "enqueue")) {
         left.merge(op.value(), 1, Integer::sum);
+      } else if (op.type().completes() && op.type() != Type.FAIL && isExpanded(op)) {
+        items(op).forEach(item -> left.merge(item, -1, Integer::sum));
       } else if (op.type() == Type.OK && is(op, DEQUEUE)) {
         left.merge(op.value(), -1, Integer::sum);
-      } else if (op.type().completes() && op.type() != Type.FAIL && is(op, DRAIN)) {
-        items(op).forEach(item -> left.merge(item, -1, Integer::sum));
       }
     }
     missing = left.values().stream().mapToInt(count -> Math.max(0, count)).sum();
@@ -77,12 +81,15 @@ final class Drains {
     if (!vocabulary.functions().contains(DEQUEUE) || vocabulary.functions().contains(DRAIN)) {
       return checker.check(history);
     }
-    int[] drains =
+    int[] own =
         history.invocations().filter(at -> means(vocabulary, history.f(at), DRAIN)).toArray();
-    if (drains.length == 0 || !IntStream.of(drains).allMatch(at -> isPlain(history, at))) {
+    if ((own.length == 0 && !hasBatches(history, vocabulary))
+        || !IntStream.of(own).allMatch(at -> isPlain(history, at))) {
       return checker.check(history);
     }
     var read = new Drains(history, vocabulary, true);
+    int[] drains = history.invocations().filter(at -> read.isExpanded(history.get(at))).toArray();
+    String what = own.length == 0 ? "batch" : DRAIN;
     Verdict verdict = checker.check(read.expanded.build());
     var notes = new ArrayList<String>();
     if (verdict.validity() == Validity.INVALID) {
@@ -91,18 +98,55 @@ final class Drains {
               == Validity.VALID) {
         return Verdict.unknown(
             Gap.Cause.UNREADABLE_HISTORY,
-            "the history is invalid only if each drain lists its items in the order of their"
+            "the history is invalid only if each "
+                + what
+                + " lists its items in the order of their"
                 + " dequeues, but they are sorted, as in a set: record each dequeue, or use a"
                 + " checker without order");
       }
-      notes.add("Each drain was read as dequeues, whose processes and times are not in the file.");
+      notes.add(
+          "Each " + what + " was read as dequeues, whose processes and times are not in the file.");
     }
     if (IntStream.of(drains)
         .anyMatch(at -> read.results(at).size() > 1 && read.firstProcesses.containsKey(at))) {
-      notes.add("The order within a drain that overlaps other operations was not checked.");
+      notes.add("The order within a " + what + " that overlaps other operations was not checked.");
     }
     return Findings.changed(verdict, read::asRecorded)
         .withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
+  }
+
+  /**
+   * Returns whether dequeues return lists of enqueued items. A list with any other item may be one
+   * message with its metadata, and a list that was enqueued is an item, or has a key.
+   */
+  private static boolean hasBatches(History history, Vocabulary vocabulary) {
+    var batches = new ArrayList<List<?>>();
+    for (var each = history.invocations().iterator(); each.hasNext(); ) {
+      int at = each.nextInt();
+      if (means(vocabulary, history.f(at), DEQUEUE) && history.outcome(at) == Type.OK) {
+        Object result = history.value(history.partner(at));
+        Object input = history.value(at);
+        if (result instanceof List<?> batch && (input == null || input.equals(batch))) {
+          batches.add(batch);
+        } else if (result != null) {
+          return false;
+        }
+      }
+    }
+    if (batches.isEmpty()) {
+      return false;
+    }
+    var enqueued = new HashSet<@Nullable Object>();
+    history
+        .invocations()
+        .filter(at -> means(vocabulary, history.f(at), "enqueue"))
+        .forEach(at -> enqueued.add(history.value(at)));
+    return enqueued.stream().noneMatch(List.class::isInstance)
+        && batches.stream().allMatch(enqueued::containsAll);
+  }
+
+  private boolean isExpanded(Op op) {
+    return is(op, DRAIN) || (hasBatches && is(op, DEQUEUE));
   }
 
   private static boolean isSorted(List<?> items) {
@@ -136,7 +180,7 @@ final class Drains {
   }
 
   private void add(Op op) {
-    if (!is(op, DRAIN)) {
+    if (!isExpanded(op)) {
       put(op, op);
       return;
     }
@@ -145,12 +189,14 @@ final class Drains {
     Type outcome = recorded.outcome(begin);
     var results = new ArrayList<@Nullable Object>(results(begin));
     int known = results.size();
-    results.add(null);
+    if (is(op, DRAIN) || known == 0) {
+      results.add(null);
+    }
     if (outcome == Type.FAIL || (outcome == Type.OK && trustsOrder && isAlone(begin, end))) {
       addInTurn(op, results);
       return;
     }
-    int count = known + (outcome == Type.OK ? 1 : missing);
+    int count = outcome == Type.OK ? results.size() : known + missing;
     if (op.type() == Type.INVOKE) {
       firstProcesses.put(begin, fresh);
       fresh += count;
@@ -177,7 +223,8 @@ final class Drains {
             recorded.invocation(op));
       }
     }
-    put(dequeue(op, op.type(), null), op);
+    Object last = op.type() == Type.OK ? results.get(results.size() - 1) : null;
+    put(dequeue(op, op.type(), last), op);
   }
 
   private static Op dequeue(Op drain, Type type, @Nullable Object value) {

@@ -45,7 +45,7 @@ public final class ImportRule {
                   Evidence.noting(
                       "--type translates a result, as in cas.0=false, acquire.nil=fail, or"
                           + " read.=nil for an empty text."))
-              : verdict;
+              : ofUndecided(verdict, file, checker);
     };
   }
 
@@ -81,6 +81,19 @@ public final class ImportRule {
       }
     }
     notes.addAll(UpdateResults.notes(file.history(), checker.vocabulary()));
+    return verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
+  }
+
+  /** Names each assumption without which the history would be decided. */
+  private static Verdict ofUndecided(Verdict verdict, Mapping.Details file, Checker checker) {
+    var notes =
+        file.doubts().stream()
+            .filter(
+                one ->
+                    outcomes(one, other -> check(other, file, checker))
+                        .anyMatch(other -> other != Validity.UNKNOWN))
+            .map(one -> "The history is undecided only if " + one.question() + ".")
+            .toList();
     return verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
   }
 

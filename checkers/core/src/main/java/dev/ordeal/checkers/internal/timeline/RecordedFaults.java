@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Infers which nemesis functions of an imported history inject faults and which heal them. Such a
@@ -22,8 +23,9 @@ import java.util.Set;
  *
  * <p>Some pairs are ambiguous, such as {@code start} and {@code stop}: a partition nemesis injects
  * its fault with {@code start}, and a process nemesis with {@code stop}. The function that occurs
- * first is then taken to inject the fault. If only one of the pair occurs, and only after all
- * client operations, it is treated as a heal without a fault.
+ * first is then taken to inject the fault, unless it heals another fault that is active. If only
+ * one of the pair occurs, and only after all client operations, it is treated as a heal without a
+ * fault.
  */
 public final class RecordedFaults implements FaultRoles {
   /** The maximum number of nemesis functions; further ones are ignored. */
@@ -65,7 +67,7 @@ public final class RecordedFaults implements FaultRoles {
           boolean isHealOnly =
               name.isVague() && (late.contains(f) || ofAllNodes.contains(f)) && !isUndone(name);
           boolean mayInject = !planned.heals(f) && !EventCodec.isMark(f);
-          if (planned.injects(f) || (mayInject && isFault(name) && !isHealOnly)) {
+          if (planned.injects(f) || (mayInject && isFault(f, history) && !isHealOnly)) {
             kinds.put(f, "");
           }
         });
@@ -95,18 +97,53 @@ public final class RecordedFaults implements FaultRoles {
     return names.values().stream().anyMatch(other -> other.ends(name));
   }
 
-  private boolean isFault(FaultName name) {
+  private boolean isFault(String f, History history) {
+    FaultName name = name(f);
     if (name.isHarmless()) {
       return false;
     }
     if (names.values().stream().anyMatch(other -> other.namesAndEnds(name))) {
       return true;
     }
-    boolean isEnd =
+    var ended =
         kinds.keySet().stream()
-            .map(this::name)
-            .anyMatch(before -> name.ends(before) || name.startsWhatWasStopped(before));
-    return !isEnd && !name.onlyEnds();
+            .filter(kind -> name.ends(name(kind)) || name.startsWhatWasStopped(name(kind)))
+            .toList();
+    if (!ended.isEmpty() && name.isVague() && isUndone(name)) {
+      return beginsFault(f, ended, history);
+    }
+    return ended.isEmpty() && !name.onlyEnds();
+  }
+
+  /**
+   * Returns whether a bare {@code start} or {@code stop} injects a fault, although its name could
+   * also heal the given kinds. It does if its first operation reports a partition, or if other
+   * functions have healed those kinds by then.
+   */
+  private boolean beginsFault(String f, List<String> ended, History history) {
+    var latest = new HashMap<String, Integer>();
+    for (Op op : Events.ops(history)) {
+      if (op.f().equals(f)) {
+        int report = history.partner(op.index());
+        return (report >= 0 && isPartition(history.value(report)))
+            || ended.stream().allMatch(kind -> !name(kind).isVague() && isHealed(kind, latest));
+      }
+      latest.put(op.f(), op.index());
+    }
+    return false;
+  }
+
+  private boolean isHealed(String kind, Map<String, Integer> latest) {
+    return latest.entrySet().stream()
+        .filter(other -> other.getValue() > latest.getOrDefault(kind, -1))
+        .anyMatch(other -> name(other.getKey()).ends(name(kind)));
+  }
+
+  /** Jepsen's partitioner returns {@code [:isolated grudge]}, and formerly {@code "Cut off …"}. */
+  private static boolean isPartition(@Nullable Object result) {
+    return result instanceof List<?> parts
+        ? !parts.isEmpty() && "isolated".equals(parts.get(0))
+        : result instanceof String text && text.startsWith("Cut off ");
   }
 
   /** Maps each injecting function to one that heals it, or to an empty string if none does. */

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class Importer {
   private final Clients clients = new Clients();
   private final RecordedOps ops = new RecordedOps();
   private final ImportedNemesis nemesis = new ImportedNemesis();
+  private final Map<String, String> nemesisNames = new HashMap<>();
 
   /** The client of each process that stands in for one. */
   private final Map<Integer, Integer> callers = new TreeMap<>();
@@ -169,7 +171,7 @@ public final class Importer {
       if (op.type != Type.INFO) {
         throw new MalformedHistoryException(
             "an op with process nil must have the type info: give this op a process");
-      } else if (!Words.isFault(op.f)) {
+      } else if (!isFault(op.f)) {
         marks++;
         return;
       }
@@ -187,9 +189,10 @@ public final class Importer {
    *
    * @param records the text of the first records, by the row of their first op
    * @param mayBeMerged whether the file may have been merged from several by sorting its lines
+   * @param hasKeys whether the records have a field for the key
    */
   public Mapping.Details result(
-      Map<Integer, String> records, boolean mayBeMerged, UnusedFields unused) {
+      Map<Integer, String> records, boolean mayBeMerged, boolean hasKeys, UnusedFields unused) {
     int rows = ops.size();
     if (hasSpans && withoutStart != null) {
       throw withoutStart;
@@ -259,6 +262,9 @@ public final class Importer {
       assumptions.add(
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
+    if (!hasKeys) {
+      EchoedPairs.in(all, mapping.signatures()).ifPresent(doubts::add);
+    }
     var places = ops.lines.places(positions, lines);
     var typing = typing(mayBeMerged);
     return new Mapping.Details(
@@ -321,7 +327,7 @@ public final class Importer {
   private void nameNemesis() {
     var clientOps = new ByProcess(0);
     for (int at = 0; at < ops.size(); at++) {
-      if (ops.type(at) != Type.INFO || !Words.isFault(ops.f(at))) {
+      if (ops.type(at) != Type.INFO || !isFault(ops.f(at))) {
         clientOps.put(ops.process(at), 1);
       }
     }
@@ -330,6 +336,34 @@ public final class Importer {
         ops.setProcess(at, Op.NEMESIS);
       }
     }
+  }
+
+  private boolean isFault(String f) {
+    return Words.isFault(f) || Words.isFault(mapping.signatures().renamed(f));
+  }
+
+  /** A new name for a function that clients have too is meant for the clients. */
+  private Op renamed(Op ofNemesis) {
+    String f = nemesisNames.computeIfAbsent(ofNemesis.f(), this::nemesisName);
+    return new Op(
+        ofNemesis.index(),
+        ofNemesis.time(),
+        Op.NEMESIS,
+        ofNemesis.type(),
+        f,
+        ofNemesis.value(),
+        ofNemesis.error());
+  }
+
+  private String nemesisName(String f) {
+    String other = mapping.signatures().renamed(f);
+    if (other.equals(f)
+        || IntStream.range(0, ops.size())
+            .anyMatch(at -> ops.process(at) != Op.NEMESIS && ops.f(at).equals(f))) {
+      return f;
+    }
+    notes.add("the nemesis's %s is %s".formatted(f, other));
+    return other;
   }
 
   private void order() {
@@ -376,7 +410,7 @@ public final class Importer {
     long time = time(at, history.builder());
     int recorded = ops.process(at);
     if (recorded == Op.NEMESIS) {
-      nemesis.add(ops.op(at, time), isOwn || hasSpans, history.builder());
+      nemesis.add(renamed(ops.op(at, time)), isOwn || hasSpans, history.builder());
       return;
     }
     int process = clients.number(recorded);

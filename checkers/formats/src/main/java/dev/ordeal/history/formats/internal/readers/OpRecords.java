@@ -437,6 +437,6 @@ public final class OpRecords {
     values.finish();
     outcomes.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
-    return importer.result(preview, fields.has(Meaning.F), unused);
+    return importer.result(preview, fields.has(Meaning.F), fields.has(Meaning.KEY), unused);
   }
 }

@@ -33,7 +33,9 @@ public final class Table {
   private final Tape tape;
   private final Cells values;
   private final char separator;
+  private final CommentedOps commented = new CommentedOps();
   private List<String> header = List.of();
+  private boolean isFirstCellQuoted;
 
   private Table(OpRecords records, char separator) {
     this.separator = separator;
@@ -54,6 +56,7 @@ public final class Table {
         new FieldModifier() {
           @Override
           public String modify(long line, int column, boolean isQuoted, String cell) {
+            table.isFirstCellQuoted = column == 0 ? isQuoted : table.isFirstCellQuoted;
             return isQuoted ? cell : cell.strip();
           }
         };
@@ -145,6 +148,7 @@ public final class Table {
           "the row has %d cells, but the header has %d: quote each cell that contains the separator"
               .formatted(cells.size(), header.size()));
     }
+    commented.add(line, isFirstCellQuoted ? "" : cells.get(0));
     tape.truncate(0);
     var named = new LinkedHashMap<String, String>();
     for (int column = 0; column < cells.size(); column++) {
