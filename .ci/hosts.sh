@@ -6,10 +6,11 @@
 #   .ci/hosts.sh down    ends them, with all that they hold
 #
 # Each has the user `tester`, no JVM, and none of this machine's home folders. They differ as users' hosts do:
-#   ordeal-h1   sudo allows only iptables and ip6tables
-#   ordeal-h2   sudo allows only nft; the login shell is sh, and prints a greeting; it has a second address
-#   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both
-# The user `guest` of each may not use sudo.
+#   ordeal-h1   sudo allows only iptables and ip6tables; its .bashrc prints an unfinished line; at most 10 logins at once
+#   ordeal-h2   sudo allows only nft; the login shell is sh, and prints a greeting; it has a second address; its tools are
+#               BusyBox's; its firewall rejects this machine, except for SSH
+#   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both; it lacks the locale of its logins
+# The user `guest` of each may not use sudo. The folder /run/noexec of each allows no programs.
 set -euo pipefail
 . "$(dirname "$0")/packages.sh"
 PATH="$PATH:/usr/sbin"
@@ -61,7 +62,8 @@ start() {
     for file in passwd group hosts sudoers.d; do mount --bind $own/\$file /etc/\$file; done
     mount --bind $own/tmp /tmp; mount --bind $own/var-tmp /var/tmp; mount --bind $own/home /home
     for hidden in /run /root /usr/lib/jvm; do [ ! -d \$hidden ] || mount -t tmpfs -o mode=755 none \$hidden; done
-    mkdir /run/sshd
+    mkdir /run/sshd /run/noexec
+    mount -t tmpfs -o noexec none /run/noexec
     exec $(command -v sshd) -D -e -f $own/sshd_config" >"$own/log" 2>&1 </dev/null &
 }
 
@@ -83,8 +85,8 @@ up() {
     say "the hosts need Linux and root, for their namespaces."
     return 1
   fi
-  { has sshd && has ssh && has sudo && has nft && has iptables && has ip; } ||
-    ordeal_install openssh-server openssh-client sudo nftables iptables iproute2
+  { has sshd && has ssh && has sudo && has nft && has iptables && has ip && has busybox; } ||
+    ordeal_install openssh-server openssh-client sudo nftables iptables iproute2 busybox
   down
   mkdir -m 755 "$home"
   ssh-keygen -q -t ed25519 -N '' -C '' -f "$home/user"
@@ -93,6 +95,12 @@ up() {
   configure h3 "$net.3" /bin/bash "$(command -v iptables), $(command -v nft)"
   # shellcheck disable=SC2016 # The host's shell expands it.
   echo 'ForceCommand echo "# Welcome to h2"; eval "$SSH_ORIGINAL_COMMAND"' >>"$home/h2/sshd_config"
+  echo 'printf "Welcome to h1"' >"$home/h1/home/tester/.bashrc"
+  echo 'MaxStartups 10' >>"$home/h1/sshd_config"
+  mkdir "$home/h2/bin"
+  busybox --install -s "$home/h2/bin"
+  echo "SetEnv PATH=$home/h2/bin:/usr/bin:/bin" >>"$home/h2/sshd_config"
+  echo 'SetEnv LC_ALL=xx_XX.UTF-8' >>"$home/h3/sshd_config"
   cat >>"$home/config" <<END
   ProxyJump ordeal-h1
 Host ordeal-h*
@@ -107,6 +115,8 @@ END
   iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT
   for name in "${names[@]}"; do start "$name" "$net.$((++number))"; done
   ip -n ordeal-h2 addr add "$net.102/24" dev eth0
+  ip netns exec ordeal-h2 nft "table ip host { chain input { type filter hook input priority 0;
+    ip saddr $net.254 tcp dport != 22 reject with tcp reset; }; }"
   ip netns exec ordeal-h3 nft "table ip host { chain input { type filter hook input priority 0; ip saddr $net.254 drop; }; }"
   for name in "${names[@]}"; do await "$name"; done
   echo "$home/config"

@@ -5,7 +5,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
 
 packages=()
-for program in git iptables jq sudo; do
+for program in busybox git iptables jq sudo; do
   has "$program" || packages+=("$program")
 done
 has ip || packages+=(iproute2)

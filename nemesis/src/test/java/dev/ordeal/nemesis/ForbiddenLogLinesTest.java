@@ -18,6 +18,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.results.StoredRun;
@@ -25,6 +26,7 @@ import dev.ordeal.results.report.internal.text.Suspect;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.testing.ExperimentSelection;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +177,26 @@ class ForbiddenLogLinesTest {
     Run cut = printed("printf '%070000d panic\\n' 1");
     assertThat(cut.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(codes(cut)).contains("log-incomplete:app.log");
+  }
+
+  /** Perl buffers its standard output as C's stdio does, unless that is a terminal. */
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
+  void a_line_is_found_that_a_process_never_flushes() throws IOException {
+    String perl = "exec perl -e 'print qq(panic\\n); open F, q(>), $ARGV[0]; sleep 600' ";
+    Path done = store.resolve("printed");
+    var app = printing(perl + done).readyWhen(node -> done.toFile().exists());
+    try (var front = Replicas.listening()) {
+      var stack = Stack.of(Service.running("front", front::getLocalSocketAddress), app);
+      Trial trial = trial().time(ofMillis(200)).forbidLogLine("^panic$", "app");
+
+      trial.on(stack).run().assertAnomaly(ANOMALY);
+
+      Files.delete(done);
+      try (var open = stack.open(new Site(1, store, Files.createDirectory(store.resolve("d"))))) {
+        assertThat(codes(trial.on(open).run())).contains("log-incomplete:app.log");
+      }
+    }
   }
 
   @Test

@@ -251,6 +251,9 @@ public final class Trial {
    * forbidden-log-line}, unless a fault has damaged that node's files before. The run is
    * inconclusive if a log could not be searched in full. Earlier calls still apply.
    *
+   * <p>These nodes print to a pseudo-terminal, so that they keep no line in a buffer, unless their
+   * command is {@code java}. The expression must fit what they print in a terminal.
+   *
    * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
    */
   public Trial forbidLogLine(String regex, String... nodes) {
@@ -581,6 +584,10 @@ public final class Trial {
 
   FaultPlan faults() {
     return replay.orElse(faults);
+  }
+
+  List<ForbiddenLine> forbiddenLines() {
+    return forbiddenLines;
   }
 
   /** Returns a copy that uses this plan, even if {@code -Dordeal.plan} is set. */

@@ -3,7 +3,9 @@ package dev.ordeal.harness;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.judge.Waivers;
+import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
 import dev.ordeal.harness.internal.run.execute.Bounded;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +55,11 @@ public final class TrialAccess {
   /** Returns the fault plan. */
   public static FaultPlan faults(Trial trial) {
     return trial.faults();
+  }
+
+  /** Returns a site at which a backend prepares for the trial's faults and forbidden lines. */
+  public static Site prepared(Trial trial, Site site) {
+    return ForbiddenLine.announce(trial.forbiddenLines(), site.wanting(trial.faults().wanted()));
   }
 
   /** Returns the observer of the trial's runs. */

@@ -27,10 +27,13 @@ public final class TestHosts {
       """
       sudo -n /usr/sbin/nft list ruleset 2>/dev/null ||
         for v in "" 6; do sudo -n /usr/sbin/ip${v}tables -w -S; done
-      grep -hsaoE 'ORDEAL_PROCESS=[[:alnum:]/-]*' /proc/[0-9]*/environ
-      grep -hsaoE 'ordeal-[[:alnum:]]*/library' /proc/[0-9]*/cmdline
+      grep -hszoE 'ORDEAL_PROCESS=[[:alnum:]/-]*' /proc/[0-9]*/environ | tr '\\0' '\\n'
+      grep -hszoE 'ordeal-[[:alnum:]]*/library' /proc/[0-9]*/cmdline | tr '\\0' '\\n'
       ls -l /tmp /var/tmp
       """;
+
+  /** Ends what a login prints. */
+  private static final String BEGIN = "script-begins";
 
   private TestHosts() {}
 
@@ -55,13 +58,13 @@ public final class TestHosts {
     try {
       var ssh = new ProcessBuilder(command).redirectErrorStream(true).start();
       try (var input = ssh.getOutputStream()) {
-        input.write(script.getBytes(StandardCharsets.UTF_8));
+        input.write(("echo " + BEGIN + "\n" + script).getBytes(StandardCharsets.UTF_8));
       }
       String output = new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (ssh.onExit().join().exitValue() == 255) {
         throw new IOException(output);
       }
-      return output.replaceFirst("^# Welcome.*\n", "");
+      return output.replaceFirst("(?s)^.*?" + BEGIN + "\n", "");
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -36,8 +36,7 @@ record OpenCluster(Cluster cluster, RunFolder folder) {
     RunFolder folder = trial.store().create(trial.name(), Instant.now());
     Cluster cluster =
         backend.open(
-            new Site(
-                trial.seed(), folder.logs(), folder.data(), TrialAccess.faults(trial).wanted()));
+            TrialAccess.prepared(trial, new Site(trial.seed(), folder.logs(), folder.data())));
     store.put(Closing.class, Closing.of(cluster::close));
     var open = new OpenCluster(cluster, folder);
     store.put(OpenCluster.class, open);

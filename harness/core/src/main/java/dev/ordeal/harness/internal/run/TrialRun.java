@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
+import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.cut.LinkCuts;
 import dev.ordeal.harness.internal.run.execute.Bounded;
@@ -181,7 +182,12 @@ public final class TrialRun {
       }
       Backend backend = settings.backend().orElseThrow();
       describe(Describe.planned(backend));
-      FirstStart start = opener.open(() -> output.site().wanting(settings.faults().wanted()));
+      FirstStart start =
+          opener.open(
+              () ->
+                  ForbiddenLine.announce(
+                      settings.forbiddenLines(),
+                      output.site().wanting(settings.faults().wanted())));
       describe(start, backend);
       return start;
     } catch (SetupFailure failure) {

@@ -11,6 +11,7 @@ import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLog;
 import dev.ordeal.harness.internal.nodes.TempFolder;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
@@ -49,6 +50,7 @@ final class NodeProcess {
   private final NodeLog log;
   private final SharedMemory sharedMemory = new SharedMemory();
   private final DetachedProcesses detached = new DetachedProcesses();
+  private volatile Optional<Terminal> terminal = Optional.empty();
   private @Nullable Process process;
   private List<String> command = List.of();
   private @Nullable ProcessTree dying;
@@ -64,7 +66,28 @@ final class NodeProcess {
   private final List<Death> unexpectedDeaths = new ArrayList<>();
 
   NodeProcess(Path logFile) {
-    this.log = new NodeLog(logFile);
+    this.log = new NodeLog(logFile, this::flushLog);
+  }
+
+  /**
+   * Makes the process print to a terminal from its next start on.
+   *
+   * @throws IOException if there is none; its message is the reason
+   */
+  synchronized void useTerminal() throws IOException {
+    if (terminal.isEmpty()) {
+      terminal = Optional.of(Terminal.open(log.file()));
+    }
+  }
+
+  /** Waits until the log has all that the process has printed so far. */
+  void flushLog() {
+    terminal.ifPresent(Terminal::flush);
+  }
+
+  /** Releases the terminal, if there is one. The process must have ended. */
+  void closeLog() {
+    terminal.ifPresent(Terminal::close);
   }
 
   /** Starts the process, without waiting until it is ready. */
@@ -81,7 +104,9 @@ final class NodeProcess {
         new ProcessBuilder(command)
             .directory(new File(place.data()))
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(
+                    terminal.map(Terminal::device).orElse(log.file()).toFile()));
     builder.environment().putAll(environment);
     Secrets.remember(command, environment);
     OrphanSweep.mark(builder.environment());

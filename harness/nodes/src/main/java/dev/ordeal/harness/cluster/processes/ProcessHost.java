@@ -18,6 +18,7 @@ import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.TempFolder;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.Listening;
@@ -30,6 +31,7 @@ import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,6 +171,9 @@ final class ProcessHost extends StartingHost {
       program = new ArrayList<>(program);
       program.add(1, hostNames.get());
     }
+    if (Terminal.isNeededBy(program)) {
+      unbuffer(node, environment);
+    }
     var command = new ArrayList<String>();
     homes.network().ifPresent(own -> command.addAll(own.enter(name)));
     command.addAll(temporary.of(name).command(program));
@@ -182,6 +187,24 @@ final class ProcessHost extends StartingHost {
                     parts().ports().take(),
                     name.equals(spec().nodeNames().get(0)))
         : () -> process(node).spawn(place, command, environment);
+  }
+
+  private void unbuffer(Node node, Map<String, String> environment) {
+    if (!isLogSearched(node.name())) {
+      startsWithoutTerminal(node.name(), "");
+      return;
+    }
+    Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);
+    try {
+      process(node).useTerminal();
+    } catch (IOException none) {
+      startsWithoutTerminal(node.name(), String.valueOf(none.getMessage()));
+    }
+  }
+
+  @Override
+  protected void flushLog(Node node) {
+    process(node).flushLog();
   }
 
   /**
@@ -382,6 +405,7 @@ final class ProcessHost extends StartingHost {
       try {
         Steps.runAll(List.of(() -> processes.forEach(this::sendClosingSignal), this::killAll));
       } finally {
+        processes.values().forEach(NodeProcess::closeLog);
         processes.values().forEach(NodeProcess::removeSharedMemory);
         processes.keySet().forEach(this::cleanUpAfter);
         temporary.delete();

@@ -5,13 +5,14 @@ package dev.ordeal.harness.internal.hosts;
  *
  * @param address the IP address at which the other hosts reach it
  * @param firstPort the first of the ports that the run has reserved on it
- * @param isDirect whether this JVM reaches those ports without a tunnel
+ * @param mayBeDirect false if this JVM is known to need the tunnel to reach those ports
  */
 record Host(
     HostConnection connection,
     String address,
     int firstPort,
-    boolean isDirect,
+    boolean mayBeDirect,
+    Tunnel tunnel,
     Programs programs,
     Firewall firewall) {
 

@@ -40,6 +40,10 @@ final class HostConnection implements AutoCloseable {
   private static final String LEFT = "ordeal-left:";
   private static final int LAST_LINES = 3;
 
+  /** Prints the time in nanoseconds. BusyBox's date has only seconds, and bash 4 has no clock. */
+  private static final String NOW =
+      "if [[ $EPOCHREALTIME ]]; then echo \"${EPOCHREALTIME/[^0-9]/}000\"; else date +%s%N; fi";
+
   private final String name;
   private final String token = UUID.randomUUID().toString().replace("-", "").substring(0, 12);
   private final SshClient client;
@@ -52,7 +56,9 @@ final class HostConnection implements AutoCloseable {
   private volatile long lastContact = System.nanoTime();
   private volatile @Nullable HostFacts facts;
 
-  /** Begins to connect; {@link #open} waits for the host. */
+  /**
+   * Begins to connect; {@link #open} waits for the host. Both belong in {@link SshClient#logIn}.
+   */
   HostConnection(String name, HostSettings settings) {
     this.name = name;
     this.client = new SshClient(name, settings.config(), token);
@@ -96,7 +102,7 @@ final class HostConnection implements AutoCloseable {
   }
 
   private String lastWords() {
-    var lines = shell.ownOutput().lines().map(String::strip).toList();
+    var lines = shell.ownOutput().lines().map(String::strip).filter(one -> !one.isEmpty()).toList();
     return String.join(" ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }
 
@@ -117,6 +123,10 @@ final class HostConnection implements AutoCloseable {
     } catch (IOException closed) {
       // The same as the end of the output.
     }
+    // The calls that now fail report the shell's last words.
+    lost()
+        .map(one -> ("\n" + one.why()).getBytes(StandardCharsets.UTF_8))
+        .ifPresent(why -> shell.received(why, why.length));
     shell.ended();
     ended.countDown();
     if (facts != null) {
@@ -158,7 +168,7 @@ final class HostConnection implements AutoCloseable {
   private void beat() {
     long began = System.nanoTime();
     var sent = Instant.now();
-    String time = shell.run("echo beat >&9; date +%s%N", SILENCE).output();
+    String time = shell.run("echo beat >&9; " + NOW, SILENCE).output();
     clock.observe(sent, time, Instant.now());
     lastContact = began;
   }
@@ -233,12 +243,19 @@ final class HostConnection implements AutoCloseable {
 
   /** Opens one more connection, for data that is not text; see {@link SshChannel}. */
   SshChannel channel(String script, List<String> forwards) {
+    return greetingChannel("event open && " + script, forwards);
+  }
+
+  /** Opens a connection to a script that prints the event {@code open} itself when it is ready. */
+  SshChannel greetingChannel(String script, List<String> forwards) {
     String library = Shell.quoteText(facts().root() + "/library");
-    return SshChannel.open(
-        name,
-        client.start(forwards, /* mergesErrors= */ false),
-        "source " + library + " && event open && " + script,
-        eventPrefix() + "open\n");
+    return SshClient.logIn(
+        () ->
+            SshChannel.open(
+                name,
+                client.start(forwards, /* mergesErrors= */ false),
+                "source " + library + " && " + script,
+                eventPrefix() + "open\n"));
   }
 
   /** Returns what precedes each event that the function {@code event} prints. */

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The hosts of one cluster, and the place of each node on them. */
 final class HostGroup implements Machines, AutoCloseable {
@@ -79,13 +80,20 @@ final class HostGroup implements Machines, AutoCloseable {
    * @throws SetupFailure if one cannot be used; the caller must still close this group
    */
   void open() {
-    nodesByHost.keySet().forEach(name -> connections.add(new HostConnection(name, settings)));
     InParallel.run(
-        "connecting", connections, one -> one.open(settings.folder(), nodesOf(one).size()));
+        "connecting", nodesByHost.keySet(), name -> SshClient.logIn(() -> connect(name)));
+    connections.sort(Comparator.comparingInt(one -> settings.names().indexOf(one.name())));
     requireDistinctAddresses();
     int firstPort = claimPorts();
     InParallel.run("preparing hosts", connections, one -> prepare(one, firstPort));
     Daemons.start("ordeal-host-ports", this::surveyPorts);
+  }
+
+  private HostConnection connect(String name) {
+    var connection = new HostConnection(name, settings);
+    connections.add(connection);
+    connection.open(settings.folder(), nodesOf(connection).size());
+    return connection;
   }
 
   /** A node can open a port or a connection at any time, which matters most during a partition. */
@@ -164,7 +172,7 @@ final class HostGroup implements Machines, AutoCloseable {
     programs.install(settings.install());
     nodes.forEach(
         node -> connection.require("create a folder", "create_node " + Shell.quoteText(node)));
-    boolean isDirect =
+    boolean mayBeDirect =
         address.equals(connection.facts().server())
             && isOfThisMachine(connection.facts().client())
             && refuses(address, firstPort);
@@ -177,7 +185,13 @@ final class HostGroup implements Machines, AutoCloseable {
                 firstPort + BLOCK - 1,
                 address,
                 connections.stream().map(this::address).collect(Collectors.joining(" "))));
-    var host = new Host(connection, address, firstPort, isDirect, programs, firewall);
+    var tunnel =
+        new Tunnel(
+            connection,
+            IntStream.range(firstPort, firstPort + portsBefore(nodes, nodes.size()))
+                .mapToObj(port -> new HostPort(address, port))
+                .toList());
+    var host = new Host(connection, address, firstPort, mayBeDirect, tunnel, programs, firewall);
     nodes.forEach(node -> byNode.put(node, host));
   }
 
@@ -190,7 +204,7 @@ final class HostGroup implements Machines, AutoCloseable {
     }
   }
 
-  /** A refusal shows that no firewall drops the connections to a port. */
+  /** A refusal shows that no firewall drops the connections to a port. One may reject them. */
   private static boolean refuses(String address, int port) {
     try (var socket = new Socket(java.net.Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(address, port), REFUSAL_MILLIS);

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.hosts;
 
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.nodes.NodeLog;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.run.NodeLines;
@@ -19,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Receives the output of a node on a host, across its restarts, and writes it to the node's log.
  * The node's starts and exits arrive in the same stream, and so after all that it has printed
- * before. The connection also carries the tunnels to the node, if it needs any.
+ * before.
  */
 final class NodeOutput {
   /** A longer line is written in parts. */
@@ -32,6 +33,7 @@ final class NodeOutput {
   private final NodeLog log;
   private final Map<String, CompletableFuture<String>> awaited = new ConcurrentHashMap<>();
   private final AtomicInteger flushes = new AtomicInteger();
+  private volatile boolean hasTerminal;
   private long loggedOffset;
   private boolean isAtLineStart = true;
 
@@ -41,23 +43,25 @@ final class NodeOutput {
     this.log = log;
   }
 
-  private String fifo() {
-    return "\"$root\"/nodes/" + Shell.quoteText(node) + "/output";
+  private String home() {
+    return "\"$root\"/nodes/" + Shell.quoteText(node);
   }
 
   /**
    * Begins to receive.
    *
-   * @param forwards the values of {@code ssh -L}
+   * @param wantsTerminal whether to provide a {@link Terminal}, if the host can
    */
-  void open(List<String> forwards) {
-    var channel = host.channel("cat 0<>" + fifo(), forwards);
+  void open(boolean wantsTerminal) {
+    String relay = "relay " + Shell.quoteText(node) + (wantsTerminal ? " terminal" : "");
+    var channel = host.greetingChannel(relay, List.of());
     Daemons.start("ordeal-output-" + node, () -> read(channel));
-    if (!forwards.isEmpty()) {
-      // A tunnel that stalls must not pass for a node that does not serve its clients.
-      Daemons.start(
-          "ordeal-tunnel-" + node, () -> host.keepChecking("the tunnel to " + node, this::echo));
-    }
+    hasTerminal = wantsTerminal && host.shell().run("test -L " + home() + "/terminal").code() == 0;
+  }
+
+  /** Returns whether the node can print to a terminal. */
+  boolean hasTerminal() {
+    return hasTerminal;
   }
 
   /** Returns the value of an event, such as {@code exited 2}, which has not been sent yet. */
@@ -78,7 +82,8 @@ final class NodeOutput {
   private CompletableFuture<?> echo() {
     int number = flushes.incrementAndGet();
     var flushed = expect("flushed", number);
-    host.require("read the log of " + node, "event 'flushed %d' >%s".formatted(number, fifo()));
+    host.require(
+        "read the log of " + node, "event 'flushed %d' >%s/output".formatted(number, home()));
     return flushed;
   }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ final class Programs {
   /** The remote path of each file or folder that a command has needed. */
   private final Map<Path, String> needed = new HashMap<>();
 
+  private final Set<String> passedChecks = ConcurrentHashMap.newKeySet();
   private @Nullable String java;
 
   Programs(HostConnection host, List<Path> uploads) {
@@ -92,6 +94,25 @@ final class Programs {
                       .lines()
                       .map("\n  | "::concat)
                       .collect(Collectors.joining())));
+    }
+  }
+
+  /**
+   * Checks that no program of the host takes the place of an upload, whether a node's command names
+   * it or a script does.
+   *
+   * @param path the node's own {@code PATH}, or an empty string
+   * @throws SetupFailure if one would
+   */
+  void requireUploadsFirst(String program, String path) {
+    String script =
+        "search=%s; check_programs %s".formatted(Shell.quoteText(path), Shell.quoteText(program));
+    if (!passedChecks.contains(script)) {
+      var result = host.shell().run(script);
+      if (result.code() != 0) {
+        throw new SetupFailure("on " + host.name() + ", " + result.output());
+      }
+      passedChecks.add(script);
     }
   }
 

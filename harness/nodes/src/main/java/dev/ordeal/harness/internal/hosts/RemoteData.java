@@ -62,13 +62,16 @@ record RemoteData(
   @Override
   public void erase(Node node) {
     requireDown(node);
-    run("erase " + node.name(), node.name(), "chmod -R u+rwX data; find data -mindepth 1 -delete");
+    run(
+        "erase " + node.name(),
+        node.name(),
+        "chmod -R u+rwX data; find data -mindepth 1 -maxdepth 1 -exec rm -rf {} +");
     erased.accept(node);
   }
 
   @Override
   public Optional<Boolean> hasData(Node node) {
-    String script = "find data -mindepth 1 -printf x -quit";
+    String script = "find data -mindepth 1 | head -n 1";
     return Optional.of(!run("list the files of " + node.name(), node.name(), script).isEmpty());
   }
 
@@ -86,7 +89,7 @@ record RemoteData(
   /** A running node may delete a file during the search, which makes {@code find} fail. */
   @Override
   public SortedMap<String, Long> list(Node node) {
-    String script = "test -d data && find data -type f -printf '%s %P\\0' 2>/dev/null | base64";
+    String script = "cd data && sizes | base64";
     byte[] listing = decode(run("list the files of " + node.name(), node.name(), script));
     var sizes = new TreeMap<String, Long>();
     for (String entry : new String(listing, StandardCharsets.UTF_8).split("\0", -1)) {
@@ -125,7 +128,7 @@ record RemoteData(
 
   @Override
   public String checksum(Node node, String file) {
-    return access("read", node, file, find(node) + " && cksum <\"$file\"");
+    return access("read", node, file, find(node) + " && md5sum <\"$file\"");
   }
 
   @Override
@@ -141,7 +144,12 @@ record RemoteData(
 
   @Override
   public void truncate(Node node, String file, long size) {
-    change("truncate", node, file, "changing truncate -s '<" + size + "' -- \"$file\"");
+    change(
+        "truncate",
+        node,
+        file,
+        "{ (($(stat -c %%s \"$file\") <= %1$d)) || changing truncate -s %1$d \"$file\"; }"
+            .formatted(size));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLog;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.secrets.Secrets;
@@ -73,10 +74,11 @@ final class RemoteProcess {
     var started = output.expect("started", number);
     var unused = output.expect("exited", number).thenAccept(code -> exited(next, code));
     var variables = environment.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
+    String sink = output.hasTerminal() && Terminal.isNeededBy(command) ? "terminal" : "output";
     host.require(
         "start " + node,
-        "words=(%s); launch %s %d %s"
-            .formatted(quoted(command.stream()), word, number, quoted(variables)));
+        "words=(%s); launch %s %d %s %s"
+            .formatted(quoted(command.stream()), word, number, sink, quoted(variables)));
     current = next;
     output.require(started);
   }

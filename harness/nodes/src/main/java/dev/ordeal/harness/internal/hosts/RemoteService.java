@@ -12,6 +12,7 @@ import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.TempFolder;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
@@ -24,7 +25,6 @@ import dev.ordeal.harness.internal.sockets.NodeSockets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +41,7 @@ final class RemoteService extends StartingHost {
 
   private final HostSettings settings;
   private final Map<String, RemoteNode> nodes = new ConcurrentHashMap<>();
+  private final Map<String, Route> routes = new ConcurrentHashMap<>();
   private final RemoteData data;
   private volatile Optional<HostGroup> group = Optional.empty();
   private volatile boolean isClosed;
@@ -49,15 +50,21 @@ final class RemoteService extends StartingHost {
    * A node on its host.
    *
    * @param own the addresses on which it listens, by the port's name
-   * @param reached the addresses at which this JVM reaches those
    */
   private record RemoteNode(
       Host host,
       RemoteProcess process,
       HostFilter filter,
       GivenFiles files,
-      Map<String, HostPort> own,
-      Map<String, HostPort> reached) {}
+      Map<String, HostPort> own) {}
+
+  /** How this JVM reaches the ports of a node. */
+  private enum Route {
+    /** Directly, unless the node turns out to listen where this JVM is rejected. */
+    UNTRIED,
+    DIRECT,
+    TUNNEL
+  }
 
   RemoteService(ServiceSpec spec, ClusterParts parts, HostSettings settings) {
     super(spec, parts);
@@ -93,20 +100,18 @@ final class RemoteService extends StartingHost {
   private void open(String name, HostGroup hosts) {
     Host host = hosts.of(name);
     var own = hosts.addresses(name);
-    var reached = new HashMap<>(own);
-    var forwards = new ArrayList<String>();
-    if (!host.isDirect()) {
-      reached.replaceAll((port, address) -> parts().ports().take());
-      reached.forEach((port, entrance) -> forwards.add(entrance + ":" + own.get(port)));
+    if (!host.mayBeDirect()) {
+      host.tunnel().open(parts().ports()::take);
     }
+    routes.put(name, host.mayBeDirect() ? Route.UNTRIED : Route.TUNNEL);
     var process = new RemoteProcess(name, host.connection(), parts().logFile(name));
-    process.output().open(forwards);
+    process.output().open(isLogSearched(name));
     var files =
         new GivenFiles(
             (file, text, isDurable) -> data.write(name, file, host.programs().translate(text)));
     // The archive omits the given files by their paths in this folder.
     parts().data().folder(name);
-    nodes.put(name, new RemoteNode(host, process, hosts.newFilter(name), files, own, reached));
+    nodes.put(name, new RemoteNode(host, process, hosts.newFilter(name), files, own));
   }
 
   private RemoteNode node(String name) {
@@ -119,7 +124,9 @@ final class RemoteService extends StartingHost {
 
   @Override
   public HostPort address(String node, String port) {
-    return node(node).reached.getOrDefault(port, NOWHERE);
+    return Optional.ofNullable(node(node).own.get(port))
+        .map(own -> mayBeRelayed(node) ? node(node).host.tunnel().entrance(own) : own)
+        .orElse(NOWHERE);
   }
 
   @Override
@@ -135,12 +142,14 @@ final class RemoteService extends StartingHost {
   @Override
   protected String mainPortText(Node node) {
     return listen(node.name(), LinkLayout.FIRST)
-        + (mayBeRelayed(node.name()) ? ", to which sshd must forward connections," : "");
+        + (node(node.name()).host.tunnel().isOpen()
+            ? ", to which sshd must forward connections,"
+            : "");
   }
 
   @Override
   protected boolean mayBeRelayed(String node) {
-    return !node(node).host.isDirect();
+    return routes.get(node) == Route.TUNNEL;
   }
 
   @Override
@@ -180,16 +189,55 @@ final class RemoteService extends StartingHost {
     environment.replaceAll((variable, value) -> own.host.programs().translate(value));
     var temporary = new TempFolder(RemoteData.home(own.host.connection(), name) + "/tmp", Map.of());
     temporary.addTo(environment, command);
+    own.host
+        .programs()
+        .requireUploadsFirst(
+            command.stream().findFirst().orElse(""), environment.getOrDefault("PATH", ""));
+    if (Terminal.isNeededBy(command)) {
+      if (isLogSearched(name)) {
+        Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);
+      }
+      if (!own.process.output().hasTerminal()) {
+        startsWithoutTerminal(name, "the program script is missing or fails on " + own.host.name());
+      }
+    }
     own.process.spawn(place.listen(), temporary.command(command), environment);
   }
 
   @Override
   public boolean listens(Node node) {
     node(node.name()).host.connection().requireNotLost();
-    return spec().ports().isEmpty()
-        || (mayBeRelayed(node.name())
-            ? Listening.behind(probedAddress(node))
-            : Listening.at(probedAddress(node)));
+    String name = node.name();
+    if (spec().ports().isEmpty()) {
+      return true;
+    } else if (routes.get(name) == Route.UNTRIED) {
+      return findRoute(name);
+    }
+    return mayBeRelayed(name)
+        ? Listening.behind(probedAddress(node))
+        : Listening.at(probedAddress(node));
+  }
+
+  /**
+   * Returns whether a node listens, and if so decides its route. Until then, a firewall that
+   * rejects connections looks the same as a closed port.
+   */
+  private boolean findRoute(String name) {
+    var node = node(name);
+    HostPort main = listen(name, LinkLayout.FIRST);
+    if (node.host.connection().shell().run("is_listening " + main.port()).code() != 0) {
+      return false;
+    } else if (Listening.at(main)) {
+      routes.put(name, Route.DIRECT);
+      return true;
+    }
+    node.host.tunnel().open(parts().ports()::take);
+    if (!Listening.behind(node.host.tunnel().entrance(main))) {
+      return false;
+    }
+    routes.put(name, Route.TUNNEL);
+    spec().ports().forEach(port -> parts().wiring().moved(name, port, address(name, port)));
+    return true;
   }
 
   @Override

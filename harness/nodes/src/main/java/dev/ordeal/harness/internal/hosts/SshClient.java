@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
  * Starts the user's own {@code ssh} command for one host. Its command line has no text of the
@@ -29,6 +31,12 @@ final class SshClient {
           "ServerAliveInterval=5",
           "ServerAliveCountMax=3");
 
+  /**
+   * By default, sshd drops connections at random while ten others have not logged in yet ({@code
+   * MaxStartups}). Any hosts may share a jump host, and other JVMs may use it too.
+   */
+  private static final Semaphore LOGINS = new Semaphore(4, true);
+
   private final String host;
   private final Optional<Path> config;
   private final String token;
@@ -40,6 +48,16 @@ final class SshClient {
     this.host = host;
     this.config = config;
     this.token = token;
+  }
+
+  /** Runs a step that starts a connection and waits for its first response, when it is its turn. */
+  static <T> T logIn(Supplier<T> step) {
+    LOGINS.acquireUninterruptibly();
+    try {
+      return step.get();
+    } finally {
+      LOGINS.release();
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 public final class FileLogs implements WholeLogs, AutoCloseable {
   private final Function<Node, Path> files;
   private final Consumer<Node> flush;
+  private final Function<Node, Optional<String>> buffered;
   private final Set<LogFollower> open = ConcurrentHashMap.newKeySet();
 
   /**
@@ -20,8 +22,11 @@ public final class FileLogs implements WholeLogs, AutoCloseable {
    *
    * @param files returns the log file of a node, which need not exist yet
    * @param flush returns when that file has all that the node has printed so far
+   * @param buffered returns why a node may have kept lines from that file, as a clause
    */
-  public FileLogs(Function<Node, Path> files, Consumer<Node> flush) {
+  public FileLogs(
+      Function<Node, Path> files, Consumer<Node> flush, Function<Node, Optional<String>> buffered) {
+    this.buffered = buffered;
     this.files = files;
     this.flush = flush;
   }
@@ -34,7 +39,13 @@ public final class FileLogs implements WholeLogs, AutoCloseable {
   @Override
   public Reading read(Node node, boolean fromStart, Consumer<String> line) {
     var follower =
-        new LogFollower(node.name(), files.apply(node), () -> flush.accept(node), fromStart, line);
+        new LogFollower(
+            node.name(),
+            files.apply(node),
+            () -> flush.accept(node),
+            () -> buffered.apply(node),
+            fromStart,
+            line);
     open.removeIf(LogFollower::isClosed);
     open.add(follower);
     follower.start();

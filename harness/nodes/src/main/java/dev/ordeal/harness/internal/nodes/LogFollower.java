@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Tails a node's log file and passes each new line to a listener. A dedicated thread polls every
@@ -18,6 +19,7 @@ final class LogFollower implements WholeLogs.Reading {
 
   private final Path file;
   private final Runnable flush;
+  private final Supplier<Optional<String>> buffered;
   private final Consumer<String> listener;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -25,9 +27,15 @@ final class LogFollower implements WholeLogs.Reading {
   private Optional<String> loss = Optional.empty();
 
   LogFollower(
-      String name, Path file, Runnable flush, boolean fromStart, Consumer<String> listener) {
+      String name,
+      Path file,
+      Runnable flush,
+      Supplier<Optional<String>> buffered,
+      boolean fromStart,
+      Consumer<String> listener) {
     this.file = file;
     this.flush = flush;
+    this.buffered = buffered;
     this.listener = listener;
     this.lines = fromStart ? LogLines.ofAll(file) : LogLines.fromNowOn(file);
     this.thread = Daemons.thread("ordeal-log-" + name, this::run);
@@ -71,7 +79,7 @@ final class LogFollower implements WholeLogs.Reading {
       }
       flush.run();
       var skipped = lines.finish(this::dispatch);
-      loss = loss.or(() -> skipped);
+      loss = loss.or(() -> skipped).or(buffered);
     } catch (IOException lost) {
       fail(lost);
     }

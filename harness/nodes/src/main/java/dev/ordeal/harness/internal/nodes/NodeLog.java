@@ -28,9 +28,20 @@ public final class NodeLog {
           Pattern.CASE_INSENSITIVE);
 
   private final Path file;
+  private final Runnable flush;
 
   public NodeLog(Path file) {
+    this(file, () -> {});
+  }
+
+  /**
+   * Creates a log whose output arrives with a delay.
+   *
+   * @param flush returns when the file has all that the node has printed so far
+   */
+  public NodeLog(Path file, Runnable flush) {
     this.file = file;
+    this.flush = flush;
   }
 
   public Path file() {
@@ -39,6 +50,7 @@ public final class NodeLog {
 
   /** Appends a marker line such as {@code --- 2026-11-21T10:22:31.123Z started ...}. */
   public void mark(String what) {
+    flush.run();
     var line = "--- " + Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + what + "\n";
     append(((endsWithinLine() ? "\n" : "") + line).getBytes(StandardCharsets.UTF_8));
   }
@@ -71,6 +83,7 @@ public final class NodeLog {
 
   /** Returns the last lines after a file offset, or an empty list if the log cannot be read. */
   public List<String> tail(long from, int lines) {
+    flush.run();
     try (var log = new RandomAccessFile(file.toFile(), "r")) {
       long start = Math.max(from, log.length() - TAIL_BYTES);
       var bytes = new byte[(int) Math.max(0, log.length() - start)];

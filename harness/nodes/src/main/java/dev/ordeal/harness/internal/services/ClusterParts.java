@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.nodes.FileLogs;
 import dev.ordeal.harness.internal.packets.PacketLinks;
@@ -46,7 +47,10 @@ public final class ClusterParts {
     this.tls = new LinkTls(topology, wiring);
     this.trust = new TrustFiles(tls.identities(), data);
     this.logs =
-        new FileLogs(node -> logFile(node.name()), node -> host(node.name()).flushLog(node));
+        new FileLogs(
+            node -> logFile(node.name()),
+            node -> host(node.name()).flushLog(node),
+            node -> host(node.name()).bufferedLog(node));
     topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));
   }
 
@@ -164,6 +168,13 @@ public final class ClusterParts {
                 || !service.dependencies().isEmpty());
     return !service.isExempt()
         && (wants(JvmPoints.class) || (isHarmless && wants(JvmPoints.WhereHarmless.class)));
+  }
+
+  /** Returns whether the trial that opens the cluster forbids lines in the log of a node. */
+  boolean isLogSearched(String node) {
+    return site.hook(WholeLogs.Searched.class)
+        .filter(logs -> logs.includes(topology.of(node).name(), node))
+        .isPresent();
   }
 
   /** Returns whether the plan needs a capability that is offered only on demand. */

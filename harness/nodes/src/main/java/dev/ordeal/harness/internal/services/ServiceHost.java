@@ -117,6 +117,11 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   /** Waits until a node's log file has all that the node has printed, or a marker of the loss. */
   protected void flushLog(Node node) {}
 
+  /** Returns why a node may have kept printed lines in a buffer, as a clause. */
+  Optional<String> bufferedLog(Node node) {
+    return Optional.empty();
+  }
+
   /** Returns the JVM of a node, if it has one whose threads can be dumped. */
   protected Optional<JvmThreads> threads(String node) {
     return Optional.empty();

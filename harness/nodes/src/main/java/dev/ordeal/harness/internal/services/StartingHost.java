@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.PrintedLine;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public abstract class StartingHost extends ServiceHost {
   private final Optional<SelfDeclaredLeader> declared;
   private final Map<String, String> versions = new ConcurrentHashMap<>();
   private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
+  private final Map<String, String> withoutTerminal = new ConcurrentHashMap<>();
 
   protected StartingHost(ServiceSpec spec, ClusterParts parts) {
     super(spec, parts);
@@ -130,6 +132,30 @@ public abstract class StartingHost extends ServiceHost {
 
   protected final boolean has(NodeSettings.Option option) {
     return spec().nodes().has(option);
+  }
+
+  /** Returns whether a node's log is searched for forbidden lines; see {@link Terminal}. */
+  protected final boolean isLogSearched(String node) {
+    return parts().isLogSearched(node);
+  }
+
+  /**
+   * Records that a node that needs a {@link Terminal} has none.
+   *
+   * @param obstacle the reason, if its log is searched
+   */
+  protected final void startsWithoutTerminal(String node, String obstacle) {
+    withoutTerminal.put(
+        node, isLogSearched(node) ? obstacle : "its cluster was opened without forbidLogLine");
+  }
+
+  @Override
+  final Optional<String> bufferedLog(Node node) {
+    return Optional.ofNullable(withoutTerminal.get(node.name()))
+        .map(
+            ("many programs buffer their output unless it is a terminal, and it had none, because"
+                    + " %s. If it flushes each line, waive this finding")
+                ::formatted);
   }
 
   /** Creates the folder for this service's clock files. */

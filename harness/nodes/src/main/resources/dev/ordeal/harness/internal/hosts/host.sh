@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The functions that Ordeal runs on a host, in bash 4.2 or later.
+# The functions that Ordeal runs on a host, in bash 4.2 or later, with the tools of GNU or BusyBox.
 #
 # A run has a token and a folder. Each of its processes has ORDEAL_PROCESS=TOKEN/ in its environment, and those of a node
 # have TOKEN/NODE/. The user's programs also inherit a `mark`.
@@ -8,16 +8,19 @@
 
 # `open_run TOKEN FOLDER NODES LEASE` runs in the control shell, so that no clean-up can overtake it.
 open_run() {
-  local base program
+  local base
   token=$1 nodes=$3 lease=$4
+  # The login may have left a line unfinished.
+  echo
   if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 402)) || [[ ! -r /proc/self/stat ]]; then
     echo "it needs Linux and bash 4.2, but has $(uname -s) and bash $BASH_VERSION"
     exit 1
   fi
-  for program in setsid grep find dd stat base64 cksum; do
-    type -P "$program" >/dev/null || { echo "it lacks the program $program"; exit 1; }
-  done
+  check_tools || exit 1
+  # ssh passes on the test's locale. If the host lacks it, programs would fall back to C, and warn of that in the logs.
+  if type -P locale >/dev/null && [[ $(locale 2>&1 >/dev/null) ]]; then unset LANG "${!LC_@}"; fi
   base=$(cd -- "$2" 2>/dev/null && pwd -P) || { echo "the folder $2 cannot be entered; create it, or see SshHosts.folder"; exit 1; }
+  [[ $base != *:* ]] || { echo "the folder $base has a colon, and so cannot be on the PATH; see SshHosts.folder"; exit 1; }
   sweep "$base"
   root=$base/ordeal-$token
   # Only root can start a node as another user, who then needs access.
@@ -32,6 +35,25 @@ open_run() {
   exec 8>&-
   trap 'echo end >&9' EXIT
   open_firewall >"$root/firewall-errors" 2>&1 </dev/null
+}
+
+# A tool can lack an option, or ignore it, so this tries each one that not all versions have.
+check_tools() {
+  local program
+  for program in setsid grep find dd stat base64 md5sum readlink truncate; do
+    type -P "$program" >/dev/null || { echo "it lacks the program $program"; return 1; }
+  done
+  check_tool b grep -zx b < <(printf 'a\0b\0') &&
+    check_tool b dd bs=4 skip=1 count=1 iflag=fullblock,skip_bytes,count_bytes status=none <<<abc &&
+    check_tool 0 stat -L -c %s /dev/null &&
+    check_tool 0 find /dev/null -maxdepth 0 -exec stat -c %s {} +
+}
+
+# `check_tool OUTPUT COMMAND...`
+check_tool() {
+  [[ $("${@:2}" 2>/dev/null | tr -d '\0') == "$1" ]] && return
+  echo "its $2 cannot run '${*:2}'; install GNU's version of it"
+  return 1
 }
 
 guardian() {
@@ -66,7 +88,7 @@ sweep() {
   local old pid host
   for old in "$1"/ordeal-*; do
     if [[ -O $old && ! -L $old ]] && read -r pid host 2>/dev/null <"$old/guardian" && [[ $host == "$HOSTNAME" ]] &&
-      ! grep -qsaF -- "$old/library" "/proc/$pid/cmdline"; then
+      ! grep -qszF -- "$old/library" "/proc/$pid/cmdline"; then
       (guardian "$old") </dev/null >/dev/null 2>&1
     fi
   done
@@ -78,8 +100,8 @@ sweep() {
 digits() {
   local part sum
   for part in ${1//\// }; do
-    sum=$(cksum <<<"$part")
-    printf %09d $((${sum%% *} % 1000000000))
+    sum=$(md5sum <<<"$part")
+    printf %09d $((16#${sum:0:12} % 1000000000))
   done
 }
 
@@ -94,7 +116,7 @@ family() {
   local -A member=() parents=() sessions=()
   while read -r file; do
     member[${file//[^0-9]/}]=yes
-  done < <(grep -lsaF -- "ORDEAL_PROCESS=$1" /proc/[0-9]*/environ; grep -lsE "^Max file locks +1$(digits "$1")" /proc/[0-9]*/limits)
+  done < <(grep -lszF -- "ORDEAL_PROCESS=$1" /proc/[0-9]*/environ; grep -lsE "^Max file locks +1$(digits "$1")" /proc/[0-9]*/limits)
   for file in /proc/[0-9]*/stat; do
     line=
     IFS= read -r -d '' line 2>/dev/null <"$file"
@@ -146,12 +168,45 @@ create_node() {
   if ((EUID == 0)); then chmod 777 -- "$root/nodes/$1/tmp"; fi
 }
 
-# `launch NODE START VARIABLES...` starts the command in the array `words`. The node's output also carries its events.
+# `relay NODE [terminal]` prints the event `open`, and then the output of a node. If it is asked to and can, it prints
+# through a pseudo-terminal, which the node's folder then links to.
+relay() {
+  local home=$root/nodes/$1
+  if [[ $2 ]] && type -P script >/dev/null; then
+    # shellcheck disable=SC2016 # The new shell expands it.
+    SHELL=/bin/sh OWN=$home OPEN=$(event open) script -qc \
+      'stty -opost -echo && name=$(tty) && ln -s "$name" "$OWN/terminal" && echo "$OPEN" && exec cat 0<>"$OWN/output"' /dev/null
+  fi
+  [[ -L $home/terminal ]] || { event open && exec cat 0<>"$home/output"; }
+}
+
+# `check_programs PROGRAM` fails if a search of the PATH would pass over an upload, and find a program of the host.
+check_programs() {
+  local file own
+  while IFS= read -r -d '' file; do
+    own=$(PATH=${search:-$PATH} type -P -- "${file##*/}") && [[ ! $own -ef $file ]] || continue
+    if [[ ${file%/*} != "$root/programs" ]]; then
+      [[ ! -f $root/programs/$1 ]] || continue
+      echo "$own would run instead of the upload ${file#"$root/programs/"}, whose folder is not on the PATH." \
+        "Give the command the path of the one that you mean"
+    elif [[ -x $file ]]; then
+      continue
+    elif [[ $(stat -L -c %A -- "$file") == ???x* ]]; then
+      echo "$own would run instead of the upload, because ${root%/*} is mounted noexec. Choose another with SshHosts.folder"
+    else
+      echo "$own would run instead of the upload ${file##*/}, which is not executable. Run chmod +x on it, or rename it"
+    fi
+    return 1
+  done < <(cd -- "$root/programs" && find "$PWD" -maxdepth 1 ! -type d -print0 && find "$PWD" -mindepth 2 ! -type d -name "$1" -print0)
+}
+
+# `launch NODE START SINK VARIABLES...` starts the command in the array `words`. It prints to SINK, which is `output` or
+# `terminal`, and also carries its events.
 launch() {
-  local node=$1 start=$2 variables=("${@:3}")
+  local node=$1 start=$2 sink=$3 variables=("${@:4}")
   finish "$token/$node/" || { echo "the processes ${found[*]} of its last start do not end"; return 1; }
   # shellcheck disable=SC2154 # The caller sets words.
-  (umask 077; declare -p node start variables words >"$root/nodes/$node/launch") || return
+  (umask 077; declare -p node start sink variables words >"$root/nodes/$node/launch") || return
   (
     trap - INT QUIT
     mark "$token/$node/"
@@ -166,12 +221,14 @@ keep() {
   local home=$root/nodes/$node
   echo $$ >"$home/keeper"
   (
-    event "started $start"
-    cd -- "$home/data" || exit 126
+    event "started $start" >&3
+    cd -- "$home/data" 2>&3 || exit 126
+    # What the new shell prints as it starts is not the node's.
     # shellcheck disable=SC2016 # The new shell expands it.
-    exec env -- "PATH=$root/programs:$PATH" "${variables[@]}" "$BASH" --norc -c 'exec -- "$@"' ordeal "${words[@]}"
-  ) 0<>"$home/input" >"$home/output" 2>&1
-  event "exited $start $?" >"$home/output"
+    exec env -- "${variables[@]}" "$BASH" --norc -c 'export PATH=$1:$PATH; exec -- "${@:2}" >&3 2>&3 3>&-' ordeal \
+      "$root/programs" "${words[@]}"
+  ) 0<>"$home/input" 3>"$home/$sink"
+  event "exited $start $?" >"$home/$sink"
   read -r 0<>"$home/input"
 }
 
@@ -226,12 +283,12 @@ sockets() {
   of_node family "$1"
   for pid in "${found[@]}"; do
     # A process that is exiting is unreadable too.
-    if [[ ! -r /proc/$pid/fd ]] && sleep 0.2 && [[ ! -r /proc/$pid/fd ]] && grep -qsa . "/proc/$pid/cmdline"; then
+    if [[ ! -r /proc/$pid/fd ]] && sleep 0.2 && [[ ! -r /proc/$pid/fd ]] && grep -qsz . "/proc/$pid/cmdline"; then
       echo hidden
     fi
     while read -r link; do
-      own[${link//[^0-9]/}]=yes
-    done < <(find "/proc/$pid/fd" -lname 'socket:*' -printf '%l\n' 2>/dev/null)
+      if [[ $link == *' socket:['*']' ]]; then link=${link##* } own[${link//[^0-9]/}]=yes; fi
+    done < <(QUOTING_STYLE=literal ls -ln "/proc/$pid/fd/" 2>/dev/null)
   done
   while read -r protocol port inode; do
     if [[ ${own[$inode]} ]]; then
@@ -255,6 +312,8 @@ claim() {
   done < <(listeners)
   ln -sT -- "$root" "/tmp/ordeal-ports-$1-$2"
 }
+
+is_listening() { grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F:]+ 0A " /proc/net/tcp{,6}; }
 
 # Succeeds if a TCP socket in any state has one of the ports.
 is_bound() {
@@ -405,9 +464,25 @@ send() {
 # `data_file NODE NAME` sets `file` to a regular file in a node's data folder, whose path has no symbolic link.
 data_file() {
   file=$root/nodes/$1/data/$2
-  [[ -f $file && $(readlink -e -- "$file"; echo .) == "$file"$'\n.' ]] && return
+  [[ -f $file && $(readlink -f -- "$file"; echo .) == "$file"$'\n.' ]] && return
   echo "it is not a regular file in the data folder"
   return 1
+}
+
+# Prints the size and path of each regular file below this folder, each ended by NUL.
+sizes() {
+  local line entry=
+  # A line that does not begin an entry continues a name. No path has two slashes in a row.
+  while IFS= read -r line; do
+    if [[ $line == //* ]]; then
+      [[ ! $entry ]] || printf '%s\0' "$entry"
+      entry=${line#//}
+      entry=${entry/ .\// }
+    else
+      entry+=$'\n'$line
+    fi
+  done < <(find . -type f -exec stat -c '//%s %n' {} + 2>/dev/null)
+  [[ ! $entry ]] || printf '%s\0' "$entry"
 }
 
 # Runs a command that changes `file`. Some servers make their finished files read-only.

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.testing.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,14 @@ final class EchoNodes {
   static Cluster open(Backend backend, Path folder) throws IOException {
     Path own = Files.createTempDirectory(folder, "cluster");
     return backend.open(new Site(1, own, Files.createDirectory(own.resolve("data"))));
+  }
+
+  /** Opens a cluster as a trial does that forbids a line in all logs. */
+  static Cluster openSearched(Backend backend, Path folder) throws IOException {
+    Path own = Files.createTempDirectory(folder, "cluster");
+    var site = new Site(1, own, Files.createDirectory(own.resolve("data")));
+    return backend.open(
+        site.with(WholeLogs.Searched.class, new WholeLogs.Searched(List.of(List.of()))));
   }
 
   /** Returns the token of the run on the host of a node. */

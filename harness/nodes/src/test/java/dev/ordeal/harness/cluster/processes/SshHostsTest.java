@@ -54,6 +54,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what is particular to nodes on hosts, against real SSH servers. */
 @Tag("ci")
@@ -123,7 +124,9 @@ class SshHostsTest {
 
   @Test
   void a_search_of_a_log_ends_with_all_that_the_node_has_printed() throws IOException {
-    try (var cluster = open(EchoNodes.after(1, "printf panic; exec >/dev/null").on(only(H1)))) {
+    try (var cluster =
+        EchoNodes.openSearched(
+            EchoNodes.after(1, "printf panic; exec >/dev/null").on(only(H1)), folder)) {
       var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
       var lines = new CopyOnWriteArrayList<String>();
       var reading = logs.read(cluster.nodes().get(0), true, lines::add);
@@ -133,6 +136,117 @@ class SshHostsTest {
 
       assertThat(reading.finish()).isEmpty();
       assertThat(lines).containsExactly("panic");
+    }
+  }
+
+  /** Returns the lines of the first node, which must be complete. */
+  private static List<String> search(Cluster cluster) {
+    var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
+    var lines = new CopyOnWriteArrayList<String>();
+    assertThat(logs.read(cluster.nodes().get(0), true, lines::add).finish()).isEmpty();
+    return lines;
+  }
+
+  /** The login of the first host prints, and the third lacks the locale of its logins. */
+  @ParameterizedTest
+  @ValueSource(strings = {H1, H2, H3})
+  void a_log_has_the_buffered_lines_of_a_killed_node_and_nothing_of_ordeals_shells(String host)
+      throws IOException {
+    var backend =
+        ProcessBackend.of(1, "perl", "server.pl", "${address}")
+            .file("server.pl", "print qq(panic\\n); select STDERR;" + EchoNodes.SERVER)
+            .on(only(host));
+    String token;
+    try (var cluster = EchoNodes.openSearched(backend, folder)) {
+      token = EchoNodes.token(cluster.nodes().get(0));
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      processes.kill(cluster.nodes().get(0));
+      processes.start(cluster.nodes().get(0));
+
+      assertThat(search(cluster))
+          .filteredOn(line -> !line.startsWith("port "))
+          .containsExactly("panic", "panic");
+    }
+    assertThat(TestHosts.remains(host, token)).isEmpty();
+  }
+
+  @Test
+  void a_locale_of_a_node_that_the_host_lacks_adds_no_line() throws IOException {
+    var backend =
+        EchoNodes.of(1).environment(place -> Map.of("LC_ALL", "xx_XX", "PERL_BADLANG", "0"));
+    try (var cluster = EchoNodes.openSearched(backend.on(only(H1)), folder)) {
+      assertThat(search(cluster)).allMatch(line -> line.startsWith("port "));
+    }
+  }
+
+  @Test
+  void a_log_without_a_terminal_is_incomplete() throws IOException {
+    try (var cluster = open(EchoNodes.of(1).on(only(H1)))) {
+      var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
+      assertThat(logs.read(cluster.nodes().get(0), true, line -> {}).finish().orElseThrow())
+          .contains("terminal", "opened without forbidLogLine");
+    }
+  }
+
+  /** Each upload has the name of a program that the host has too. */
+  @ParameterizedTest
+  @CsvSource({
+    "/run/noexec, perl, true, perl, is mounted noexec",
+    "/run/noexec, perl, true, sh, is mounted noexec",
+    "/var/tmp, perl, false, perl, Run chmod +x",
+    "/var/tmp, perl, false, sh, Run chmod +x",
+    "/var/tmp, dist/bin/perl, true, perl, is not on the PATH"
+  })
+  void a_program_of_the_host_never_takes_the_place_of_an_upload(
+      String remote, String file, boolean isExecutable, String command, String fix)
+      throws IOException {
+    Path program = folder.resolve(file);
+    Files.createDirectories(program.getParent());
+    Files.writeString(program, "#!/bin/sh\nexit 1\n");
+    assertThat(program.toFile().setExecutable(isExecutable, false)).isTrue();
+    var backend =
+        command.equals("sh")
+            ? EchoNodes.of(1)
+            : ProcessBackend.of(
+                1, "perl", "-e", EchoNodes.SERVER.replace("${", "$ {"), "${address}");
+    var hosts = only(H1).folder(remote).upload(folder.resolve(Path.of(file).getName(0)));
+
+    assertThatThrownBy(() -> open(backend.on(hosts)).close())
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("on ordeal-h1, /usr/bin/perl would run instead", fix);
+  }
+
+  @Test
+  void an_upload_precedes_the_path_that_a_node_is_given() throws IOException {
+    Path program = Files.writeString(folder.resolve("uname"), "#!/bin/sh\necho uploaded\n");
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    var backend =
+        EchoNodes.after(1, "uname >proof").environment(place -> Map.of("PATH", "/usr/bin:/bin"));
+    try (var cluster = open(backend.on(only(H1).upload(program)))) {
+      assertThat(content(cluster, "proof")).isEqualTo("uploaded\n");
+    }
+  }
+
+  @Test
+  void only_a_host_that_rejects_this_machine_is_reached_through_a_tunnel() throws IOException {
+    try (var cluster = open(EchoNodes.of(2))) {
+      var probes = cluster.capability(Probes.class).orElseThrow();
+      var links = List.of(new Link(Network.CLIENTS, "n1"), new Link(Network.CLIENTS, "n2"));
+
+      assertThat(probes.links(links, 1, LONG).values())
+          .extracting(Probes.Reply::answer)
+          .containsExactly(Answer.ANSWERED, Answer.ANSWERED);
+      assertThat(cluster.nodes())
+          .extracting(node -> node.direct(node.name()).host())
+          .containsExactly("10.98.0.1", "127.0.0.1");
+    }
+  }
+
+  @Test
+  void many_nodes_start_behind_one_jump_host() throws IOException {
+    try (var cluster = open(EchoNodes.of(15).on(only(H3)))) {
+      assertThat(cluster.nodes())
+          .allMatch(cluster.capability(Processes.class).orElseThrow()::alive);
     }
   }
 
@@ -189,7 +303,8 @@ class SshHostsTest {
         var log = Files.lines(logFolder().resolve("n1.log"));
         var other = open(EchoNodes.of(3))) {
       String port = log.filter(line -> line.startsWith("port ")).toList().get(1).substring(5);
-      String connect = "timeout %d bash -c ': 3<>/dev/tcp/10.98.0.1/" + port + "'; echo $?";
+      String connect =
+          "/usr/bin/timeout %d bash -c ': 3<>/dev/tcp/10.98.0.1/" + port + "'; echo $?";
       assertThat(TestHosts.run(H2, connect.formatted(30))).isEqualTo("0\n");
 
       EchoNodes.isolateFirst(cut);
@@ -325,9 +440,19 @@ class SshHostsTest {
   }
 
   @Test
-  void files_are_damaged_and_brought_back() throws IOException {
+  void a_file_name_may_have_line_breaks() throws IOException {
+    try (var cluster = open(EchoNodes.after(1, "printf 123 >\"$1\"", "a\n1 .b\n").on(only(H2)))) {
+      assertThat(cluster.capability(DataFiles.class).orElseThrow().list(cluster.nodes().get(0)))
+          .containsExactly(Map.entry("a\n1 .b\n", 3L));
+    }
+  }
+
+  /** The second host has BusyBox's tools, and the third has GNU's. */
+  @ParameterizedTest
+  @ValueSource(strings = {H2, H3})
+  void files_are_damaged_and_brought_back(String host) throws IOException {
     String script = "mkdir 'a b'; printf 0123456789 >'a b/f'; chmod 400 'a b/f'; ln -s /etc link";
-    try (var cluster = open(EchoNodes.after(1, script).on(only(H3)))) {
+    try (var cluster = open(EchoNodes.after(1, script).on(only(host)))) {
       Node node = cluster.nodes().get(0);
       var files = cluster.capability(DataFiles.class).orElseThrow();
       String sum = files.checksum(node, "a b/f");
@@ -341,6 +466,7 @@ class SshHostsTest {
 
       files.overwrite(node, "a b/f", 2, new byte[] {0, 'x'});
       files.truncate(node, "a b/f", 6);
+      files.truncate(node, "a b/f", 8);
       assertThat(content(cluster, "a b/f")).isEqualTo("01\0x45");
       assertThat(files.checksum(node, "a b/f")).isNotEqualTo(sum);
       files.restore(node, "a b/f");

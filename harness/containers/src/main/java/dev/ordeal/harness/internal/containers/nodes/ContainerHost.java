@@ -22,6 +22,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
+import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
@@ -154,6 +155,12 @@ final class ContainerHost extends StartingHost {
       container.setCommand(command.toArray(String[]::new));
     }
     program(name).environment().apply(place).forEach(container::addEnv);
+    if (isLogSearched(name)) {
+      container.withCreateContainerCmdModifier(create -> create.withTty(true));
+      Terminal.ENVIRONMENT.forEach(container.getEnvMap()::putIfAbsent);
+    } else if (Terminal.isNeededBy(command)) {
+      startsWithoutTerminal(name, "");
+    }
     Secrets.remember(command, container.getEnvMap());
     Map<String, String> files = program(name).files().apply(place);
     files.forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));

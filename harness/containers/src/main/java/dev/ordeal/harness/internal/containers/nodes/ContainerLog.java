@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.StreamType;
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.containers.engine.Transfer;
@@ -73,13 +74,17 @@ final class ContainerLog implements AutoCloseable {
   void follow(DockerClient client, String container) {
     finish();
     // Each new stream replays the output from the beginning.
-    var recent = new StampedFrames(frames.last());
+    var recent = frames.next();
     frames = recent;
     var transfer = new Transfer();
     ResultCallback.Adapter<Frame> callback =
         transfer.callback(
             frame -> {
-              write(recent.take(frame.getPayload()));
+              byte[] bytes = frame.getPayload();
+              write(
+                  frame.getStreamType() == StreamType.RAW
+                      ? recent.takeRaw(bytes)
+                      : recent.take(bytes));
               return true;
             });
     following = new Following(transfer, callback);
@@ -101,8 +106,10 @@ final class ContainerLog implements AutoCloseable {
     }
     var stream = rest.stream();
     try (stream) {
-      if (!Waiting.uninterruptibly(
-          LONGEST_WAIT.toNanos(), (time, unit) -> await(rest, time, unit))) {
+      boolean hasEnded =
+          Waiting.uninterruptibly(LONGEST_WAIT.toNanos(), (time, unit) -> await(rest, time, unit));
+      write(frames.rest());
+      if (!hasEnded) {
         mark(WholeLogs.LOSS + "the rest of the container's log did not arrive in time");
       }
     } catch (IOException | RuntimeException lost) {

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Selects the recent output of a container from a log stream with timestamps. The client library
- * splits a long line into frames, of which only the first has a timestamp.
+ * splits a long line into frames, of which only the first has a timestamp. The stream of a terminal
+ * is raw: it has no frames, and arrives in arbitrary parts.
  */
 final class StampedFrames {
   private static final Pattern STAMP =
@@ -17,6 +18,10 @@ final class StampedFrames {
   private final Instant after;
   private volatile Instant last;
   private boolean isRecent;
+  private final StringBuilder unfinished = new StringBuilder();
+
+  /** The unfinished last line of the previous raw stream, which the next start continues. */
+  private String earlierRest = "";
 
   /** Selects the output after the given time. */
   StampedFrames(Instant after) {
@@ -36,6 +41,44 @@ final class StampedFrames {
       start = stamp.end();
     }
     return isRecent ? Arrays.copyOfRange(frame, start, frame.length) : new byte[0];
+  }
+
+  /** Returns the recent lines that the next part of a raw stream completes. */
+  synchronized byte[] takeRaw(byte[] part) {
+    var lines = new StringBuilder();
+    for (byte next : part) {
+      unfinished.append((char) (next & 0xff));
+      if (next == '\n') {
+        lines.append(takeLine());
+      }
+    }
+    return lines.toString().getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** Returns the recent output after the last line break of a raw stream that has ended. */
+  synchronized byte[] rest() {
+    String raw = unfinished.toString();
+    String line = takeLine();
+    earlierRest = raw;
+    return (line.isEmpty() ? "" : line + "\n").getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** The engine repeats the timestamp within a long line. */
+  private String takeLine() {
+    String line =
+        unfinished.substring(unfinished.indexOf(earlierRest) == 0 ? earlierRest.length() : 0);
+    unfinished.setLength(0);
+    byte[] bytes = take(line.getBytes(StandardCharsets.ISO_8859_1));
+    String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+    var stamp = STAMP.matcher(line);
+    return stamp.lookingAt() ? text.replace(stamp.group(), "") : text;
+  }
+
+  /** Returns a selector of the later output, for a stream that replays all from the beginning. */
+  synchronized StampedFrames next() {
+    var next = new StampedFrames(last);
+    next.earlierRest = earlierRest;
+    return next;
   }
 
   /** Returns the time of the last recent output. */

@@ -2,6 +2,8 @@ package dev.ordeal.harness.cluster.internal.capabilities;
 
 import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Site;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,6 +14,19 @@ public interface WholeLogs extends Logs {
    * reason follows.
    */
   String LOSS = "lines were lost: ";
+
+  /**
+   * The hook of a {@link Site} that tells a backend whose logs will be searched.
+   *
+   * @param selections the names of nodes or services for each pattern; an empty list selects all
+   */
+  record Searched(List<List<String>> selections) {
+    /** Returns whether the log of a node of a service will be searched. */
+    public boolean includes(String service, String node) {
+      return selections.stream()
+          .anyMatch(names -> names.isEmpty() || names.contains(service) || names.contains(node));
+    }
+  }
 
   /** A subscription that knows whether it is complete. */
   interface Reading extends Following {
