@@ -9,8 +9,12 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.workloads.internal.RowList;
 import dev.ordeal.workloads.kafka.Topic;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +88,24 @@ class KafkaProcessIT {
       assertThat(Clusters.publish(app, 1, 120)).isTrue();
 
       Clusters.assertNoBypass(cluster);
+      assertBrokersCallThemselvesThroughRoutedAddresses();
       assertThat(Topic.of("kafka-3", Publisher.TOPIC).keys().observe(app)).hasSize(1);
+    }
+  }
+
+  private void assertBrokersCallThemselvesThroughRoutedAddresses() throws IOException {
+    try (var files = Files.walk(folder, 4)) {
+      assertThat(files.filter(file -> file.endsWith("server.properties")))
+          .isNotEmpty()
+          .allSatisfy(
+              file -> {
+                var settings = new Properties();
+                settings.load(new StringReader(Files.readString(file)));
+                String own = settings.getProperty("listeners").replaceFirst(".*//", "@");
+                assertThat(settings.getProperty("controller.quorum.voters").split(","))
+                    .hasSize(3)
+                    .noneMatch(voter -> voter.endsWith(own));
+              });
     }
   }
 }

@@ -34,8 +34,9 @@ public record BypassSigns(LinkFacts links) {
   private static Optional<String> strays(List<LinkUse> uses) {
     String text =
         "%s was used directly at its %s about %d times, outside the calls of observers and probes."
-            + " If %s does that, let it use only the link's address. If a background thread of the"
-            + " test does, move that work into the observer, or waive this";
+            + " If %s does that, let it use only the link's address. If the receiver calls"
+            + " itself, let it use its advertised address. If a background thread of the test does,"
+            + " move that work into the observer, or waive this";
     return uses.stream()
         .filter(use -> use.strays().recurs())
         .findFirst()

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -204,9 +205,13 @@ final class LocalServers {
 
   private static String brokerSettings(NodePlace place) {
     var nodes = new ArrayList<>(place.all().keySet());
+    // A broker calls its own controller too, with one short connection after another while it is
+    // isolated. Only at an advertised address can those be told from a peer's bypass.
+    var controllers = new TreeMap<String, Object>(place.all("controller"));
+    controllers.put(place.name(), "${controller.advertised.address}");
     var voters =
-        place.all("controller").entrySet().stream()
-            .map(node -> (nodes.indexOf(node.getKey()) + 1) + "@" + node.getValue())
+        nodes.stream()
+            .map(node -> (nodes.indexOf(node) + 1) + "@" + controllers.get(node))
             .collect(Collectors.joining(","));
     // Since Kafka 3.9, voters learn the leader's address from it. Older versions reject the entry.
     String controller =
