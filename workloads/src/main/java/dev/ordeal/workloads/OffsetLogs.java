@@ -72,8 +72,9 @@ public final class OffsetLogs implements Workload.Builder {
   }
 
   /**
-   * Returns a copy in which half of the consumers form a group. A member commits what it has
-   * polled, and occasionally leaves and joins again. A run without a commit is inconclusive.
+   * Returns a copy in which half of the consumers form a group. A member reads the committed
+   * offsets, commits what it has polled, and occasionally leaves and joins again. A run without a
+   * commit is inconclusive.
    */
   public OffsetLogs groups() {
     return new OffsetLogs(connector, keys, true, hasTransactions, allowed);
@@ -104,7 +105,7 @@ public final class OffsetLogs implements Workload.Builder {
         new Workload(
             "offset-log",
             connector,
-            LogLoad.of(names, hasGroups, hasTransactions),
+            LogLoad.of(names, hasGroups, hasTransactions, allowed),
             end,
             checker.vocabulary().speaker(),
             checker);

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
 import dev.ordeal.checkers.logs.LogAnomaly;
+import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.results.RunStore;
@@ -23,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the final phase of logs with offsets covers every key, consumer and the group. */
@@ -45,13 +48,18 @@ class OffsetLogFinalPhaseTest {
     GROUP_LACKS_A_KEY,
     GROUP_STARTS_LATE,
     NODE_REPEATS_A_RECORD,
-    KEEPS_ONLY_MARKERS
+    KEEPS_ONLY_MARKERS,
+    FORGETS_COMMITS_ONCE,
+    RETURNS_STALE_COMMITS,
+    REJECTS_SENDS,
+    REJECTS_MEMBERS
   }
 
   @TempDir private Path folder;
   private final Map<String, List<Long>> logs = new TreeMap<>();
   private final Map<String, Long> committed = new HashMap<>();
   private int sent;
+  private int reads;
 
   /** Every member of the group reads every key. */
   private final class Session implements LogClient {
@@ -72,10 +80,13 @@ class OffsetLogFinalPhaseTest {
 
     @Override
     public long send(String key, long value) throws IOException {
-      if (bug == Bug.KEY_STAYS_DOWN && sent > EARLY && key.equals("k1")) {
+      if (bug == Bug.REJECTS_SENDS
+          || (bug == Bug.KEY_STAYS_DOWN && sent > EARLY && key.equals("k1"))) {
         throw new IOException("no leader");
       }
-      sent++;
+      if (++sent == EARLY && bug == Bug.FORGETS_COMMITS_ONCE) {
+        committed.clear();
+      }
       log(key).add(value);
       return log(key).size() - 1L;
     }
@@ -99,7 +110,7 @@ class OffsetLogFinalPhaseTest {
 
     @Override
     public List<Entry> poll() throws IOException {
-      if (bug == Bug.GROUP_FAILS && isMember && sent > EARLY) {
+      if (isMember && (bug == Bug.REJECTS_MEMBERS || (bug == Bug.GROUP_FAILS && sent > EARLY))) {
         throw new IOException("no coordinator");
       } else if ((bug == Bug.GROUP_STALLS && isMember && sent > EARLY)
           || (bug == Bug.WATCH_DOES_NOT_RESUME && !isMember && sentAtSeek / 10 < sent / 10)) {
@@ -128,11 +139,15 @@ class OffsetLogFinalPhaseTest {
 
     @Override
     public Map<String, Long> committed(List<String> keys) {
-      return committed;
+      return bug == Bug.RETURNS_STALE_COMMITS && ++reads % 3 == 0 ? Map.of() : committed;
     }
   }
 
   private Verdict verdict(Bug bug, int clients, LogAnomaly... allowed) {
+    return run(bug, clients, allowed).verdict();
+  }
+
+  private Run run(Bug bug, int clients, LogAnomaly... allowed) {
     var connector =
         Outcomes.standard()
             .reads("poll", "seek")
@@ -146,8 +161,28 @@ class OffsetLogFinalPhaseTest {
         .concurrency(clients)
         .time(ofSeconds(2))
         .recovery(ofSeconds(6))
-        .run()
-        .verdict();
+        .run();
+  }
+
+  @Test
+  void the_group_does_not_overwrite_lost_commits() {
+    assertThat(verdict(Bug.FORGETS_COMMITS_ONCE, 6).counts()).containsOnlyKeys("lost-commit");
+  }
+
+  @Test
+  void stale_reads_of_the_commits_are_no_violation() {
+    Verdict verdict = verdict(Bug.RETURNS_STALE_COMMITS, 6);
+
+    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REJECTS_SENDS", "REJECTS_MEMBERS"})
+  void the_final_phase_does_not_wait_for_what_has_never_worked(Bug bug) {
+    Run run = run(bug, 6);
+
+    assertThat(run.verdict().validity()).as("%s", run.verdict()).isEqualTo(Validity.UNKNOWN);
+    assertThat(run.history().time(run.history().size() - 1)).isLessThan(ofSeconds(4).toNanos());
   }
 
   @ParameterizedTest

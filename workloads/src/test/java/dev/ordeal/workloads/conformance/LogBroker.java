@@ -32,6 +32,7 @@ final class LogBroker {
     COMMITS_A_PART,
     CORRUPTS,
     FORGETS_COMMITS,
+    FORGETS_COMMITS_AT_A_KILL,
     COMMITS_AHEAD,
     STALLS
   }
@@ -63,7 +64,14 @@ final class LogBroker {
     this.testbed = testbed;
     this.isLenient = isLenient;
     lag = testbed.has(Quirk.LATE_EFFECTS) ? testbed.upTo(Testbed.TIME.dividedBy(10)) : 0;
-    testbed.onKill(any -> logs.keySet().forEach(this::crash));
+    testbed.onKill(
+        any -> {
+          logs.keySet().forEach(this::crash);
+          if (testbed.has(LogBug.FORGETS_COMMITS_AT_A_KILL) && hasCommit) {
+            committed.clear();
+            testbed.violated();
+          }
+        });
     testbed.onHeal(
         () -> {
           // A node that recovers late is not polled for long enough to show a stall.
@@ -88,6 +96,7 @@ final class LogBroker {
             .bug(LogBug.COMMITS_A_PART, "fractured-commit")
             .bug(LogBug.CORRUPTS, "thin-air-read")
             .bug(LogBug.FORGETS_COMMITS, "lost-commit")
+            .bug(LogBug.FORGETS_COMMITS_AT_A_KILL, "lost-commit")
             .bug(LogBug.COMMITS_AHEAD, "unrequested-commit")
             .bug(NodeBug.REPLICA_HANGS, "no-progress");
     var lenient =

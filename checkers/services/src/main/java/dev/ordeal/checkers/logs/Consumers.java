@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.logs;
 
 import static dev.ordeal.checkers.logs.LogAnomaly.REWOUND_POLL;
+import static dev.ordeal.checkers.logs.LogAnomaly.SKIPPED_RECORD;
 
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.logs.internal.LogSteps;
@@ -12,14 +13,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the position of each consumer, reports the polls that go back, and records the jumps.
  *
- * <p>A client may be replaced after any operation that does not succeed, even if its process stays.
- * Its positions are then unknown until it seeks or receives a record. Mutable.
+ * <p>A failed operation has no effect, so an aborted transaction must leave the positions as they
+ * were. But a trial may replace a client after any failure, even if its process stays. Its
+ * positions are then unknown until it seeks or receives a record, as after an indeterminate
+ * operation. Mutable.
  */
 final class Consumers {
   private enum Mode {
@@ -60,6 +64,9 @@ final class Consumers {
   private final Map<Integer, Consumer> byProcess = new HashMap<>();
   private final Map<KeyLog, Passage> passages = new HashMap<>();
 
+  /** The first operation in which a member jumped, and whose rebalances are unknown; or -1. */
+  int unexplained = -1;
+
   Consumers(
       History history,
       LogIndex index,
@@ -89,9 +96,8 @@ final class Consumers {
         begin(at);
       } else if (history.type(at) == Op.Type.OK) {
         complete(at);
-      } else if (history.type(at) == Op.Type.INFO
-          && Callers.client(history, history.partner(at)) == history.process(at)) {
-        byProcess.remove(history.process(at));
+      } else {
+        abandon(at);
       }
     }
   }
@@ -109,14 +115,13 @@ final class Consumers {
       return;
     }
     Consumer consumer = consumer(at);
-    consumer.positions.clear();
     int end = history.partner(at);
     if (f.equals("subscribe")) {
       consumer.restart(Mode.SUBSCRIBED, false);
     } else if (consumer.mode != Mode.SEEKING
         && (end < 0 || history.cause(end) != FailureCause.NOT_SENT)
         && LogSteps.areIn(f)
-        && LogSteps.of(history.value(at)).polls()) {
+        && LogSteps.of(history.value(at)).polls() > 0) {
       group.beginUnsuccessfulPoll(at);
     }
   }
@@ -126,7 +131,8 @@ final class Consumers {
     Consumer consumer = consumer(history.partner(at));
     switch (f) {
       case "seek" -> seek(consumer, at);
-      case "assign", "crash" -> consumer.restart(Mode.ASSIGNED, false);
+      case "assign" -> assign(consumer, at);
+      case "crash" -> consumer.restart(Mode.ASSIGNED, false);
       case "subscribe" -> subscribe(consumer, at);
       default -> {
         if (LogSteps.areIn(f)) {
@@ -134,6 +140,29 @@ final class Consumers {
         }
       }
     }
+  }
+
+  private void abandon(int at) {
+    int invocation = history.partner(at);
+    Consumer consumer = consumer(invocation);
+    if (LogSteps.areIn(history.f(at))) {
+      move(consumer, LogSteps.of(history.value(at)), at);
+    }
+    boolean isIndeterminate = history.type(at) == Op.Type.INFO;
+    if (isIndeterminate || stalls.isOfTrial()) {
+      consumer.positions.clear();
+    }
+    if (isIndeterminate && Callers.client(history, invocation) == history.process(at)) {
+      byProcess.remove(history.process(at));
+    }
+  }
+
+  /** A consumer continues in the keys that it keeps. */
+  private void assign(Consumer consumer, int at) {
+    var kept = new LinkedHashMap<>(consumer.positions);
+    kept.keySet().retainAll(LogSteps.offsets(history.value(history.partner(at))).keySet());
+    consumer.restart(Mode.ASSIGNED, false);
+    consumer.positions.putAll(kept);
   }
 
   /** Other tools may configure a group to begin at the end of a log. */
@@ -156,19 +185,19 @@ final class Consumers {
   }
 
   private void poll(Consumer consumer, LogSteps steps, int at) {
+    Map<String, Position> moved = move(consumer, steps, at);
+    if (consumer.mode != Mode.SUBSCRIBED) {
+      consumer.positions.putAll(moved);
+    }
     for (LogSteps.Batch batch : steps.batches()) {
       if (consumer.mode == Mode.SUBSCRIBED) {
         group.resume(batch, at);
-        move(null, batch, at, false);
-      } else {
-        Position from = consumer.positions.get(batch.key());
-        consumer.positions.put(batch.key(), move(from, batch, at, consumer.isFinal));
       }
       if (consumer.mode != Mode.SEEKING) {
         group.receive(batch, at);
       }
     }
-    if (steps.polls() && stalls.isOfTrial() && history.partner(at) >= finalStart) {
+    if (steps.polls() > 0 && stalls.isOfTrial() && history.partner(at) >= finalStart) {
       observe(consumer, steps, at);
     }
   }
@@ -182,6 +211,34 @@ final class Consumers {
       var role = consumer.isFinal ? StallCheck.Role.SCAN : StallCheck.Role.CONSUMER;
       stalls.observe(role, at, steps.batches(), passed);
     }
+  }
+
+  /**
+   * Returns the positions after the polls of one operation. A member has none between operations,
+   * and keeps those within one unless a rebalance moves it.
+   */
+  private Map<String, Position> move(Consumer consumer, LogSteps steps, int at) {
+    var moved = new LinkedHashMap<String, Position>();
+    Set<String> rebalanced = consumer.mode == Mode.SUBSCRIBED ? steps.rebalanced() : Set.of();
+    for (LogSteps.Batch batch : steps.batches()) {
+      String key = batch.key();
+      Position from = moved.getOrDefault(key, consumer.positions.get(key));
+      if (rebalanced == null && from != null && unexplained < 0 && !continues(from, batch)) {
+        unexplained = at;
+      }
+      boolean isKnown = rebalanced != null && !rebalanced.contains(key);
+      moved.put(key, move(isKnown ? from : null, batch, at, consumer.isFinal));
+    }
+    return moved;
+  }
+
+  private boolean continues(Position from, LogSteps.Batch batch) {
+    KeyLog log = index.log(batch.key());
+    long next = batch.entries().get(0).offset();
+    return next > from.after
+        ? log.indexAbove(from.after) == log.indexAbove(next - 1)
+            || !violations.forbids(SKIPPED_RECORD)
+        : !violations.forbids(REWOUND_POLL);
   }
 
   /** A position never goes back, so a redelivered record does not make the next one a jump. */
@@ -214,7 +271,13 @@ final class Consumers {
   private static void scan(Passage passage, KeyLog log, LogSteps.Entry entry, int at) {
     passage.scanned = Math.max(passage.scanned, entry.offset());
     SentRecord record = log.find(entry.value());
-    if (record != null && (passage.newest == null || record.sent > passage.newest.record.sent)) {
+    if (record == null) {
+      return;
+    }
+    if (log.previous.containsKey(record)) {
+      passage.laterSteps.put(record, at);
+    }
+    if (passage.newest == null || record.sent > passage.newest.record.sent) {
       passage.newest = log.placement(record, entry.offset());
       passage.newestPoll = at;
     }

@@ -22,6 +22,11 @@ final class KeyLog {
   /** The acknowledged send with the highest offset so far. */
   @Nullable Placement highest;
 
+  /** For a record, the one that its operation sent to this key just before it. */
+  final Map<SentRecord, SentRecord> previous = new HashMap<>();
+
+  private @Nullable SentRecord last;
+
   /** Open addressing, because the entries of a map would take a third of the check's memory. */
   private @Nullable SentRecord[] byValue = new SentRecord[4];
 
@@ -50,6 +55,10 @@ final class KeyLog {
       }
     }
     byValue[slot(record.value)] = record;
+    if (last != null && last.sent == record.sent) {
+      previous.put(record, last);
+    }
+    last = record;
   }
 
   private int slot(Object value) {
@@ -82,6 +91,18 @@ final class KeyLog {
       copies.put(new Copy(record, offset), fresh);
     }
     return fresh;
+  }
+
+  /** Returns the placement that a record's own operation returned, and makes it the first. */
+  Placement report(SentRecord record, long offset, int completion) {
+    Placement reported = place(record, offset, completion);
+    Placement polled = record.first;
+    if (polled != null && polled.offset != offset) {
+      copies.put(new Copy(record, polled.offset), polled);
+    }
+    record.first = reported;
+    record.isReported = true;
+    return reported;
   }
 
   /** Sorts the placements, which a history shows almost in order. */

@@ -26,9 +26,12 @@ public enum LogAnomaly {
    * member of a group may always go back between two polls, because of rebalances.
    */
   REWOUND_POLL,
-  /** A poll returns a record of a failed operation, as under {@code read_uncommitted}. */
+  /**
+   * A poll returns a record of a failed operation, as under {@code read_uncommitted}. Allowing this
+   * also allows {@code precommitted-read} and {@code circular-information-flow}.
+   */
   ABORTED_READ,
-  /** In the end, the committed offset of a group is lower than its last acknowledged commit. */
+  /** The committed offset of a group stays lower than its last acknowledged commit. */
   LOST_COMMIT;
 
   /** Returns the name of this anomaly in a verdict, such as {@code lost-record}. */

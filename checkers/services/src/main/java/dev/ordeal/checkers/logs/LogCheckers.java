@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *     <td>the steps with their results</td></tr>
  * <tr><td>{@code seek}</td><td>{@code {key offset}}, or {@code [key ...]} for their beginnings</td>
  *     <td></td></tr>
- * <tr><td>{@code assign}</td><td>{@code [key ...]}, to be read from unknown offsets</td>
+ * <tr><td>{@code assign}</td><td>{@code [key ...]}; new ones are read from unknown offsets</td>
  *     <td></td></tr>
  * <tr><td>{@code subscribe}</td><td>{@code [key ...]}, to be read as a member of the group</td>
  *     <td></td></tr>
@@ -31,9 +31,12 @@ import java.util.stream.Stream;
  * <tr><td>{@code committed}</td><td>{@code [key ...]}</td><td>{@code {key offset}}</td></tr>
  * </table>
  *
- * <p>Each process is one consumer. Its positions are unknown after any operation that does not
- * succeed. The steps are those of Jepsen's and Maelstrom's Kafka workloads, whose {@code crash} and
- * {@code debug-topic-partitions} are accepted too.
+ * <p>An operation with several steps is a transaction, whatever its name. A further step {@code
+ * [rebalance [key ...]]} in its result shows that a rebalance moved the consumer between its polls.
+ *
+ * <p>Each process is one consumer. Its positions are unknown after an indeterminate operation, and
+ * in a trial also after a failed one. The steps are those of Jepsen's and Maelstrom's Kafka
+ * workloads, whose {@code crash} and {@code debug-topic-partitions} are accepted too.
  */
 public final class LogCheckers {
   private static final String NAME = "offset-log";

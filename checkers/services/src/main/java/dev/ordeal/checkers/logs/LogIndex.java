@@ -13,20 +13,26 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the logs from the successful sends and polls, and reports what contradicts them
+ * Reconstructs the logs from the results of the sends and polls, and reports what contradicts them
  * whichever consumer saw it. Mutable.
  */
 final class LogIndex {
   /** In the order in which they were sent. */
   final List<SentRecord> records = new ArrayList<>();
+
+  /** A record that was sent as a number and polled as text, or the reverse. */
+  Optional<SentRecord> mistyped = Optional.empty();
 
   private final History history;
   private final Violations violations;
@@ -72,7 +78,7 @@ final class LogIndex {
   /** Reads the invocations. Stops at a record that is sent twice, and returns it. */
   Optional<SentRecord> readSends() {
     for (int at = 0; at < history.size(); at++) {
-      if (hasSteps(at, Op.Type.INVOKE)) {
+      if (hasSteps(at) && history.type(at) == Op.Type.INVOKE) {
         for (LogSteps.Send send : LogSteps.of(history.value(at)).sends()) {
           KeyLog log = log(send.key());
           var record = new SentRecord(log, send.value(), at);
@@ -87,53 +93,89 @@ final class LogIndex {
     return Optional.empty();
   }
 
-  private boolean hasSteps(int at, Op.Type type) {
+  private boolean hasSteps(int at) {
     Budget.spend(1);
-    return history.type(at) == type
-        && history.process(at) != Op.NEMESIS
-        && LogSteps.areIn(history.f(at));
+    return history.process(at) != Op.NEMESIS && LogSteps.areIn(history.f(at));
   }
 
   /**
-   * Reads the results, and checks the offsets.
+   * Reads the results, and checks the offsets. A poll must return only records of the log even if
+   * its transaction does not commit, so the polls of unsuccessful operations count too.
    *
    * @param finalStart the position from which invocations belong to the final phase
    */
   void readResults(int finalStart) {
-    int begun = 0;
     for (int at = 0; at < history.size(); at++) {
-      for (; begun < records.size() && records.get(begun).sent == at; begun++) {
-        records.get(begun).floor = records.get(begun).log.highest;
-      }
-      if (hasSteps(at, Op.Type.OK)) {
+      if (hasSteps(at) && history.type(at).completes()) {
         var steps = LogSteps.of(history.value(at));
-        acknowledge(steps.sends(), at);
+        boolean isOk = history.type(at) == Op.Type.OK;
+        if (isOk) {
+          place(steps.sends(), at);
+        }
         for (LogSteps.Batch batch : steps.batches()) {
           KeyLog log = log(batch.key());
           for (LogSteps.Entry entry : batch.entries()) {
-            polled(log, entry, at, history.partner(at) >= finalStart);
+            polled(log, entry, at, isOk && history.partner(at) >= finalStart);
           }
         }
       }
     }
+    records.stream()
+        .filter(one -> history.outcome(one.sent) == Op.Type.INFO && !isAborted(one))
+        .filter(one -> history.partner(one.sent) >= 0 && (one.lastPoll >= 0 || dueSince(one) >= 0))
+        .forEach(this::placeIndeterminate);
+    findFloors();
     logs.values().forEach(this::checkOffsets);
   }
 
-  private void acknowledge(List<LogSteps.Send> sends, int at) {
-    var ofThisOperation = new HashMap<KeyLog, Placement>();
+  private void place(List<LogSteps.Send> sends, int at) {
     for (LogSteps.Send send : sends) {
-      if (send.offset() != LogSteps.NO_OFFSET) {
-        KeyLog log = log(send.key());
-        Placement placed =
-            log.place(Objects.requireNonNull(log.find(send.value())), send.offset(), at);
-        placed.shown = at;
-        Placement previous = ofThisOperation.put(log, placed);
-        if (previous != null && placed.offset < previous.offset) {
-          reordered(placed, previous, at, "precedes it in the same operation");
-        }
+      KeyLog log = log(send.key());
+      SentRecord record = log.find(send.value());
+      if (record != null && send.offset() != LogSteps.NO_OFFSET) {
+        log.report(record, send.offset(), at).shown = at;
+      }
+    }
+  }
+
+  /** An operation may learn its offsets before it times out. They hold if it took effect. */
+  private void placeIndeterminate(SentRecord record) {
+    int at = history.partner(record.sent);
+    for (LogSteps.Send send : LogSteps.of(history.value(at)).sends()) {
+      Budget.spend(1);
+      if (send.offset() != LogSteps.NO_OFFSET
+          && send.key().equals(record.log.key)
+          && send.value().equals(record.value)) {
+        record.log.report(record, send.offset(), at);
+      }
+    }
+  }
+
+  /** Returns where a send put its record. A poll shows that too, unless it may return a copy. */
+  private @Nullable Placement origin(@Nullable SentRecord record) {
+    if (record == null || isAborted(record)) {
+      return null;
+    }
+    return record.isReported || violations.forbids(DUPLICATE_RECORD) ? record.first : null;
+  }
+
+  /** Finds for each record the highest one that was acknowledged before it was sent. */
+  private void findFloors() {
+    var pending =
+        new PriorityQueue<Placement>(Comparator.comparingInt(one -> dueSince(one.record)));
+    for (SentRecord record : records) {
+      Budget.spend(1);
+      while (!pending.isEmpty() && dueSince(pending.element().record) < record.sent) {
+        Placement placed = pending.remove();
+        KeyLog log = placed.record.log;
         if (log.highest == null || placed.offset > log.highest.offset) {
           log.highest = placed;
         }
+      }
+      record.floor = record.log.highest;
+      Placement origin = origin(record);
+      if (origin != null && isAcknowledged(record)) {
+        pending.add(origin);
       }
     }
   }
@@ -142,6 +184,11 @@ final class LogIndex {
     Budget.spend(1);
     SentRecord record = log.find(entry.value());
     if (record == null) {
+      Object retyped =
+          entry.value() instanceof String text ? LogSteps.offset(text) : entry.value().toString();
+      if (retyped != null && log.find(retyped) != null) {
+        mistyped = Optional.ofNullable(log.find(retyped));
+      }
       violations.add(
           "thin-air-read",
           List.of(log.key, entry.value()),
@@ -160,8 +207,9 @@ final class LogIndex {
           "future-read",
           record,
           () -> ofPoll(log, entry, "was only sent later", List.of(at, record.sent)));
-    } else if (!isAcknowledged(record)
-        && history.f(record.sent).equals("txn")
+    } else if (record.sent != history.partner(at)
+        && !isAcknowledged(record)
+        && isTransaction(record.sent)
         && violations.forbids(ABORTED_READ)) {
       provenCommits.putIfAbsent(record.sent, at);
     }
@@ -171,6 +219,12 @@ final class LogIndex {
     if (placed.lastPoll < 0 || history.partner(placed.lastPoll) < history.partner(at)) {
       placed.lastPoll = at;
     }
+  }
+
+  /** Jepsen names a transaction {@code send} if it has no other steps. */
+  private boolean isTransaction(int invocation) {
+    return history.f(invocation).equals("txn")
+        || LogSteps.of(history.value(invocation)).sends().size() > 1;
   }
 
   private Proof ofPoll(KeyLog log, LogSteps.Entry entry, String which, List<Integer> ops) {
@@ -203,9 +257,25 @@ final class LogIndex {
       Placement floor = placed.record.floor;
       if (floor != null
           && placed.offset < floor.offset
-          && isBefore(dueSince(floor.record), placed.record.sent)) {
-        reordered(placed, floor, placed.shown, "was acknowledged before it was sent");
+          && (isBefore(dueSince(floor.record), placed.record.sent)
+              || history.process(floor.record.sent) == history.process(placed.record.sent))) {
+        reordered(placed, floor, "was acknowledged before it was sent");
       }
+      if (placed.equals(origin(placed.record))) {
+        checkOrderOfSteps(placed);
+      }
+    }
+  }
+
+  private void checkOrderOfSteps(Placement placed) {
+    KeyLog log = placed.record.log;
+    SentRecord earlier = log.previous.get(placed.record);
+    while (earlier != null && origin(earlier) == null) {
+      earlier = log.previous.get(earlier);
+    }
+    Placement previous = origin(earlier);
+    if (previous != null && placed.offset < previous.offset) {
+      reordered(placed, previous, "precedes it in the same operation");
     }
   }
 
@@ -234,7 +304,7 @@ final class LogIndex {
         List.of(later.shown, earlier.shown));
   }
 
-  private void reordered(Placement low, Placement high, int shown, String order) {
+  private void reordered(Placement low, Placement high, String order) {
     violations.add(
         REORDERED_RECORD,
         low.record,
@@ -244,6 +314,6 @@ final class LogIndex {
                     .formatted(low, Notation.value(high.record.value), high.offset, order),
                 low.record.log.key,
                 List.of(low.offset),
-                List.of(shown, low.record.sent, high.shown)));
+                List.of(low.shown, low.record.sent, high.shown, high.record.sent)));
   }
 }

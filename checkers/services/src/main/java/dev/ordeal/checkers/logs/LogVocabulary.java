@@ -24,7 +24,7 @@ final class LogVocabulary {
   private static final Shape RESULTS =
       new Shape(
           "the requested steps, as [send key [offset value]] or [poll {key [[offset value] ..]}]",
-          (value, operation) -> matches(value, operation) ? Form.THIS : Form.UNREADABLE);
+          LogVocabulary::result);
 
   private static final Shape KEYS =
       Shapes.of("a list of keys", Holds.NOTHING, value -> value == null || areKeys(value));
@@ -55,11 +55,24 @@ final class LogVocabulary {
             .besides("crash", "debug-topic-partitions"));
   }
 
-  private static boolean matches(@Nullable Object result, Utterance operation) {
+  private static Form result(@Nullable Object result, Utterance operation) {
     var done = LogSteps.of(result);
-    var requested = LogSteps.of(operation.input()).sends();
-    return done.isWellFormed()
-        && done.sends().size() == requested.size()
+    var requested = LogSteps.of(operation.input());
+    if (!done.isWellFormed()) {
+      return Form.unreadable(
+          "each offset must be a whole number, and each polled record needs one. In a file with"
+              + " one row for each record, name that field offset");
+    } else if (done.results() < requested.polls()) {
+      // Taking it for an empty poll would make the next one skip its records.
+      return Form.unreadable(
+          "this poll has no result: record {} for an empty one. If the run folder has a"
+              + " history.txt with the results, check that file");
+    }
+    return matches(done, requested.sends()) ? Form.THIS : Form.UNREADABLE;
+  }
+
+  private static boolean matches(LogSteps done, List<LogSteps.Send> requested) {
+    return done.sends().size() == requested.size()
         && IntStream.range(0, requested.size())
             .allMatch(
                 i ->
@@ -73,6 +86,6 @@ final class LogVocabulary {
 
   private static boolean areOffsets(Object value) {
     return value instanceof Map<?, ?> map
-        && map.values().stream().allMatch(offset -> offset == null || offset instanceof Long);
+        && map.values().stream().allMatch(one -> one == null || LogSteps.offset(one) != null);
   }
 }

@@ -22,7 +22,8 @@ import java.util.function.Supplier;
  *   <li>A consumer of the final phase jumps over it, and no poll returns it in that phase.
  *   <li>Any consumer jumps over it although skips are forbidden, and no poll ever returns it.
  *   <li>The final phase reads the log from its beginning up to a record that was sent after this
- *       one was acknowledged, and no poll returns it in that phase. This needs no offset.
+ *       one was acknowledged, or later in the same transaction, and no poll returns it in that
+ *       phase. This needs no offset.
  * </ol>
  *
  * @param finalStart the position from which invocations belong to the final phase
@@ -75,7 +76,7 @@ record MissingRecords(
         "p%d polled a record of an indeterminate transaction at %s, so it committed; but %s"
             .formatted(
                 history.process(poll), Notation.moment(history.time(poll)), ofLoss.because());
-    return new Proof(because, ofLoss.key(), ofLoss.offsets(), ops);
+    return new Proof(because, ofLoss.keys(), ofLoss.offsets(), ops);
   }
 
   private Proof jumpedOver(Placement placed, Jump jump) {
@@ -130,20 +131,32 @@ record MissingRecords(
     Passage passage = consumers.passage(record.log);
     Placement newest = passage.newest;
     int due = index.dueSince(record);
-    if (newest != null
-        && due >= 0
-        && record.lastPoll < finalStart
-        && index.isBefore(due, newest.record.sent)) {
+    if (newest != null && due >= 0 && index.isBefore(due, newest.record.sent)) {
+      passedInScan(record, newest, passage.newestPoll);
+    }
+    Placement first = record.first;
+    Integer poll = passage.laterSteps.get(record);
+    if (first != null && poll != null) {
+      SentRecord earlier = record.log.previous.get(record);
+      while (earlier != null && !passage.laterSteps.containsKey(earlier)) {
+        passedInScan(earlier, first, poll);
+        earlier = record.log.previous.get(earlier);
+      }
+    }
+  }
+
+  private void passedInScan(SentRecord record, Placement later, int poll) {
+    if (record.lastPoll < finalStart) {
       lost(
           record,
           () ->
               new Proof(
                   ("%s is lost: the final polls read the log from its beginning up to the later"
                           + " record %s, and none returned it")
-                      .formatted(record, Notation.value(newest.record.value)),
+                      .formatted(record, Notation.value(later.record.value)),
                   record.log.key,
-                  List.of(newest.offset),
-                  List.of(passage.newestPoll, record.sent, newest.record.sent)));
+                  List.of(later.offset),
+                  List.of(poll, record.sent, later.record.sent)));
     }
   }
 

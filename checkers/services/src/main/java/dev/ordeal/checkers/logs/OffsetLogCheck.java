@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.logs;
 
+import static dev.ordeal.checkers.logs.LogAnomaly.ABORTED_READ;
 import static dev.ordeal.checkers.logs.LogAnomaly.LOST_RECORD;
 
 import dev.ordeal.checkers.Gap;
@@ -34,6 +35,14 @@ final class OffsetLogCheck {
     }
     int finalStart = finalStart();
     index.readResults(finalStart);
+    if (index.mistyped.isPresent()) {
+      return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
+          index.mistyped.get() + " occurs both as text and as a number: record it in one way");
+    }
+    if (violations.forbids(ABORTED_READ)) {
+      new EarlyReads(history, index, violations).report();
+    }
     var group = new GroupCheck(history, index);
     var stalls = new StallCheck(history, finals, index, violations);
     var consumers = new Consumers(history, index, violations, group, stalls, finalStart);
@@ -53,13 +62,20 @@ final class OffsetLogCheck {
     if (!violations.findings.isEmpty()) {
       return violations.findings.verdict();
     }
+    if (consumers.unexplained >= 0) {
+      return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
+          ("the member p%d jumped within one transaction, and this file does not show whether a"
+                  + " rebalance moved it: check history.edn, which has the field :rebalance-log")
+              .formatted(history.process(consumers.unexplained)));
+    }
     Verdict ofRecords = withoutViolations();
     if (ofRecords.validity() != Verdict.Validity.VALID) {
       return ofRecords;
     }
     return ofCommits.validity() != Verdict.Validity.VALID
         ? ofCommits
-        : stalls.unfinished(group).orElse(ofRecords);
+        : stalls.unfinished(group).orElse(ofRecords.withEvidence(ofCommits.evidence()));
   }
 
   /** Returns the position from which invocations belong to the final phase. */
@@ -91,7 +107,7 @@ final class OffsetLogCheck {
               + " polls");
     }
     List<SentRecord> unseen =
-        acknowledged.stream().filter(one -> one.sent < heal && !one.isPolledInTheEnd).toList();
+        index.records.stream().filter(one -> one.sent < heal && isUnseen(one)).toList();
     boolean isShown =
         violations.forbids(LOST_RECORD)
             ? unseen.isEmpty()
@@ -102,5 +118,12 @@ final class OffsetLogCheck {
           "poll returned them");
     }
     return Verdict.valid().withStats(Map.of("records", (long) acknowledged.size()));
+  }
+
+  /** An indeterminate transaction may be torn until a poll has returned each of its records. */
+  private boolean isUnseen(SentRecord record) {
+    return index.isAcknowledged(record)
+        ? !record.isPolledInTheEnd
+        : index.dueSince(record) >= 0 && record.lastPoll < 0;
   }
 }

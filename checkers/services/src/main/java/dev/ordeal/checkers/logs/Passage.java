@@ -1,6 +1,8 @@
 package dev.ordeal.checkers.logs;
 
 import dev.ordeal.checkers.logs.internal.LogSteps;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** How the consumers have moved through the log of one key. Mutable. */
@@ -18,6 +20,9 @@ final class Passage {
 
   /** The completion that returned {@link #newest}. */
   int newestPoll;
+
+  /** The completion at which they got each record that has a {@link KeyLog#previous} one. */
+  final Map<SentRecord, Integer> laterSteps = new HashMap<>();
 
   Passage(KeyLog log) {
     all = new Jumps(log);

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.logs;
 
-/** An offset at which a successful send or poll has shown a record. Mutable. */
+/** An offset at which a send or a poll has shown a record. Mutable. */
 final class Placement {
   final SentRecord record;
   final long offset;

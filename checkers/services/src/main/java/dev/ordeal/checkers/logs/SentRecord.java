@@ -14,13 +14,16 @@ final class SentRecord {
   /** The highest offset of its key that had been acknowledged when it was sent. */
   @Nullable Placement floor;
 
-  /** The first offset at which it was seen. */
+  /** The offset that its operation returned, or else the first one at which it was seen. */
   @Nullable Placement first;
+
+  /** Whether its operation returned an offset. */
+  boolean isReported;
 
   /** The completion of the last poll that returned it, or -1. */
   int lastPoll = -1;
 
-  /** Whether a poll of the final phase returned it. */
+  /** Whether a successful operation of the final phase polled it. */
   boolean isPolledInTheEnd;
 
   boolean isLost;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,15 @@ final class Violations {
   /**
    * The proof of an anomaly.
    *
-   * @param offsets those of {@code key} that the witness shows of each poll
+   * @param offsets those of {@code keys} that the witness shows of each poll
    * @param ops positions, beginning with the op that violates the guarantee. An invocation is shown
    *     with its completion.
    */
-  record Proof(String because, String key, List<Long> offsets, List<Integer> ops) {}
+  record Proof(String because, List<String> keys, List<Long> offsets, List<Integer> ops) {
+    Proof(String because, String key, List<Long> offsets, List<Integer> ops) {
+      this(because, List.of(key), offsets, ops);
+    }
+  }
 
   final Findings findings = new Findings();
   private final History history;
@@ -76,12 +81,13 @@ final class Violations {
           && parts.size() == 2
           && parts.get(1) instanceof Map<?, ?> byKey
           && !byKey.isEmpty()) {
-        shown.add(
-            List.of(
-                "poll",
-                byKey.get(proof.key) instanceof List<?> records
-                    ? Map.of(proof.key, excerpt(records, proof.offsets))
-                    : ELIDED));
+        var needed = new TreeMap<String, Object>();
+        for (String key : proof.keys) {
+          if (byKey.get(key) instanceof List<?> records) {
+            needed.put(key, excerpt(records, proof.offsets));
+          }
+        }
+        shown.add(List.of("poll", needed.isEmpty() ? ELIDED : needed));
       } else {
         shown.add(step);
       }
@@ -95,8 +101,7 @@ final class Violations {
     for (Object one : records) {
       if (one instanceof List<?> pair
           && !pair.isEmpty()
-          && pair.get(0) instanceof Long offset
-          && offsets.contains(offset)
+          && offsets.stream().anyMatch(offset -> offset.equals(LogSteps.offset(pair.get(0))))
           && left-- > 0) {
         shown.add(pair);
       } else if (shown.isEmpty() || !shown.get(shown.size() - 1).equals(ELIDED)) {

@@ -202,7 +202,7 @@ class OffsetLogDifferentialTest {
       int passed = UNKNOWN;
       for (Call call : calls.stream().filter(one -> one.process == process).toList()) {
         boolean isMember = mode(call).equals("subscribe");
-        if (!call.isOk("poll") || isMember) {
+        if (call.f.equals("seek") || isMember) {
           passed = call.f.equals("seek") ? call.number - 1 : UNKNOWN;
         }
         for (int[] one : call.isOk("poll") ? call.records : List.<int[]>of()) {

@@ -102,6 +102,13 @@ class OffsetLogTest {
           poll no; poll 2c
           rewound-poll       | | send a 0; poll 0a; poll 0a
           rewound-poll       | | send a 0; seek 1; poll 0a
+          rewound-poll       | | send a 0; poll 0a; assign; poll 0a
+          rewound-poll       | | send a 0; poll 0a; poll no; poll 0a
+          reordered-record   | | send a nil; send b nil; poll 0b 1a
+          reordered-record   | | send a nil; send b 0; poll 0b 1a
+          reordered-record   | | txn a b ?; send c 2; poll 0b 1a 2c
+          fractured-commit   | | txn a b ?; send c 3; seek 0; poll 1b 3c
+          unrequested-commit | | send a 0; poll 0a; committed 1; commit 1; committed 1
           rewound-poll       | | send a 0; subscribe; poll 0a 0a
           aborted-read       | | send a no; poll 0a
           aborted-read       | | txn a [abort] ?; poll 0a
@@ -130,8 +137,13 @@ class OffsetLogTest {
           | send a 0; txn b1 no; send c 3; seek 0; poll 0a 3c
           | send a ?; send b 1; seek 0; poll 1b
           | send a nil; seek 0; poll 4a
-          | send a 0; poll 0a; assign; poll 0a
-          | send a 0; poll 0a; poll no; poll 0a
+          | send a 0; subscribe; poll 0a; assign; poll 0a
+          | send a 0; poll 0a; poll ?; 2:poll 0a
+          | send a nil; send b nil; seek 0; poll 0a 1b
+          | send a 0; poll 0a; commit 1; kill; heal; committed 1; commit 2; committed 2; seek 0; \
+          poll 0a
+          | send a 0; poll 0a; commit 1; committed nil; committed 1; commit 2; committed 2
+          duplicate-record   | send a nil; send b 1; poll 1b 2a
           | send a 0; send b 1; subscribe; poll 0a 1b; poll 0a
           | send a 0; send b 1; send c 2; subscribe; 2:subscribe; poll 0a; 2:poll 1b; poll 2c
           | send a 0; send b 1; send c 2; subscribe; poll 0a; poll no; poll 2c; 2:seek 1; 2:poll 1b
@@ -168,6 +180,13 @@ class OffsetLogTest {
           such as record a of key k     | send a 0; send b 1; assign; poll 1b
           after the final heal          | send a 0; poll 0a; kill; heal; poll
           whether a commit is lost      | send a 0; poll 0a; commit 1
+          such as record b of key k     | txn a b ?; send c 3; seek 0; poll 0a 3c
+          committed again before a read | send a 0; poll 0a; commit 1; committed nil; commit 2; \
+          committed 2
+          committed again before a read | send a 0; poll 0a; commit 1; committed nil; commit 1; \
+          committed 1
+          after the kill at             | send a 0; commit 1; kill; heal; commit 2; committed 2; \
+          seek 0; poll 0a
           is sent twice                 | send a 0; send a 1; poll 0a 1a
           cannot interpret the result   | send a 0; poll a
           """)

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.internal.logs;
 
+import dev.ordeal.checkers.logs.LogAnomaly;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
@@ -24,10 +25,13 @@ public final class LogLoad {
   private LogLoad() {}
 
   /** Returns the sends and the operations of the consumers. */
-  public static Generator of(List<String> keys, boolean hasGroups, boolean hasTransactions) {
+  public static Generator of(
+      List<String> keys, boolean hasGroups, boolean hasTransactions, List<LogAnomaly> allowed) {
+    var consumers = Consuming.of(keys, hasGroups);
+    boolean guardsCommits = hasGroups && !allowed.contains(LogAnomaly.LOST_COMMIT);
     return Generators.any(
         new Producing(keys, hasTransactions, 0).stagger(PACE),
-        Consuming.of(keys, hasGroups).stagger(PACE));
+        (guardsCommits ? consumers.with(CommitGate.of(keys)) : consumers).stagger(PACE));
   }
 
   /** Returns the number of the first client that does not send. */

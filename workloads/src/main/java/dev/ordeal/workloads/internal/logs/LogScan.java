@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,18 +114,29 @@ public record LogScan(
       Schedule schedule) {
     var beginnings = LogOps.beginnings(keys);
     var starts = acknowledged(beginnings, history, 0, since);
-    var chores = new ArrayList<>(keys.stream().map(Chore::marker).toList());
-    boolean readsCommits = hasGroups && !allowed.contains(LogAnomaly.LOST_COMMIT);
+    // Without a send or a member that has ever worked, no wait can make the run valid.
+    boolean sends = !hasOnlyFailed(history, at -> history.f(at).matches("send|txn"));
+    var consumers = Consuming.of(keys, hasGroups);
+    int clients = schedule.clients();
+    boolean hasMembers =
+        hasGroups
+            && !hasOnlyFailed(history, at -> history.f(at).equals("subscribe"))
+            && !hasOnlyFailed(
+                history,
+                at ->
+                    history.f(at).equals("poll")
+                        && consumers.isMember(history.process(at) % clients, clients));
+    var chores = new ArrayList<>(keys.stream().filter(any -> sends).map(Chore::marker).toList());
+    boolean readsCommits = hasMembers && !allowed.contains(LogAnomaly.LOST_COMMIT);
     for (int node = 0; readsCommits && node < schedule.nodes(); node++) {
       chores.add(new Chore(null, node));
     }
     var setup =
         new Setup(
             keys,
-            readsCommits ? new Commits(history, Long.MAX_VALUE) : null,
+            readsCommits ? new Commits(history) : null,
             !allowed.contains(LogAnomaly.REORDERED_RECORD)
                 || allowed.contains(LogAnomaly.LOST_RECORD));
-    var consumers = Consuming.of(keys, hasGroups);
     boolean mayMissMarkers =
         allowed.contains(LogAnomaly.LOST_RECORD) || allowed.contains(LogAnomaly.SKIPPED_RECORD);
     return new LogScan(
@@ -132,12 +144,21 @@ public record LogScan(
         chores,
         acknowledged(starts, history, since, history.size()),
         Collections.nCopies(schedule.nodes(), new Reader(NO_PROCESS, starts, false, Turn.CHORE, 0)),
-        mayMissMarkers
-            ? LoadConsumers.none(consumers, schedule.clients())
-            : LoadConsumers.after(history, consumers, schedule.clients()),
+        mayMissMarkers || !sends || (hasGroups && !hasMembers)
+            ? LoadConsumers.none(consumers, clients)
+            : LoadConsumers.after(history, consumers, clients),
         // Each marker adds ops to the history, so the next phase begins above this one's.
         FIRST_MARKER + history.size(),
         ProgressRate.since(schedule.window().start()));
+  }
+
+  /** Returns whether there are such operations, and none of them has succeeded. */
+  private static boolean hasOnlyFailed(History history, IntPredicate isWanted) {
+    return history.invocations().anyMatch(isWanted)
+        && history
+            .invocations()
+            .filter(isWanted)
+            .noneMatch(at -> history.outcome(at) == Op.Type.OK);
   }
 
   /** Advances offsets beyond the sends that were acknowledged between two positions. */
@@ -288,7 +309,11 @@ public record LogScan(
     Commits commits = setup.commits;
     return commits != null
         && Commits.readBy(invocation, completion).entrySet().stream()
-            .anyMatch(one -> commits.replacing(one.getKey(), one.getValue()).isPresent());
+            .anyMatch(
+                one ->
+                    commits
+                        .replacing(one.getKey(), one.getValue(), Long.MAX_VALUE, Long.MAX_VALUE)
+                        .isPresent());
   }
 
   @Override

@@ -3,9 +3,13 @@ package dev.ordeal.checkers.logs.internal;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The commits of a consumer group. A broker may keep the last commit of a key or the highest one,
@@ -13,61 +17,84 @@ import java.util.OptionalInt;
  * libraries retry commits and report only the last attempt.
  */
 public final class Commits {
+  /** The result of {@link #possibleUntil} for an offset that no client has committed. */
+  public static final long NEVER = Long.MIN_VALUE;
+
   private record Commit(String key, long offset) {}
 
   private record Acknowledged(int invocation, long offset) {}
 
   private final History history;
 
-  /** The time until which each offset may have been written. */
-  private final Map<Commit, Long> possibleUntil = new HashMap<>();
+  /** For the start of each commit of an offset, until when it or an earlier one may be applied. */
+  private final Map<Commit, NavigableMap<Long, Long>> requests = new HashMap<>();
 
-  /** The acknowledged commit of each key that began last. */
-  private final Map<String, Acknowledged> latest = new HashMap<>();
+  /** For each key and time, the commit that began last among those acknowledged by then. */
+  private final Map<String, NavigableMap<Long, Acknowledged>> latest = new HashMap<>();
 
-  /**
-   * Reads the commits of a history.
-   *
-   * @param until only commits that were acknowledged before this time must be visible
-   */
-  public Commits(History history, long until) {
+  /** Reads the commits of a history. */
+  public Commits(History history) {
     this.history = history;
-    history
-        .invocations()
-        .filter(at -> history.f(at).equals("commit"))
-        .forEach(at -> add(at, until));
+    int[] all = history.invocations().filter(at -> history.f(at).equals("commit")).toArray();
+    IntStream.of(all).forEach(this::request);
+    IntStream.of(all)
+        .filter(at -> history.outcome(at) == Op.Type.OK)
+        .boxed()
+        .sorted(Comparator.comparingInt(history::partner))
+        .forEach(this::acknowledge);
   }
 
-  private void add(int at, long until) {
+  private void request(int at) {
     Budget.spend(1);
-    boolean isOk = history.outcome(at) == Op.Type.OK;
-    long end = isOk ? history.time(history.partner(at)) : Long.MAX_VALUE;
+    long end = history.outcome(at) == Op.Type.OK ? end(at) : Long.MAX_VALUE;
     LogSteps.offsets(history.value(at))
         .forEach(
             (key, offset) -> {
-              possibleUntil.merge(new Commit(key, offset), end, Math::max);
-              if (end < until) {
-                latest.put(key, new Acknowledged(at, offset));
+              long until = Math.max(end, possibleUntil(key, offset, history.time(at)));
+              requests
+                  .computeIfAbsent(new Commit(key, offset), any -> new TreeMap<>())
+                  .put(history.time(at), until);
+            });
+  }
+
+  private void acknowledge(int at) {
+    LogSteps.offsets(history.value(at))
+        .forEach(
+            (key, offset) -> {
+              var ofKey = latest.computeIfAbsent(key, any -> new TreeMap<>());
+              if (ofKey.isEmpty() || ofKey.lastEntry().getValue().invocation < at) {
+                ofKey.put(end(at), new Acknowledged(at, offset));
               }
             });
   }
 
-  /** Returns whether no commit must be visible. */
-  public boolean isEmpty() {
-    return latest.isEmpty();
+  private long end(int invocation) {
+    return history.time(history.partner(invocation));
   }
 
-  /** Returns whether a client requested this offset. 0 stands for no commit, and needs none. */
-  public boolean isRequested(String key, long offset) {
-    return offset == 0 || possibleUntil.containsKey(new Commit(key, offset));
+  /** Returns whether a commit was acknowledged before a time. */
+  public boolean isAcknowledgedBefore(long time) {
+    return latest.values().stream().anyMatch(ofKey -> ofKey.firstKey() < time);
   }
 
-  /** Returns the invocation of a higher commit that has certainly replaced this offset. */
-  public OptionalInt replacing(String key, long offset) {
-    Acknowledged last = latest.get(key);
-    long possible = possibleUntil.getOrDefault(new Commit(key, offset), Long.MIN_VALUE);
-    return last != null && last.offset > offset && possible < history.time(last.invocation)
-        ? OptionalInt.of(last.invocation)
+  /** Returns until when the commits of an offset that began by a time may take effect. */
+  public long possibleUntil(String key, long offset, long time) {
+    var ofOffset = requests.get(new Commit(key, offset));
+    var last = ofOffset == null ? null : ofOffset.floorEntry(time);
+    return last == null ? NEVER : last.getValue();
+  }
+
+  /**
+   * Returns the invocation of a higher commit that had certainly replaced an offset, which a read
+   * between two times returned.
+   */
+  public OptionalInt replacing(String key, long offset, long from, long to) {
+    var ofKey = latest.get(key);
+    var last = ofKey == null ? null : ofKey.lowerEntry(from);
+    return last != null
+            && last.getValue().offset > offset
+            && possibleUntil(key, offset, to) < history.time(last.getValue().invocation)
+        ? OptionalInt.of(last.getValue().invocation)
         : OptionalInt.empty();
   }
 

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +13,18 @@ import org.jspecify.annotations.Nullable;
  * text, because those of a poll's result are the keys of a map.
  *
  * @param batches the records that each poll returned for each key, in order; none is empty
- * @param polls whether there is a poll, even one without records
+ * @param polls the number of polls, even of those without records
+ * @param results the number of polls that have a result
+ * @param rebalanced the keys that a rebalance moved during the operation; null if they are unknown
  * @param isWellFormed whether every step was understood. The others are left out.
  */
-public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boolean isWellFormed) {
+public record LogSteps(
+    List<Send> sends,
+    List<Batch> batches,
+    int polls,
+    int results,
+    @Nullable Set<String> rebalanced,
+    boolean isWellFormed) {
   /** The offset of a send that has none, and the position before the first record. */
   public static final long NO_OFFSET = -1;
 
@@ -53,7 +63,9 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
   public static LogSteps of(@Nullable Object value) {
     var sends = new ArrayList<Send>(1);
     var batches = new ArrayList<Batch>();
-    boolean polls = false;
+    int polls = 0;
+    int results = 0;
+    Set<String> rebalanced = Set.of();
     boolean isWellFormed = value instanceof List;
     for (Object step : items(value)) {
       List<?> parts = items(step);
@@ -61,13 +73,16 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
       if ("send".equals(f) && parts.size() == 3) {
         isWellFormed &= addSend(parts.get(1), parts.get(2), sends);
       } else if ("poll".equals(f) && parts.size() <= 2) {
-        polls = true;
+        polls++;
+        results += parts.size() - 1;
         isWellFormed &= parts.size() == 1 || addBatches(parts.get(1), batches);
+      } else if ("rebalance".equals(f) && parts.size() == 2) {
+        rebalanced = parts.get(1) == null ? null : offsets(parts.get(1)).keySet();
       } else {
         isWellFormed &= "abort".equals(f);
       }
     }
-    return new LogSteps(sends, batches, polls, isWellFormed);
+    return new LogSteps(sends, batches, polls, results, rebalanced, isWellFormed);
   }
 
   private static boolean addSend(@Nullable Object key, @Nullable Object sent, List<Send> sends) {
@@ -77,10 +92,10 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
       offset = pair.size() == 2 ? pair.get(0) : null;
       value = pair.size() == 2 ? pair.get(1) : null;
     }
-    if (!isKey(key) || value == null || !(offset == null || offset instanceof Long)) {
+    if (!isKey(key) || value == null || (offset != null && offset(offset) == null)) {
       return false;
     }
-    long known = offset instanceof Long number && number >= 0 ? number : NO_OFFSET;
+    long known = Math.max(NO_OFFSET, Objects.requireNonNullElse(offset(offset), NO_OFFSET));
     return sends.add(new Send(String.valueOf(key), known, value));
   }
 
@@ -93,7 +108,8 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
       for (Object one : items(records.getValue())) {
         List<?> pair = items(one);
         Object value = pair.size() == 2 ? pair.get(1) : null;
-        if (value == null || !(pair.get(0) instanceof Long offset) || offset < 0) {
+        Long offset = value == null ? null : offset(pair.get(0));
+        if (value == null || offset == null || offset < 0) {
           return false;
         }
         entries.add(new Entry(offset, value));
@@ -105,6 +121,18 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
       }
     }
     return true;
+  }
+
+  /** Returns a whole number, or null. JSON writers often give 64-bit numbers as text. */
+  public static @Nullable Long offset(@Nullable Object value) {
+    if (!(value instanceof String text)) {
+      return value instanceof Long number ? number : null;
+    }
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException other) {
+      return null;
+    }
   }
 
   /** Returns whether a value can name a log. */
@@ -120,7 +148,8 @@ public record LogSteps(List<Send> sends, List<Batch> batches, boolean polls, boo
       map.forEach(
           (key, offset) ->
               offsets.put(
-                  String.valueOf(key), offset instanceof Long number ? Math.max(0, number) : 0));
+                  String.valueOf(key),
+                  Math.max(0, Objects.requireNonNullElse(offset(offset), 0L))));
     }
     return offsets;
   }

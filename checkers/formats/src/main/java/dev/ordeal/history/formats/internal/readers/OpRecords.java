@@ -16,8 +16,8 @@ import dev.ordeal.history.formats.internal.mapping.CurrentRecord;
 import dev.ordeal.history.formats.internal.mapping.Durations;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.mapping.Importer;
-import dev.ordeal.history.formats.internal.mapping.JepsenKafka;
 import dev.ordeal.history.formats.internal.mapping.KeyedValues;
+import dev.ordeal.history.formats.internal.mapping.LogFields;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.Outcomes;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
@@ -55,6 +55,13 @@ public final class OpRecords {
   final CurrentRecord current;
   private final UnusedFields unused;
   private final KeyedValues values;
+  private final @Nullable LogFields logFields;
+
+  /** The fields of the last record, or {@code ABSENT} for a tuple. */
+  private int lastMap = ABSENT;
+
+  /** Whether the value of the last op is not simply that of its record. */
+  private boolean isMerged;
 
   /** The position of each process's pending invocation. */
   private final ByProcess pending = new ByProcess(NO_INVOCATION);
@@ -79,12 +86,15 @@ public final class OpRecords {
     importer = new Importer(mapping);
     ops = importer.ops();
     fields =
-        new FieldMapping(
-            mapping.options(), tape, ops.lines, JepsenKafka.fields(mapping.signatures()));
+        new FieldMapping(mapping.options(), tape, ops.lines, LogFields.names(mapping.signatures()));
     outcomes = new Outcomes(tape, fields, mapping);
     current = new CurrentRecord(tape, fields, outcomes, ops);
     unused = new UnusedFields(fields, tape, ops, mapping);
     values = new KeyedValues(tape, ops);
+    logFields =
+        LogFields.areExpected(mapping.signatures())
+            ? new LogFields(tape, mapping.signatures())
+            : null;
   }
 
   /** Begins the records of the next file. The only one has an empty name. */
@@ -152,6 +162,7 @@ public final class OpRecords {
   }
 
   private void addFlat(int line, int map, @Nullable Number logged) {
+    lastMap = map;
     fields.read(map);
     int process = fields.at(Meaning.PROCESS);
     int open =
@@ -211,12 +222,12 @@ public final class OpRecords {
 
   /** Returns {@code seek} for an {@code assign} that rewinds, and for its completion. */
   private String asSeek(String f, int map) {
-    if (!f.equals("assign") || !JepsenKafka.isExpected(mapping.signatures())) {
+    if (!f.equals("assign") || logFields == null) {
       return f;
     }
     int process = fields.at(Meaning.PROCESS);
     int invocation = process == ABSENT ? NO_INVOCATION : (int) pending.get(process(process));
-    int flag = tape.find(map, JepsenKafka.REWINDS);
+    int flag = tape.find(map, LogFields.REWINDS);
     boolean isSeek =
         invocation == NO_INVOCATION
             ? tape.kind(flag) == Tape.BOOLEAN && tape.number(flag) != 0
@@ -231,6 +242,10 @@ public final class OpRecords {
 
   /** Returns how to add the last record, a plain one, again with other numbers. */
   IntPredicate conversion() {
+    if (isMerged) {
+      return any -> false;
+    }
+    int map = lastMap;
     int process = fields.at(Meaning.PROCESS);
     int time = fields.at(Meaning.TIME);
     int index = fields.at(Meaning.INDEX);
@@ -247,6 +262,7 @@ public final class OpRecords {
       op.begin(ops.lines.number(line), process(process), type, f);
       op.time = time == ABSENT ? RecordedOp.NONE : tape.number(time);
       op.index = index == ABSENT ? RecordedOp.NONE : tape.number(index);
+      lastMap = map;
       unused.observeValues(op, false, type == Type.INVOKE ? value : ABSENT, value);
       add(key, value, error, type == Type.INVOKE);
       return true;
@@ -311,8 +327,10 @@ public final class OpRecords {
   }
 
   private void add(int key, int value, int error, boolean isInput) {
+    int merged = logFields == null ? ABSENT : logFields.merged(op, lastMap, key, value);
+    isMerged = merged != ABSENT;
     op.value = ops.values().size();
-    values.pack(op, key, value, isInput);
+    values.pack(op, isMerged ? ABSENT : key, isMerged ? merged : value, isInput);
     tape.pack(error, ops.values());
     pending.put(op.process, op.type == Type.INVOKE ? ops.size() : NO_INVOCATION);
     importer.add(op);
@@ -369,6 +387,7 @@ public final class OpRecords {
               + (items > 5 ? "more" : items)
               + ": write [process type f value error]");
     }
+    lastMap = ABSENT;
     int type = tape.next(tuple + 1);
     int f = tape.next(type);
     int value = items > 3 ? tape.next(f) : ABSENT;
