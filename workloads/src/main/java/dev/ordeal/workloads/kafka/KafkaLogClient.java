@@ -3,6 +3,7 @@ package dev.ordeal.workloads.kafka;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.workloads.LogClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,8 +11,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -19,6 +22,7 @@ import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.LongDeserializer;
@@ -71,7 +75,8 @@ final class KafkaLogClient implements LogClient {
     all.put("max.block.ms", TIMEOUT_MS);
     all.put("linger.ms", 0);
     all.putAll(producerSettings);
-    return new KafkaProducer<>(all, new LongSerializer(), new LongSerializer());
+    return opened(
+        "producer", () -> new KafkaProducer<>(all, new LongSerializer(), new LongSerializer()));
   }
 
   private KafkaConsumer<Long, Long> consumer(Map<String, Object> own) {
@@ -82,7 +87,24 @@ final class KafkaLogClient implements LogClient {
     // A new position takes effect only when the fetch in flight has returned.
     all.put("fetch.max.wait.ms", (int) POLL.toMillis());
     all.putAll(consumerSettings);
-    return new KafkaConsumer<>(all, new LongDeserializer(), new LongDeserializer());
+    return opened(
+        "consumer", () -> new KafkaConsumer<>(all, new LongDeserializer(), new LongDeserializer()));
+  }
+
+  /** Opening a client contacts no broker, so only its settings or this machine can be at fault. */
+  private static <T> T opened(String kind, Supplier<T> constructor) {
+    try {
+      return constructor.get();
+    } catch (KafkaException failure) {
+      Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+      var rejected =
+          new ClientContractException(
+              "cannot create a Kafka %s: %s. Check the settings in KafkaLogs.%s(...)"
+                  .formatted(
+                      kind, String.valueOf(cause.getMessage()).replaceFirst("\\.$", ""), kind));
+      rejected.initCause(failure);
+      throw rejected;
+    }
   }
 
   /** A deposed leader may not know an offset. That must fail the poll, and not rewind it. */
@@ -93,24 +115,20 @@ final class KafkaLogClient implements LogClient {
     return seeker;
   }
 
-  /** The default assignor would give partition 0 of every topic to the same member. */
   private KafkaConsumer<Long, Long> member() {
     if (member == null) {
-      member =
-          consumer(
-              Map.of(
-                  "group.id",
-                  prefix + "group",
-                  "auto.offset.reset",
-                  "earliest",
-                  "partition.assignment.strategy",
-                  RoundRobinAssignor.class.getName(),
-                  "heartbeat.interval.ms",
-                  HEARTBEAT_MS,
-                  "session.timeout.ms",
-                  SESSION_MS,
-                  "max.poll.interval.ms",
-                  SESSION_MS));
+      var own = new HashMap<String, Object>();
+      own.put("group.id", prefix + "group");
+      own.put("auto.offset.reset", "earliest");
+      own.put("max.poll.interval.ms", SESSION_MS);
+      // In the newer protocol, these are settings of the broker, and the client rejects them.
+      if (!"consumer".equalsIgnoreCase(String.valueOf(consumerSettings.get("group.protocol")))) {
+        // The default assignor would give partition 0 of every topic to the same member.
+        own.put("partition.assignment.strategy", RoundRobinAssignor.class.getName());
+        own.put("heartbeat.interval.ms", HEARTBEAT_MS);
+        own.put("session.timeout.ms", SESSION_MS);
+      }
+      member = consumer(own);
     }
     return member;
   }
@@ -123,8 +141,9 @@ final class KafkaLogClient implements LogClient {
     return topic.substring(prefix.length());
   }
 
+  /** A compacted topic needs a key. Each record has its own, so compaction must keep them all. */
   private ProducerRecord<Long, Long> record(String key, long value) {
-    return new ProducerRecord<>(prefix + key, 0, null, value);
+    return new ProducerRecord<>(prefix + key, 0, value, value);
   }
 
   @Override

@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
  *
  * <p>Producers are idempotent and wait for all in-sync replicas. Consumers read only committed
  * records, and never commit by themselves. A request times out after 3 s, and a transaction or a
- * silent member of the group after 6 s. This class is immutable.
+ * silent member of the group after 6 s; with {@code group.protocol=consumer}, the brokers decide
+ * the latter. Each record has a unique Kafka key, so a compacted topic must keep it. A setting that
+ * Kafka's client rejects aborts the trial. This class is immutable.
  */
 public final class KafkaLogs implements Client.Connector {
   private static final Outcomes OUTCOMES =
@@ -25,11 +27,17 @@ public final class KafkaLogs implements Client.Connector {
   private final String prefix;
   private final Map<String, Object> producer;
   private final Map<String, Object> consumer;
+  private final Map<String, Object> topic;
 
-  private KafkaLogs(String prefix, Map<String, Object> producer, Map<String, Object> consumer) {
+  private KafkaLogs(
+      String prefix,
+      Map<String, Object> producer,
+      Map<String, Object> consumer,
+      Map<String, Object> topic) {
     this.prefix = prefix;
     this.producer = producer;
     this.consumer = consumer;
+    this.topic = topic;
   }
 
   /**
@@ -39,7 +47,7 @@ public final class KafkaLogs implements Client.Connector {
    */
   public static KafkaLogs connector() {
     KafkaLibrary.require("testing Kafka's logs");
-    return new KafkaLogs("ordeal-", Map.of(), Map.of());
+    return new KafkaLogs("ordeal-", Map.of(), Map.of(), Map.of());
   }
 
   /**
@@ -47,17 +55,25 @@ public final class KafkaLogs implements Client.Connector {
    * ordeal-}. On brokers that outlive a trial, each run needs a new one.
    */
   public KafkaLogs prefix(String text) {
-    return new KafkaLogs(text, producer, consumer);
+    return new KafkaLogs(text, producer, consumer, topic);
   }
 
   /** Returns a copy whose producers have one more setting, such as {@code acks}. */
   public KafkaLogs producer(String key, Object value) {
-    return new KafkaLogs(prefix, with(producer, key, value), consumer);
+    return new KafkaLogs(prefix, with(producer, key, value), consumer, topic);
   }
 
   /** Returns a copy whose consumers have one more setting, such as {@code isolation.level}. */
   public KafkaLogs consumer(String key, Object value) {
-    return new KafkaLogs(prefix, producer, with(consumer, key, value));
+    return new KafkaLogs(prefix, producer, with(consumer, key, value), topic);
+  }
+
+  /**
+   * Returns a copy whose {@link #createTopics} gives the topics one more setting, such as {@code
+   * cleanup.policy}.
+   */
+  public KafkaLogs topic(String key, Object value) {
+    return new KafkaLogs(prefix, producer, consumer, with(topic, key, value));
   }
 
   /**
@@ -70,7 +86,7 @@ public final class KafkaLogs implements Client.Connector {
    */
   public Trial.SetupHook createTopics(String service, int keys) {
     var topics = IntStream.range(0, keys).mapToObj(i -> prefix + "k" + i).toList();
-    return nodes -> KafkaTopics.create(nodes.get(0).direct(service), topics);
+    return nodes -> KafkaTopics.create(nodes.get(0).direct(service), topics, topic);
   }
 
   private static Map<String, Object> with(Map<String, Object> settings, String key, Object value) {
