@@ -113,7 +113,7 @@ abstract class EventRules {
         "TrialSettings Run Settling Recheck RunEvidence FaultSummary Injections Observation"
             + " FailedRestarts ImportRule";
     String checkers =
-        "ActionHistory ActiveFault ActiveNodes Crashes DamagedNodes ElectionCheckers"
+        "ActionHistory ActiveFault ActiveNodes CommitCheck Crashes DamagedNodes ElectionCheckers"
             + " HiddenErrors LateMessages LockCheckers UnobservedKeys";
 
     assertThat(Library.SOURCES)
