@@ -8,9 +8,16 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.running.RunningBackend;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.formats.HistoryFormat;
+import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.results.RunStore;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +53,33 @@ class ClientsTest {
             .quiet()
             .run();
     assertThat(run.verdict().validity()).as(run.text()).isEqualTo(expected);
+  }
+
+  @Test
+  void a_witness_names_the_node_that_served_a_redirected_request() throws IOException {
+    Client.Connector forgetful =
+        node -> Clients.store(key -> null, (key, value) -> {}).servedBy(() -> "n3");
+    var run =
+        Trial.named("redirected")
+            .on(RunningBackend.inThisJvm(2))
+            .workload(Stores.of(forgetful).linearizable())
+            .time(ofMillis(300))
+            .recovery(ofMillis(1_000))
+            .store(RunStore.at(store))
+            .quiet()
+            .run();
+    assertThat(run.text())
+        .containsPattern("ok +read +\\[\\d+ nil] \\(served by n3\\)")
+        .containsPattern("clients: +p\\d+ at n[12] \\(served by n3\\)");
+    for (HistoryFormat format : List.of(HistoryFormat.JSON_LINES, HistoryFormat.NOTATION)) {
+      var file = new ByteArrayOutputStream();
+      format.write(run.history(), file);
+      var in = new ByteArrayInputStream(file.toByteArray());
+      assertThat(HistoryFormat.readAny(in, ImportOptions.standard()).history().stream())
+          .filteredOn(op -> op.type() == Op.Type.OK)
+          .extracting(Op::server)
+          .containsOnly(Optional.of("n3"));
+    }
   }
 
   static Stream<Workload> correct() {

@@ -1,7 +1,9 @@
 package dev.ordeal.history;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,8 @@ public record Op(
    * part of a history.
    */
   public static final int UNPLACED = -2;
+
+  private static final String SERVED_BY = "served-by";
 
   /**
    * Creates an op, and converts its value and error with {@link PlainData#of}.
@@ -158,6 +162,24 @@ public record Op(
   /** Returns a completion for an indeterminate operation, with the given cause. */
   public Op info(FailureCause newCause, Object why) {
     return complete(Type.INFO, value, why, newCause);
+  }
+
+  /**
+   * Returns a copy of this successful completion that names the node which served it, for a client
+   * that follows redirects. Verdicts then show that node beside the client's own. The name is
+   * stored in place of the error, so any other op is returned unchanged.
+   */
+  public Op servedBy(String node) {
+    return type == Type.OK ? complete(type, value, Map.of(SERVED_BY, node), null) : this;
+  }
+
+  /** Returns the node that {@link #servedBy(String)} has named, or empty if it has not. */
+  public Optional<String> server() {
+    return type == Type.OK
+            && error instanceof Map<?, ?> fields
+            && fields.get(SERVED_BY) instanceof String node
+        ? Optional.of(node)
+        : Optional.empty();
   }
 
   /** Returns whether this op belongs to the nemesis rather than a client. */

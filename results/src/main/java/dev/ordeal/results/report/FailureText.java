@@ -272,8 +272,20 @@ public final class FailureText {
         .map(Op::process)
         .distinct()
         .sorted()
-        .map(process -> "p" + process + " at " + new ClientNodes(nodes).nodeOf(process).orElse(""))
+        .map(process -> client(process, new ClientNodes(nodes).nodeOf(process).orElse(""), witness))
         .collect(Collectors.joining(", "));
+  }
+
+  private static String client(int process, String own, List<Op> witness) {
+    String others =
+        witness.stream()
+            .filter(op -> op.process() == process)
+            .flatMap(op -> op.server().stream())
+            .filter(node -> !node.equals(own))
+            .distinct()
+            .map(node -> ValueText.escape(node, Screen.COLUMNS))
+            .collect(Collectors.joining(" and "));
+    return "p" + process + " at " + own + (others.isEmpty() ? "" : " (served by " + others + ")");
   }
 
   /** Adds the headline. The anomaly names move to a second line if both do not fit on one. */

@@ -119,7 +119,9 @@ public final class SequenceDiagram {
   private void addOp(Op op, Kind kind, String verb) {
     boolean breaks = op.index() == anomaly.breaks().index();
     String result =
-        op.error() == null ? ValueText.of(op.value(), WIDTH) : ValueText.error(op.error());
+        op.error() == null || op.server().isPresent()
+            ? ValueText.of(op.value(), WIDTH)
+            : ValueText.error(op.error());
     String words = "%s %s %s %s".formatted(client(op.index()), verb, op.f(), result).strip();
     String text =
         ValueText.escape(words, WIDTH)

@@ -31,6 +31,7 @@ import dev.ordeal.workloads.jdbc.Database;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Holds the code of the reference of workloads, clients and checkers, so that it is compiled. The
@@ -51,6 +52,11 @@ abstract class WorkloadReferenceFragments {
   Actions ship;
   Actions cancel;
   Checker checker;
+
+  Object redirects(
+      Clients.Reading read, Clients.Writing write, AtomicReference<String> redirectedTo) {
+    return Clients.store(read, write).servedBy(redirectedTo::get);
+  }
 
   Object actionsEffectsAndObservers() {
     return Actions.of("order", (http, id) -> http.post("/orders/" + id))

@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
  * <p>A checking algorithm only reports a few operations that have no legal order, and may stop at a
  * read of an unexplained value. This class determines why that read is impossible. The value may
  * never have been written, or only by a failed operation, or only after the read. It may also have
- * been written fewer times than it appears.
+ * been written fewer times than it appears. A write that a read misses may be lost for good.
  *
  * @hidden
  */
@@ -52,7 +52,8 @@ public final class Diagnosis {
         ? new CounterCauses(history, model, counter.initial()).missing(found)
         : new ValueOrigins(history, flow)
             .missing(found)
-            .or(() -> new ForkedReads(history, flow).in(found));
+            .or(() -> new ForkedReads(history, flow).in(found))
+            .or(() -> new LostForGood(history, flow).in(found));
   }
 
   /** Keeps the algorithm's argument if the witness is unchanged. */

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.Diagnosis;
+import dev.ordeal.checkers.internal.finalstate.OtherNames;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
@@ -27,6 +28,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,8 @@ final class Violations {
 
   /** The steps for confirming a witness if the caller chose speed over an explanation. */
   private static final long QUICK_STEPS = 1_000;
+
+  private static final Set<String> LOSSES = Set.of("lost-write", "lost-element", "lost-append");
 
   private final History history;
   private final Model<?> model;
@@ -161,8 +165,10 @@ final class Violations {
   }
 
   private Verdict invalid(List<Anomaly> anomalies, Confirmation confirmation) {
-    return confirmation.applyTo(
-        new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of()));
+    var verdict = new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of());
+    // The read that shows a loss is a stale read too.
+    boolean hasLoss = anomalies.stream().map(Anomaly::name).anyMatch(LOSSES::contains);
+    return confirmation.applyTo(OtherNames.add(verdict, hasLoss ? Set.of("stale-read") : Set.of()));
   }
 
   private static boolean isSpecial(ObjectDecision part) {

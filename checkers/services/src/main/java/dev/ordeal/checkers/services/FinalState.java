@@ -43,7 +43,7 @@ record FinalState(
 
   /** Returns the node of a read, or else its process. */
   String reader(ClientOperation read) {
-    return finals.reader(read.invoke().process());
+    return finals.server(read.invoke());
   }
 
   /** Returns when a read began, relative to the final heal. */
@@ -70,7 +70,7 @@ record FinalState(
     }
     for (int at = all.size() - 1; at >= 0; at--) {
       ClientOperation read = all.get(at);
-      if (reader(read).equals(reader(last))) {
+      if (finals.reader(read.invoke().process()).equals(finals.reader(last.invoke().process()))) {
         if (!Objects.equals(state.apply(read), state.apply(last))) {
           return false;
         }

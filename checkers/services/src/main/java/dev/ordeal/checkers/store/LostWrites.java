@@ -146,7 +146,7 @@ final class LostWrites implements Checker {
                 Notation.value(miss.key),
                 describe(miss.write),
                 Notation.moment(miss.write.end()),
-                miss.right.isPresent() ? finals.reader(read.invoke().process()) : "the last read",
+                miss.right.isPresent() ? finals.server(read.invoke()) : "the last read",
                 value(miss),
                 finals.when(read.invoke()),
                 miss.right
@@ -154,8 +154,7 @@ final class LostWrites implements Checker {
                         right ->
                             "; %s returns %s"
                                 .formatted(
-                                    finals.reader(right.invoke().process()),
-                                    Notation.value(right.value())))
+                                    finals.server(right.invoke()), Notation.value(right.value())))
                     .orElse(""));
     var writes =
         Stream.concat(miss.updates.writers(read).stream(), Stream.of(miss.write))

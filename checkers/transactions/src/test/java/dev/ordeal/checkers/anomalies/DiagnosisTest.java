@@ -25,6 +25,8 @@ import dev.ordeal.checkers.transactions.TransactionCheckers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that an anomaly has the same name whichever checker or algorithm finds it, and that its
@@ -63,6 +65,51 @@ class DiagnosisTest {
     assertThat(found(checker, history).name()).isEqualTo(name);
     assertThat(found(checker.bySearchAlone(), history).name()).isEqualTo(name);
     assertThat(found(checker.withoutExplanation(), history).name()).isEqualTo(name);
+  }
+
+  @Test
+  void a_write_that_no_later_read_returns_is_lost() {
+    var lost = inTurn("write 1 -> ok", "write 2 -> ok", "read -> ok 1", "read -> ok 1");
+    isCalled("lost-write", new Register(), lost);
+    assertThat(found(Linearizable.of(new Register()), lost).because())
+        .endsWith("; no later read returns 2, so it is lost");
+    isCalled(
+        "lost-write",
+        new RegisterStore(),
+        inTurn(
+            "write [a 1] -> ok",
+            "read [a nil] -> ok [a 1]",
+            "read [a nil] -> ok [a nil]",
+            "write [b 1] -> ok",
+            "read [b nil] -> ok [b 1]",
+            "read [a nil] -> ok [a nil]"));
+    isCalled(
+        "lost-element",
+        new GrowOnlySet(),
+        inTurn("add 1 -> ok", "read -> ok []", "add 2 -> ok", "read -> ok [2]"));
+    isCalled(
+        "lost-append", new AppendLog(), inTurn("append 1 -> ok", "read -> ok []", "read -> ok []"));
+  }
+
+  @Test
+  void one_read_after_the_final_heal_shows_a_loss() {
+    String history =
+        "p0 invoke write 1\np0 ok write 1\nnemesis invoke heal\nnemesis info heal\n"
+            + "p1 invoke read\np1 ok read nil";
+    isCalled("lost-write", new Register(), History.parse(history));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "read -> ok 1",
+        "read -> ok 1;read -> ok 1;read -> ok 2",
+        "read -> ok 1;read -> ok 2;read -> ok 1;read -> ok 1",
+        "read -> ok 1;read -> ok 1;write 3 -> ok;read -> ok 3"
+      })
+  void a_write_that_may_only_be_late_is_not_called_lost(String reads) {
+    String[] operations = ("write 1 -> ok;write 2 -> ok;" + reads).split(";");
+    isCalled("stale-read", new Register(), inTurn(operations));
   }
 
   private static void isCausedBy(String name, Model<?> model, History history, int... operations) {

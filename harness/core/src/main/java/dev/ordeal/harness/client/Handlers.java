@@ -12,7 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable client that dispatches each operation to the handler for its function name, such as
@@ -91,6 +93,22 @@ public final class Handlers implements Client {
     var unused =
         timer.scheduleWithFixedDelay(() -> tried(task), nanos, nanos, TimeUnit.NANOSECONDS);
     return new Handlers(byF, closing, Stream.concat(timers.stream(), Stream.of(timer)).toList());
+  }
+
+  /**
+   * Returns a copy whose present handlers name the node that served each successful operation; see
+   * {@link Op#servedBy}.
+   *
+   * @param node is called after each handler, and returns null if the client's own node served it
+   */
+  public Handlers servedBy(Supplier<@Nullable String> node) {
+    var naming = new LinkedHashMap<String, Client>();
+    byF.forEach((f, handler) -> naming.put(f, op -> served(handler.invoke(op), node.get())));
+    return new Handlers(naming, closing, timers);
+  }
+
+  private static Op served(Op completion, @Nullable String node) {
+    return completion == null || node == null ? completion : completion.servedBy(node);
   }
 
   private static void tried(Callable<?> task) {

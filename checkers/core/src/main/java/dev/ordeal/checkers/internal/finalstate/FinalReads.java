@@ -124,6 +124,13 @@ public final class FinalReads {
     return new ClientNodes(nodes()).nodeOf(process).orElse("p" + process);
   }
 
+  /** Returns the node that served an operation, for a message; by default its {@link #reader}. */
+  public String server(Op invocation) {
+    int end = history.partner(invocation.index());
+    return (end < 0 ? Optional.<String>empty() : history.get(end).server())
+        .orElseGet(() -> reader(invocation.process()));
+  }
+
   /** Returns whether the history says which node each process uses. */
   public boolean namesNodes() {
     return !nodes().isEmpty();

@@ -166,7 +166,7 @@ public final class PageOps {
 
   /** Formats the result of an operation: its value or its error. */
   public static String result(Op completion) {
-    return completion.error() == null
+    return completion.error() == null || completion.server().isPresent()
         ? ValueText.of(completion.value(), TEXT)
         : ValueText.error(completion.error());
   }

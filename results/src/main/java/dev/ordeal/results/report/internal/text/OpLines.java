@@ -181,7 +181,7 @@ public final class OpLines {
       boolean repeatsInput = op.value() != null && op.value().equals(inputs.get(op.process()));
       var row = new ArrayList<String>();
       String tail = tail(op, repeatsInput, note.names, room);
-      String error = op.error() == null ? "" : "! " + ValueText.error(op.error());
+      String error = error(op);
       String both = tail.isEmpty() || error.isEmpty() ? tail + error : tail + " " + error;
       if (error.isEmpty() || both.length() <= room) {
         row.add((text + both).stripTrailing() + end);
@@ -197,9 +197,15 @@ public final class OpLines {
     return rows;
   }
 
+  private static String error(Op op) {
+    return op.server()
+        .map(node -> "(served by " + ValueText.escape(node, Screen.COLUMNS) + ")")
+        .orElseGet(() -> op.error() == null ? "" : "! " + ValueText.error(op.error()));
+  }
+
   /** Formats the value of an op. A failed op does not repeat the value of its invocation. */
   private static String tail(Op op, boolean repeatsInput, Set<String> names, int width) {
-    if (op.error() != null) {
+    if (op.error() != null && op.server().isEmpty()) {
       return repeatsInput ? "" : ValueText.of(op.value(), width / 2);
     }
     return op.isNemesis() ? NemesisOpText.of(op, width) : ValueText.of(op.value(), names, width);

@@ -117,7 +117,7 @@ final class LossReport {
                 lost.size(),
                 plural("write", lost.size()),
                 did(example.write()),
-                finals.reader(history.process(good.txn())),
+                finals.server(history.get(good.txn())),
                 missed(example));
     var count = new Count(lost.size(), committed.isList(example.write().key()));
     add(Shortfall.DIVERGENT, count, because, example, IntStream.of(good.txn()));
@@ -177,8 +177,7 @@ final class LossReport {
     return read.isUpdate()
         ? "p%d's later update of %s %s".formatted(invocation.process(), read.key(), found)
         : "the last read of %s at %s (%s) %s"
-            .formatted(
-                read.key(), finals.reader(invocation.process()), finals.when(invocation), found);
+            .formatted(read.key(), finals.server(invocation), finals.when(invocation), found);
   }
 
   private boolean isAcknowledged(Loss loss) {
