@@ -7,11 +7,13 @@ import dev.ordeal.checkers.logs.LogCheckers;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.WriteProbe;
 import dev.ordeal.workloads.internal.logs.LogLoad;
 import dev.ordeal.workloads.internal.logs.LogOps;
 import dev.ordeal.workloads.internal.logs.LogScan;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -98,9 +100,11 @@ public final class OffsetLogs implements Workload.Builder {
   public Workload workload() {
     var names = IntStream.range(0, keys).mapToObj(i -> "k" + i).toList();
     Checker checker = LogCheckers.offsetLog(allowed.toArray(new LogAnomaly[0]));
-    Generator end =
-        WriteProbe.following(
-            LogScan.of(names, hasGroups, allowed), number -> LogOps.send(names.get(0), number));
+    List<LongFunction<Op>> writes =
+        List.of(
+            number -> LogOps.send(names.get(0), number),
+            number -> LogOps.transaction(names.get(0), number));
+    Generator end = WriteProbe.following(LogScan.of(names, hasGroups, allowed), writes);
     var workload =
         new Workload(
             "offset-log",

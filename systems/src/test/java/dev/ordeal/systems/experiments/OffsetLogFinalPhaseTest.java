@@ -52,7 +52,8 @@ class OffsetLogFinalPhaseTest {
     FORGETS_COMMITS_ONCE,
     RETURNS_STALE_COMMITS,
     REJECTS_SENDS,
-    REJECTS_MEMBERS
+    REJECTS_MEMBERS,
+    TRANSACTIONS_RECOVER_LATE
   }
 
   @TempDir private Path folder;
@@ -92,6 +93,18 @@ class OffsetLogFinalPhaseTest {
     }
 
     @Override
+    public List<Long> transact(List<Message> messages, boolean commits) throws IOException {
+      if (sent > EARLY && log("k0").stream().allMatch(value -> value < FIRST_MARKER)) {
+        throw new IOException("no coordinator");
+      }
+      var offsets = new ArrayList<Long>();
+      for (Message one : commits ? messages : List.<Message>of()) {
+        offsets.add(send(one.key(), one.value()));
+      }
+      return offsets;
+    }
+
+    @Override
     public void seek(Map<String, Long> offsets) {
       isMember = false;
       sentAtSeek = sent;
@@ -110,7 +123,12 @@ class OffsetLogFinalPhaseTest {
 
     @Override
     public List<Entry> poll() throws IOException {
-      if (isMember && (bug == Bug.REJECTS_MEMBERS || (bug == Bug.GROUP_FAILS && sent > EARLY))) {
+      if (isMember && bug == Bug.REJECTS_MEMBERS) {
+        if (++reads % 2 == 0) {
+          throw new IOException("unsupported protocol");
+        }
+        return List.of();
+      } else if (isMember && bug == Bug.GROUP_FAILS && sent > EARLY) {
         throw new IOException("no coordinator");
       } else if ((bug == Bug.GROUP_STALLS && isMember && sent > EARLY)
           || (bug == Bug.WATCH_DOES_NOT_RESUME && !isMember && sentAtSeek / 10 < sent / 10)) {
@@ -152,12 +170,13 @@ class OffsetLogFinalPhaseTest {
         Outcomes.standard()
             .reads("poll", "seek")
             .connector(node -> Clients.offsetLog(new Session(bug, node.name())));
+    var workload = OffsetLogs.of(connector).groups().allowing(allowed);
     return Trial.named("logs")
         .seed(1)
         .store(RunStore.at(folder).withoutReports())
         .quiet()
         .on(Clusters.simulated(3, Systems.named("raft", Map.of())))
-        .workload(OffsetLogs.of(connector).groups().allowing(allowed))
+        .workload(bug == Bug.TRANSACTIONS_RECOVER_LATE ? workload.transactions() : workload)
         .concurrency(clients)
         .time(ofSeconds(2))
         .recovery(ofSeconds(6))
@@ -169,11 +188,10 @@ class OffsetLogFinalPhaseTest {
     assertThat(verdict(Bug.FORGETS_COMMITS_ONCE, 6).counts()).containsOnlyKeys("lost-commit");
   }
 
-  @Test
-  void stale_reads_of_the_commits_are_no_violation() {
-    Verdict verdict = verdict(Bug.RETURNS_STALE_COMMITS, 6);
-
-    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
+  @ParameterizedTest
+  @EnumSource(names = {"RETURNS_STALE_COMMITS", "TRANSACTIONS_RECOVER_LATE"})
+  void a_passing_problem_is_no_violation(Bug bug) {
+    run(bug, 6).assertValid();
   }
 
   @ParameterizedTest
@@ -188,9 +206,7 @@ class OffsetLogFinalPhaseTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 6})
   void a_correct_broker_passes_with_any_number_of_clients(int clients) {
-    Verdict verdict = verdict(Bug.NONE, clients);
-
-    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(Validity.VALID);
+    run(Bug.NONE, clients).assertValid();
   }
 
   @ParameterizedTest
@@ -209,6 +225,7 @@ class OffsetLogFinalPhaseTest {
   @CsvSource({
     "KEY_STAYS_DOWN, ABORTED_READ, whether key k1 has recovered",
     "GROUP_FAILS, ABORTED_READ, whether the polls of the group reach",
+    "REJECTS_MEMBERS, ABORTED_READ, unsupported protocol",
     "KEEPS_ONLY_MARKERS, LOST_RECORD, no poll returned an acknowledged record of the load"
   })
   void a_part_that_was_not_shown_is_inconclusive(Bug bug, LogAnomaly allowed, String reason) {

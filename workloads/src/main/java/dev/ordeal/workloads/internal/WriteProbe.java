@@ -13,7 +13,10 @@ import dev.ordeal.workloads.internal.Probes.Duty;
 import dev.ordeal.workloads.internal.Probes.Probe;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -27,23 +30,32 @@ import java.util.stream.LongStream;
  * <p>The reads may use up the recovery time, for example at a standby that rejects them. The probe
  * therefore has at least half of the recovery time, even if the final phase then lasts longer.
  *
- * @param write returns a write for a number that no other operation uses
+ * @param writes for each function, returns a write for a number that no other operation uses
  * @param began when the reads ended
  */
-public record WriteProbe(LongFunction<Op> write, long number, Probes probes, long began)
-    implements Goal {
+public record WriteProbe(
+    Map<String, LongFunction<Op>> writes, long number, Probes probes, long began) implements Goal {
   /** Greater than the numbers that the load uses, but within the range of an {@code int}. */
   private static final long FIRST_NUMBER = 2_000_000_000L;
 
   /** Returns a final generator that performs the final reads, and then probes. */
   public static Generator following(Factory reads, LongFunction<Op> write) {
+    return following(reads, List.of(write));
+  }
+
+  /** Returns a final generator that performs the final reads, and then probes several functions. */
+  public static Generator following(Factory reads, List<LongFunction<Op>> kinds) {
+    var writes = new LinkedHashMap<String, LongFunction<Op>>();
+    kinds.forEach(write -> writes.put(write.apply(FIRST_NUMBER).f(), write));
     Factory whole =
         (history, schedule) ->
             new Reading(
                 reads.create(history, schedule),
                 Set.of(),
-                write,
-                probes(history, schedule, write.apply(FIRST_NUMBER).f()));
+                writes,
+                writes.keySet().stream()
+                    .flatMap(f -> probes(history, schedule, f).stream())
+                    .toList());
     // The load shows that writes work after a fault, so a check needs no probe.
     return reads instanceof Repeatable polls
         ? new Repeatable(whole, polls.reads(), polls.consumes())
@@ -70,7 +82,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
    * @param serving the nodes at which one of them has succeeded
    */
   private record Reading(
-      Goal reads, Set<Integer> serving, LongFunction<Op> write, List<Probe> probes)
+      Goal reads, Set<Integer> serving, Map<String, LongFunction<Op>> writes, List<Probe> probes)
       implements Goal {
     @Override
     public Goal at(Context context, Schedule schedule) {
@@ -83,7 +95,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
               ? Goal.isIdle(context) || now >= end(schedule.window())
               : planned.isReached(context, schedule);
       if (!isOver) {
-        return new Reading(planned, serving, write, probes);
+        return new Reading(planned, serving, writes, probes);
       }
       // A node that served no read is a standby, or has an outage that a success must not hide.
       var owed =
@@ -95,7 +107,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
                   one ->
                       one.duty() == Duty.NONE ? one.at(now + schedule.window().stability()) : one)
               .toList();
-      return new WriteProbe(write, FIRST_NUMBER, new Probes(owed, Set.of()), now);
+      return new WriteProbe(writes, FIRST_NUMBER, new Probes(owed, Set.of()), now);
     }
 
     @Override
@@ -111,7 +123,9 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
           .map(
               step ->
                   new Step(
-                      step.op(), step.process(), new Reading(step.rest(), serving, write, probes)));
+                      step.op(),
+                      step.process(),
+                      new Reading(step.rest(), serving, writes, probes)));
     }
 
     @Override
@@ -125,7 +139,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
       if (completion.type() == Op.Type.OK) {
         more.add(schedule.node(completion.process()));
       }
-      return new Reading(reads.after(invocation, completion, schedule), more, write, probes);
+      return new Reading(reads.after(invocation, completion, schedule), more, writes, probes);
     }
 
     @Override
@@ -151,9 +165,9 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
         .map(
             one ->
                 new Step(
-                    write.apply(number),
+                    Objects.requireNonNull(writes.get(one.f())).apply(number),
                     one.process(),
-                    new WriteProbe(write, number + 1, one.rest(), began)));
+                    new WriteProbe(writes, number + 1, one.rest(), began)));
   }
 
   @Override
@@ -165,7 +179,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
   public Goal after(Op invocation, Op completion, Schedule schedule) {
     return invocation.time() < began
         ? this
-        : new WriteProbe(write, number, probes.after(invocation, completion, schedule), began);
+        : new WriteProbe(writes, number, probes.after(invocation, completion, schedule), began);
   }
 
   @Override

@@ -148,6 +148,9 @@ final class Consumers {
     if (LogSteps.areIn(history.f(at))) {
       move(consumer, LogSteps.of(history.value(at)), at);
     }
+    if (consumer.mode == Mode.SUBSCRIBED && history.f(at).matches("poll|subscribe")) {
+      group.lastFailure = at;
+    }
     boolean isIndeterminate = history.type(at) == Op.Type.INFO;
     if (isIndeterminate || stalls.isOfTrial()) {
       consumer.positions.clear();
@@ -191,6 +194,7 @@ final class Consumers {
     }
     for (LogSteps.Batch batch : steps.batches()) {
       if (consumer.mode == Mode.SUBSCRIBED) {
+        group.hasReceived = true;
         group.resume(batch, at);
       }
       if (consumer.mode != Mode.SEEKING) {

@@ -30,6 +30,12 @@ final class GroupCheck {
   private final Map<String, Frontier> frontiers = new HashMap<>();
   private final List<Skip> suspects = new ArrayList<>();
 
+  /** Whether a member has received a record. */
+  boolean hasReceived;
+
+  /** The completion of a member's last unsuccessful poll or subscription, or -1. */
+  int lastFailure = -1;
+
   /** The latest end of a poll whose records are unknown. */
   private long unknownUntil = Long.MIN_VALUE;
 

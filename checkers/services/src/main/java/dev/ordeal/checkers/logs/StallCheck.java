@@ -3,6 +3,7 @@ package dev.ordeal.checkers.logs;
 import static dev.ordeal.checkers.logs.LogAnomaly.LOST_RECORD;
 import static dev.ordeal.checkers.logs.LogAnomaly.SKIPPED_RECORD;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
@@ -175,6 +176,13 @@ final class StallCheck {
     readers.forEach(
         (name, reader) -> positions.put(name, reader.role == Role.SCAN ? reader.passed : Map.of()));
     if (isOfTrial() && mustCatchUp(Role.GROUP) && group.hasMembers()) {
+      if (!group.hasReceived && group.lastFailure >= 0) {
+        return Optional.of(
+            Verdict.unknown(
+                Gap.Cause.NOTHING_TO_CHECK,
+                "the group never received a record: check its settings. The last error was: "
+                    + history.get(group.lastFailure).error()));
+      }
       positions.put(GROUP, group.passed());
     }
     return positions.entrySet().stream()

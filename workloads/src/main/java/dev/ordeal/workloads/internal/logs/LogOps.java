@@ -17,6 +17,11 @@ public final class LogOps {
     return Op.invoke("send", List.of(List.of("send", key, value)));
   }
 
+  /** Returns the invocation that sends one record in a transaction. */
+  public static Op transaction(String key, long value) {
+    return Op.invoke("txn", send(key, value).value());
+  }
+
   /** Returns the offset 0 for each key. */
   static Map<String, Long> beginnings(List<String> keys) {
     return new TreeMap<>(LogSteps.offsets(keys));

@@ -115,17 +115,16 @@ public record LogScan(
     var beginnings = LogOps.beginnings(keys);
     var starts = acknowledged(beginnings, history, 0, since);
     // Without a send or a member that has ever worked, no wait can make the run valid.
-    boolean sends = !hasOnlyFailed(history, at -> history.f(at).matches("send|txn"));
+    boolean sends =
+        !hasNeverWorked(history, at -> history.f(at).equals("send") || history.f(at).equals("txn"));
     var consumers = Consuming.of(keys, hasGroups);
     int clients = schedule.clients();
+    IntPredicate isOfMember = at -> consumers.isMember(history.process(at) % clients, clients);
     boolean hasMembers =
         hasGroups
-            && !hasOnlyFailed(history, at -> history.f(at).equals("subscribe"))
-            && !hasOnlyFailed(
+            && !hasNeverWorked(
                 history,
-                at ->
-                    history.f(at).equals("poll")
-                        && consumers.isMember(history.process(at) % clients, clients));
+                isOfMember.and(at -> List.of("poll", "subscribe").contains(history.f(at))));
     var chores = new ArrayList<>(keys.stream().filter(any -> sends).map(Chore::marker).toList());
     boolean readsCommits = hasMembers && !allowed.contains(LogAnomaly.LOST_COMMIT);
     for (int node = 0; readsCommits && node < schedule.nodes(); node++) {
@@ -152,13 +151,14 @@ public record LogScan(
         ProgressRate.since(schedule.window().start()));
   }
 
-  /** Returns whether there are such operations, and none of them has succeeded. */
-  private static boolean hasOnlyFailed(History history, IntPredicate isWanted) {
-    return history.invocations().anyMatch(isWanted)
+  /** Returns whether such an operation has failed, and none has sent or received a record. */
+  private static boolean hasNeverWorked(History history, IntPredicate isWanted) {
+    return history.invocations().filter(isWanted).anyMatch(at -> history.outcome(at) != Op.Type.OK)
         && history
             .invocations()
-            .filter(isWanted)
-            .noneMatch(at -> history.outcome(at) == Op.Type.OK);
+            .filter(isWanted.and(at -> history.outcome(at) == Op.Type.OK))
+            .mapToObj(at -> LogSteps.of(history.value(history.partner(at))))
+            .allMatch(steps -> steps.sends().isEmpty() && steps.batches().isEmpty());
   }
 
   /** Advances offsets beyond the sends that were acknowledged between two positions. */
