@@ -78,6 +78,29 @@ class RunningContainersIT {
   }
 
   @Test
+  void containers_that_are_killed_together_start_again_unpaused(@TempDir Path folder)
+      throws Exception {
+    try (var first = container("");
+        var second = container("")) {
+      first.start();
+      second.start();
+      var backend = RunningContainers.at(7000, () -> first, () -> second);
+      try (var cluster = backend.open(new Site(1, folder, folder.resolve("data")))) {
+        var processes = cluster.capability(Processes.class).orElseThrow();
+        var probes = cluster.capability(Probes.class).orElseThrow();
+        processes.pauseTogether(cluster.nodes());
+        processes.resume(cluster.nodes().get(0));
+        processes.killTogether(cluster.nodes());
+        assertThat(List.of(first.isRunning(), second.isRunning())).containsOnly(false);
+        processes.startTogether(cluster.nodes());
+        assertThat(cluster.nodes())
+            .extracting(node -> probes.node(node, ofSeconds(30)).answer())
+            .containsOnly(Answer.ANSWERED);
+      }
+    }
+  }
+
+  @Test
   void a_container_with_auto_remove_is_redirected_but_never_killed(@TempDir Path folder)
       throws Exception {
     try (var container = container("")) {

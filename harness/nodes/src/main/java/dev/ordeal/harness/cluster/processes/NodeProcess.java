@@ -344,6 +344,11 @@ final class NodeProcess {
     return process == null || !process.isAlive() ? List.of() : pids("it", "seen");
   }
 
+  /** Returns the id of the process that was started, or empty if it is not running. */
+  synchronized Optional<Long> mainPid() {
+    return Optional.ofNullable(process).filter(Process::isAlive).map(Process::pid);
+  }
+
   /** Like {@link #pids()}, but cheap enough for frequent samples, and not meant for signals. */
   synchronized List<Long> sampledPids() {
     return known != null && alive() ? known.pids() : pids();

@@ -33,6 +33,9 @@ final class PosixSignals {
    * @throws UnsupportedOperationException if there is no POSIX shell to send the signal
    */
   static void send(String signal, List<Long> pids) {
+    if (pids.isEmpty()) {
+      return;
+    }
     var kill = new StringBuilder("kill -").append(signal);
     pids.forEach(pid -> kill.append(' ').append(pid));
     var output = run(List.of(SHELL, "-c", kill.toString()));
@@ -41,9 +44,7 @@ final class PosixSignals {
       if (left.size() == pids.size()) {
         throw new IllegalStateException("'" + kill + "' failed: " + output.text());
       }
-      if (!left.isEmpty()) {
-        send(signal, left);
-      }
+      send(signal, left);
     }
   }
 

@@ -334,11 +334,19 @@ final class ProcessHost extends StartingHost {
 
   @Override
   protected List<Runnable> prepareFreeze(List<Node> nodes) {
-    if (objection(Deed.PAUSE).isPresent()) {
-      return List.of();
-    }
-    var pids = nodes.stream().flatMap(node -> process(node).pids().stream()).toList();
-    return pids.isEmpty() ? List.of() : List.of(() -> PosixSignals.send("STOP", pids));
+    var own = nodes.stream().map(this::process).toList();
+    return objection(Deed.PAUSE).isPresent() ? List.of() : List.of(() -> freeze(own));
+  }
+
+  /**
+   * The main processes stop before the slow search for their descendants. A kill often follows an
+   * acknowledgement, and any delay gives a periodic flush the chance to save that write.
+   */
+  private static void freeze(List<NodeProcess> all) {
+    var main = all.stream().flatMap(process -> process.mainPid().stream()).toList();
+    PosixSignals.send("STOP", main);
+    var rest = all.stream().flatMap(process -> process.pids().stream());
+    PosixSignals.send("STOP", rest.filter(pid -> !main.contains(pid)).toList());
   }
 
   /** Clients are refused as soon as the signal is sent, before the process exits. */

@@ -124,7 +124,7 @@ public final class TestNodeMain implements SimulatedHost {
         var body = (Map<String, @Nullable Object>) message.get("body");
         if (!peers.containsKey(src)) {
           clients.put(src, socket);
-        } else if (body.containsValue("watch " + src)) {
+        } else if (String.valueOf(body.get("text")).endsWith("watch " + src)) {
           watched = src;
         }
         loop.execute(() -> guarded(() -> node.receive(src, body)));
