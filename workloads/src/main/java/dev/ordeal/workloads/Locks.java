@@ -20,6 +20,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.internal.phases.LivenessProbe;
+import dev.ordeal.harness.internal.phases.WatchesFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -80,7 +81,7 @@ import java.util.stream.IntStream;
  * off a lock holder.
  */
 public final class Locks {
-  private static final Duration RETRY = Duration.ofMillis(30);
+  static final Duration RETRY = Duration.ofMillis(30);
   private static final Duration WORK = Duration.ofMillis(20);
   private static final Duration SHORT_HOLD = Duration.ofMillis(20);
   static final Duration LONG_HOLD = Duration.ofSeconds(1);
@@ -108,9 +109,10 @@ public final class Locks {
    * later sends another release on behalf of the process that performed that operation.
    *
    * <p>A client holds the lock for up to 1 s. If a fault begins or ends meanwhile, it keeps the
-   * lock until the service rejects other clients, so that a restarted server must remember its
-   * holder. An {@code acquire} that blocks gives no such evidence, so a crash during a hold then
-   * makes the run inconclusive ({@code check-undecided:lock-state}).
+   * lock until the service rejects other clients. After a crash, it keeps the lock until they have
+   * been rejected or blocked for a few seconds, so that a restarted server must remember its
+   * holder. Unless one of them then gets the lock at the release, the run is inconclusive ({@code
+   * check-undecided:lock-state}).
    *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a
@@ -154,7 +156,7 @@ public final class Locks {
     return new Workload(
         "lock",
         connector,
-        eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat()))),
+        new WatchesFaults(eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat())))),
         new LivenessProbe(eachPhase.apply(finalPhase(release, acquire().whenOk(release)))),
         checkerName,
         checker);
@@ -209,7 +211,7 @@ public final class Locks {
     return exclusively(
             LockClient.connector(onOwnThreads(connector), 0),
             hold,
-            UnaryOperator.identity(),
+            ReleaseGate::during,
             LockCheckers.exclusiveLeased(),
             "lock-exclusive-leased")
         .expects(HELD.lasting(lease));

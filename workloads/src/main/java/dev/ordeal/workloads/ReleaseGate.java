@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * nemesis has acted during the hold. A release during an outage is often indeterminate, and would
  * hide that the restarted service forgot the holder.
  *
- * <p>A lock whose {@code acquire} blocks rejects no client, so its releases are not delayed. The
- * checker does not rely on this class: it reports each crash whose effect on a hold went unseen.
+ * <p>After a crash, the rejections must last for a {@link CrashHold}. A lock whose {@code acquire}
+ * blocks rejects no client, so it is held for that time after the restart, and is not delayed by
+ * other faults. The checker does not rely on this class: it reports each crash whose effect on a
+ * hold went unseen.
  *
  * @param turns the generator of all operations
  * @param grant the latest successful acquire, unless the lock may have been released since
@@ -29,7 +31,8 @@ record ReleaseGate(
     @Nullable Op grant,
     long lastRejection,
     Map<Integer, Long> acquires,
-    @Nullable DelayedRelease delayed)
+    @Nullable DelayedRelease delayed,
+    CrashWatch crashes)
     implements Generator {
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -39,7 +42,7 @@ record ReleaseGate(
   /** Returns {@code turns} with these delays. A final phase continues from its history. */
   static Generator during(Generator turns) {
     return context -> {
-      var state = new ReleaseGate(turns, null, NEVER, Map.of(), null);
+      var state = new ReleaseGate(turns, null, NEVER, Map.of(), null, CrashWatch.START);
       for (Op op : Locks.earlierHistory(context)) {
         state = state.after(op);
       }
@@ -57,16 +60,27 @@ record ReleaseGate(
     }
     Next next = turns.next(context);
     if (next instanceof Emit emit && needsDelay(emit.op().process(), context)) {
-      return new Pending(context.time(), with(DelayedRelease.of(emit.op().process())));
+      return new Pending(
+          context.time(), with(DelayedRelease.of(emit.op().process(), context.time())));
+    } else if (next instanceof Emit emit && endsHoldAcrossCrash(emit.op().process())) {
+      var retry = new PromptRetry(emit.rest(), emit.op().process(), crashes.rejected(), false);
+      return new Emit(emit.op(), with(retry));
     }
     return next.withRest(this::with);
+  }
+
+  private boolean endsHoldAcrossCrash(int process) {
+    return grant != null
+        && grant.process() == process
+        && crashes.hasMetHolder()
+        && crashes.rejected() >= 0;
   }
 
   private boolean needsDelay(int process, Context context) {
     return grant != null
         && grant.process() == process
-        && grant.time() <= context.disturbed()
-        && lastRejection != NEVER
+        && (crashes.hasMetHolder()
+            || (grant.time() <= context.disturbed() && lastRejection != NEVER))
         && (delayed == null || delayed.process() != process);
   }
 
@@ -75,19 +89,29 @@ record ReleaseGate(
     if (!isOfHolder(release)) {
       return release.earliest();
     }
+    long latest =
+        context
+            .finalPhase()
+            .map(phase -> phase.deadline() - RESERVE)
+            .orElse(context.disturbed() + Thresholds.LONGEST_TIMEOUT.toNanos());
+    long hold =
+        context.finalPhase().isPresent()
+            ? crashes.hold().planned()
+            : crashes.hold().betweenCrashes();
+    if (lastRejection == NEVER) {
+      return crashes.outages().active().isEmpty()
+          ? Math.min(latest, Math.max(release.due(), crashes.lastTrouble()) + hold)
+          : latest;
+    }
     // A fault that is being injected may take effect at any moment, but a restart can take long.
     boolean isNemesisBusy = context.disturbed() == context.time();
     boolean isRecent =
         isNemesisBusy
             ? lastRejection - Locks.LONG_HOLD.toNanos() >= release.first()
             : lastRejection >= context.disturbed();
-    if (isRecent && release.isConfirmedBy(lastRejection, acquires.values())) {
-      return lastRejection;
-    }
-    return context
-        .finalPhase()
-        .map(phase -> phase.deadline() - RESERVE)
-        .orElse(context.disturbed() + Thresholds.LONGEST_TIMEOUT.toNanos());
+    boolean isConfirmed =
+        release.isConfirmedBy(lastRejection, crashes.hasMetHolder() ? hold : 0, acquires.values());
+    return isRecent && isConfirmed ? lastRejection : latest;
   }
 
   private static Context without(int process, Context context) {
@@ -103,15 +127,24 @@ record ReleaseGate(
 
   @Override
   public Generator update(Context context, Op event) {
-    return after(event).with(turns.update(context, event));
+    return after(event).with(event.isNemesis() ? turns : turns.update(context, event));
   }
 
   private ReleaseGate after(Op event) {
-    if (event.f().equals("acquire")) {
+    if (event.isNemesis()) {
+      return afterNemesis(event);
+    } else if (event.f().equals("acquire")) {
       return afterAcquire(event);
     } else if (!event.type().completes()) {
       boolean isDelayed = delayed != null && delayed.process() == event.process();
-      return isDelayed ? new ReleaseGate(turns, grant, lastRejection, acquires, null) : this;
+      boolean isOfHolder = grant != null && grant.process() == event.process();
+      return new ReleaseGate(
+          turns,
+          grant,
+          lastRejection,
+          acquires,
+          isDelayed ? null : delayed,
+          isOfHolder ? crashes.afterRelease(event.time()) : crashes);
     } else if (grant == null
         || event.process() != grant.process()
         || event.type() == Op.Type.FAIL) {
@@ -122,7 +155,17 @@ record ReleaseGate(
         event.type() == Op.Type.OK
             && lastRejection < grant.time()
             && event.time() - grant.time() >= Locks.LONG_HOLD.toNanos();
-    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, acquires, delayed);
+    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, acquires, delayed, crashes);
+  }
+
+  /** A crash or a restart begins the wait again. */
+  private ReleaseGate afterNemesis(Op event) {
+    CrashWatch next = crashes.afterNemesis(event);
+    DelayedRelease release = delayed;
+    if (release != null && isOfHolder(release) && next.outages().changed() == event.time()) {
+      release = DelayedRelease.of(release.process(), event.time());
+    }
+    return new ReleaseGate(turns, grant, lastRejection, acquires, release, next);
   }
 
   private ReleaseGate afterAcquire(Op event) {
@@ -130,7 +173,7 @@ record ReleaseGate(
     var open = new HashMap<>(acquires);
     if (!event.type().completes()) {
       open.put(event.process(), now);
-      return new ReleaseGate(turns, grant, lastRejection, open, delayed);
+      return new ReleaseGate(turns, grant, lastRejection, open, delayed, crashes);
     }
     open.remove(event.process());
     long invoked = acquires.getOrDefault(event.process(), now);
@@ -144,7 +187,13 @@ record ReleaseGate(
       release = release.afterIndeterminate(invoked, now);
     }
     Op latest = event.type() == Op.Type.OK ? event : grant;
-    return new ReleaseGate(turns, latest, isRejected ? now : lastRejection, open, release);
+    return new ReleaseGate(
+        turns,
+        latest,
+        isRejected ? now : lastRejection,
+        open,
+        release,
+        crashes.afterAcquire(invoked, event));
   }
 
   /** Returns false once the lock has been granted to another process. */
@@ -153,10 +202,10 @@ record ReleaseGate(
   }
 
   private ReleaseGate with(DelayedRelease release) {
-    return new ReleaseGate(turns, grant, lastRejection, acquires, release);
+    return new ReleaseGate(turns, grant, lastRejection, acquires, release, crashes);
   }
 
   private ReleaseGate with(Generator rest) {
-    return new ReleaseGate(rest, grant, lastRejection, acquires, delayed);
+    return new ReleaseGate(rest, grant, lastRejection, acquires, delayed, crashes);
   }
 }

@@ -23,8 +23,8 @@ public record Lease(String what, String gained, String returned, Duration length
 
   /**
    * A map key in the result of an {@code acquire} operation, whose value is the name of the node
-   * that holds the lock on behalf of the client. The exclusive lock checkers disregard such a grant
-   * if a fault ends that node's process before the release, because its holder no longer exists.
+   * that holds the lock on behalf of the client. For the exclusive lock checkers, such a grant ends
+   * when a fault ends that node's process, because its holder no longer exists.
    */
   public static final String HOLDER_NODE = "holder-node";
 

@@ -13,6 +13,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
+import dev.ordeal.results.run.Outcome;
 import dev.ordeal.workloads.Locks;
 import java.net.ConnectException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link Locks#exclusive} with a server that is down for longer than any usual hold. */
@@ -41,6 +44,7 @@ class LockOutageTest {
   private static final Duration DOWNTIME = ofSeconds(5);
   private static final Duration POLL = ofMillis(5);
   private static final String FINDING = "check-undecided:lock-state";
+  private static final String KEPT_OUT = "A slow restart, a grace period or an orphaned lock";
 
   @TempDir private Path store;
 
@@ -51,6 +55,16 @@ class LockOutageTest {
     ERROR,
     /** The client mistakes the error of an acquire for a rejection. */
     REJECTED
+  }
+
+  /** What a client gets while a restarted server grants no lock yet. */
+  enum Grace {
+    /** An acquire is rejected, and a release succeeds. */
+    REJECTS,
+    /** An acquire blocks, and a release succeeds. */
+    BLOCKS,
+    /** Both wait, as behind a pool or a proxy. */
+    QUEUES
   }
 
   /** A lock server whose clients keep their connections, and notice a crash at the next request. */
@@ -155,6 +169,56 @@ class LockOutageTest {
       };
     }
 
+    /** Returns clients of a server that grants no lock for some time after each restart. */
+    Client.Connector starting(Grace grace, Duration length) {
+      long[] lastDown = {Long.MIN_VALUE};
+      BooleanSupplier isReady =
+          () -> {
+            lastDown[0] = testbed.isUp("n1") ? lastDown[0] : testbed.now();
+            return testbed.now() > lastDown[0] + length.toNanos();
+          };
+      AsyncClient client =
+          op -> {
+            boolean acquires = op.f().equals("acquire");
+            if (grace != Grace.REJECTS) {
+              boolean skipsGrace = !acquires && grace == Grace.BLOCKS;
+              return waiting(op, () -> isReady.getAsBoolean() || skipsGrace);
+            }
+            Op result = isReady.getAsBoolean() ? serve(op) : op.fail("rejected");
+            return testbed.isUp("n1")
+                ? delayed(acquires ? result : op.ok(), POLL)
+                : delayed(op.fail(FailureCause.NOT_SENT, "refused"), POLL);
+          };
+      return node -> client;
+    }
+
+    /** Waits for the server and the lock, for 8 s at most. */
+    CompletionStage<Op> waiting(Op op, BooleanSupplier isServed) {
+      long timeout = testbed.now() + ofSeconds(8).toNanos();
+      var completion = new CompletableFuture<Op>();
+      Runnable attempt =
+          new Runnable() {
+            @Override
+            public void run() {
+              if (isServed.getAsBoolean()
+                  && testbed.isUp("n1")
+                  && (serve(op).type() == Op.Type.OK || op.f().equals("release"))) {
+                completion.complete(op.ok());
+              } else if (testbed.now() > timeout) {
+                completion.complete(op.fail(FailureCause.NO_RESPONSE, "timeout"));
+              } else {
+                testbed.after(1 + testbed.upTo(POLL.multipliedBy(2)), this);
+              }
+            }
+          };
+      testbed.after(POLL.toNanos(), attempt);
+      return completion;
+    }
+
+    Outage kills(Duration gap, int times) {
+      return new Outage(testbed, testbed.nodes(), gap, ofMillis(100), times);
+    }
+
     CompletionStage<Op> delayed(Op result, Duration delay) {
       var completion = new CompletableFuture<Op>();
       testbed.after(delay.toNanos(), () -> completion.complete(result));
@@ -219,11 +283,75 @@ class LockOutageTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_blocking_acquire_leaves_a_crash_undecided(boolean isDurable) {
+  void a_blocking_acquire_shows_whether_the_holder_is_known(boolean isLeased) {
+    Function<Server, Trial> trial =
+        server ->
+            server
+                .trial(server.blocking())
+                .workload(
+                    isLeased
+                        ? Locks.exclusive(server.blocking(), ofMillis(200))
+                        : Locks.exclusive(server.blocking()));
+    assertEachRunWithAHolder(true, trial, Run::assertValid);
+    assertEachRunWithAHolder(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_slow_restart_never_passes_for_a_holder(Grace grace) {
+    for (int millis : new int[] {100, 120, 150, 500, 1000, 1500, 2000, 3000, 5000}) {
+      var server = new Server(millis, false);
+      Run run = server.trial(server.starting(grace, ofMillis(millis))).run();
+      assertThat(run.outcome() != Outcome.VALID || isUntested(run))
+          .as("seed and milliseconds %d", millis)
+          .isTrue();
+    }
+  }
+
+  /** The first hold lasts 1.27 s, so some of these outages end just after its release. */
+  @ParameterizedTest
+  @EnumSource
+  void an_outage_that_ends_with_one_hold_is_exposed_by_the_next(Grace grace) {
+    for (int millis = 1270; millis <= 1500; millis += 23) {
+      var server = new Server(millis, false);
+      Trial trial = server.trial(server.starting(grace, ofMillis(millis)));
+      Run run = trial.faults(server.kills(ofSeconds(3), 4)).run();
+      assertThat(run.outcome()).as("seed and milliseconds %d", millis).isEqualTo(Outcome.INVALID);
+    }
+  }
+
+  @Test
+  void waiters_that_hang_on_broken_connections_are_no_evidence() {
     assertEachRunWithAHolder(
-        isDurable,
-        server -> server.trial(server.blocking()),
-        run -> assertUndecided(run, "no other client was rejected"));
+        false,
+        server -> {
+          AsyncClient hanging =
+              op -> {
+                int before = server.testbed.isUp("n1") ? server.crashes : -1;
+                return server.waiting(
+                    op, () -> before == server.crashes || op.f().equals("release"));
+              };
+          return server.trial(node -> hanging);
+        },
+        run -> {
+          if (run.outcome() != Outcome.INVALID) {
+            assertNobodyWaited(run);
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void frequent_crashes_do_not_stop_the_handovers(boolean blocks) {
+    var server = new Server(1, true);
+    Trial trial = server.trial(blocks ? server.blocking() : server.connector(Symptom.REFUSED));
+
+    Run run = trial.faults(server.kills(ofSeconds(1), 12)).run();
+
+    run.assertValid();
+    assertThat(run.history().oks("acquire").map(grant -> grant.time() / ofSeconds(5).toNanos()))
+        .as("the periods of 5 s with a grant")
+        .contains(0L, 1L, 2L);
   }
 
   @Test
@@ -231,7 +359,7 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         false,
         server -> server.trial(server.connector(Symptom.REJECTED)),
-        run -> assertUndecided(run, "the service was unavailable"));
+        run -> assertUndecided(run, KEPT_OUT));
   }
 
   @Test
@@ -245,7 +373,7 @@ class LockOutageTest {
                         server.testbed.now() < ofSeconds(11).toNanos()
                             ? server.delayed(op.fail("loading"), POLL)
                             : client.begin(op))),
-        run -> assertUndecided(run, "the service was unavailable"));
+        run -> assertUndecided(run, KEPT_OUT));
   }
 
   @ParameterizedTest
@@ -254,7 +382,7 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         false,
         server -> server.trial(server.withGracePeriod(ofMillis(millis), Op::ok)),
-        run -> assertUndecided(run, "when the lock was free"));
+        run -> assertUndecided(run, KEPT_OUT));
   }
 
   @Test
@@ -263,7 +391,7 @@ class LockOutageTest {
     assertEachRunWithAHolder(
         false,
         server -> server.trial(server.withGracePeriod(POLL, release)),
-        run -> assertUndecided(run, "may have orphaned the lock"));
+        run -> assertUndecided(run, KEPT_OUT));
   }
 
   @ParameterizedTest
@@ -286,7 +414,7 @@ class LockOutageTest {
           if (millis < 2000) {
             run.assertAnomaly("mutual-exclusion");
           } else {
-            assertUndecided(run, "no other client was rejected");
+            assertUndecided(run, KEPT_OUT);
           }
         });
   }
@@ -316,9 +444,9 @@ class LockOutageTest {
   }
 
   @Test
-  void the_waiver_makes_a_blocking_lock_valid() {
-    assertEachRunWithAHolder(
-        true, server -> server.trial(server.blocking()).waive(FINDING), Run::assertValid);
+  void a_single_client_gives_no_evidence() {
+    Function<Server, Trial> trial = server -> server.trial(server.blocking()).concurrency(1);
+    assertEachRunWithAHolder(true, trial, LockOutageTest::assertNobodyWaited);
   }
 
   @Test
@@ -387,6 +515,12 @@ class LockOutageTest {
         .singleElement()
         .satisfies(gap -> assertThat(gap.code()).isEqualTo(FINDING))
         .satisfies(gap -> assertThat(gap.text()).contains(reason));
+  }
+
+  private static void assertNobodyWaited(Run run) {
+    assertThat(run.verdict().evidence().causes())
+        .filteredOn(gap -> gap.code().equals(FINDING))
+        .anyMatch(gap -> gap.text().contains("neither rejected nor blocked"));
   }
 
   private static void assertGrantsResume(Run run) {

@@ -14,11 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The fault plan of a {@link Testbed}: some nodes are killed once, and restarted. */
-record Outage(Testbed testbed, List<String> victims, Duration start, Duration length)
+/** The fault plan of a {@link Testbed}: some nodes are killed, and restarted. */
+record Outage(Testbed testbed, List<String> victims, Duration start, Duration length, int times)
     implements FaultPlan, Nemesis {
   private static final String KILL = "kill";
   private static final String RESTART = "restart";
+
+  Outage(Testbed testbed, List<String> victims, Duration start, Duration length) {
+    this(testbed, victims, start, length, 1);
+  }
 
   @Override
   public String text() {
@@ -32,8 +36,9 @@ record Outage(Testbed testbed, List<String> victims, Duration start, Duration le
 
   @Override
   public Generator schedule() {
-    return sequence(
-        sleep(start), Generators.invoke(KILL), sleep(length), Generators.invoke(RESTART));
+    Generator once =
+        sequence(sleep(start), Generators.invoke(KILL), sleep(length), Generators.invoke(RESTART));
+    return times == 1 ? once : once.repeat(times);
   }
 
   @Override

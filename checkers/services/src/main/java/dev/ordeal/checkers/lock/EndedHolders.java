@@ -7,52 +7,105 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the grants whose {@linkplain Lease#HOLDER_NODE holder} was ended by a fault. */
+/**
+ * Ends a grant at the crash of the {@linkplain Lease#HOLDER_NODE node that holds it}. The model of
+ * a mutex has no such event, so a grant that overlapped no other until its crash is left out.
+ */
 final class EndedHolders {
+  private static final int NEVER = Integer.MAX_VALUE;
+
+  /** A grant, and the positions of the crash that ends it and of its release. */
+  private static final class Hold {
+    final Op grant;
+    final int crash;
+    int releasing = NEVER;
+    int released = NEVER;
+    boolean isVoid;
+
+    Hold(Op grant, int crash) {
+      this.grant = grant;
+      this.crash = crash;
+    }
+  }
+
   private EndedHolders() {}
 
-  /** Returns the history in which those grants and their releases have failed. */
+  /**
+   * Returns the history in which the ended grants and their releases have failed. If one of them
+   * overlapped another grant, that pair stays as the witness, and all later grants fail.
+   */
   static History withoutTheirGrants(History history, FaultTimeline timeline) {
     if (history.oks("acquire").allMatch(grant -> node(grant) == null)) {
       return history;
     }
-    var ends = timeline.faults().stream().filter(AppliedFault::isCrash).toList();
-    var voided = new HashSet<Integer>();
-    var held = new HashMap<Integer, Op>();
-    for (Op op : history.clientOps().filter(any -> any.type().completes()).toList()) {
-      Budget.spend(1);
-      boolean isGrant = op.f().equals("acquire") && op.type() == Type.OK;
-      boolean isRelease = op.f().equals("release") && op.type() != Type.FAIL;
-      Op grant = isGrant || isRelease ? held.remove(op.process()) : null;
-      if (grant != null && hasEnded(grant, op.index(), history, ends)) {
-        voided.add(grant.index());
-        if (isRelease) {
-          voided.add(op.index());
-        }
+    var crashes =
+        timeline.faults().stream().filter(one -> one.isCrash() && !one.isIneffective()).toList();
+    List<Hold> holds = holds(history, crashes);
+    Hold previous = null;
+    boolean isViolated = false;
+    for (Hold hold : holds) {
+      // The response to an acquire may arrive after the crash, and after the next grant.
+      boolean isOvertaken = previous != null && hold.crash < previous.grant.index();
+      hold.isVoid = isViolated || isOvertaken || hold.crash < hold.released;
+      if (isViolated || isOvertaken) {
+        continue;
       }
-      if (isGrant) {
-        held.put(op.process(), op);
+      if (previous != null && hold.grant.index() < Math.min(previous.crash, previous.releasing)) {
+        isViolated = true;
+        previous.isVoid = false;
+        hold.isVoid = false;
       }
+      previous = hold;
     }
-    held.values().stream()
-        .filter(grant -> hasEnded(grant, history.size(), history, ends))
-        .forEach(grant -> voided.add(grant.index()));
+    var voided = new HashSet<Integer>();
+    holds.stream()
+        .filter(hold -> hold.isVoid)
+        .forEach(hold -> voided.addAll(List.of(hold.grant.index(), hold.released)));
     return NonHolderReleases.failed(history, voided);
   }
 
-  private static boolean hasEnded(Op grant, int until, History history, List<AppliedFault> ends) {
+  private static List<Hold> holds(History history, List<AppliedFault> crashes) {
+    var holds = new ArrayList<Hold>();
+    var open = new HashMap<Integer, Hold>();
+    for (Op op : history.clientOps().toList()) {
+      Budget.spend(1);
+      if (op.f().equals("acquire") && op.type() == Type.OK) {
+        var hold = new Hold(op, end(op, history, crashes));
+        holds.add(hold);
+        open.put(op.process(), hold);
+      } else if (op.f().equals("release") && op.type() == Type.INVOKE) {
+        Op completion = history.completion(op).orElse(null);
+        Hold hold =
+            completion == null || completion.type() != Type.FAIL ? open.remove(op.process()) : null;
+        if (hold != null) {
+          hold.releasing = op.index();
+          hold.released = completion == null ? NEVER : completion.index();
+        }
+      }
+    }
+    return holds;
+  }
+
+  /** Returns where the first crash begins that may end a grant, or a position after all others. */
+  static int end(Op grant, History history, List<AppliedFault> crashes) {
+    if (!(node(grant) instanceof String node)) {
+      return NEVER;
+    }
+    Budget.spend(crashes.size());
     int requested = history.invocation(grant).index();
-    return node(grant) instanceof String node
-        && ends.stream()
-            .filter(end -> end.targets().nodes().contains(node))
-            .anyMatch(
-                end -> end.began().position() < until && end.applied().position() > requested);
+    return crashes.stream()
+        .filter(crash -> crash.targets().nodes().contains(node))
+        .filter(crash -> crash.applied().position() > requested)
+        .mapToInt(crash -> crash.began().position())
+        .min()
+        .orElse(NEVER);
   }
 
   private static @Nullable Object node(Op grant) {

@@ -6,7 +6,6 @@ import static dev.ordeal.checkers.lock.NonHolderReleases.withoutStale;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
@@ -25,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,10 +42,11 @@ public final class LockCheckers {
    * ({@link OwnerAwareMutex}), and that every process can acquire it after the final heal. Only
    * acquire and release operations are checked. A lack of progress is inconclusive if the lock may
    * still be held by a process that stopped after an indeterminate operation. So is a crash during
-   * a hold, unless other processes were rejected after the crash, and the release ended that.
+   * a hold, unless another process is rejected or blocked long after the crash, and gets the lock
+   * at the release.
    */
   public static Checker exclusive() {
-    return exclusive("lock-exclusive", HoldsAcrossCrashes::in, new OrphanedLock(PROGRESS));
+    return exclusive("lock-exclusive", new OrphanedLock(PROGRESS));
   }
 
   /**
@@ -55,23 +54,25 @@ public final class LockCheckers {
    * Such a lock must become free even if its holder is gone.
    */
   public static Checker exclusiveLeased() {
-    return exclusive("lock-exclusive-leased", (holds, timeline) -> Evidence.none(), PROGRESS);
+    return exclusive("lock-exclusive-leased", PROGRESS);
   }
 
-  private static Checker exclusive(
-      String name, BiFunction<History, FaultTimeline, Evidence> evidence, Checker progress) {
+  private static Checker exclusive(String name, Checker progress) {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
         safety.vocabulary().besides("read", "write").spokenBy(name),
         reading -> {
           var timeline = FaultTimeline.inferred(reading.plain());
           History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()), timeline);
-          Verdict verdict = safety.judge(reread(reading, holds));
-          return verdict.validity() == Validity.VALID
-              ? verdict.withEvidence(evidence.apply(holds, timeline))
-              : verdict;
+          return withCrashes(safety.judge(reread(reading, holds)), timeline, false);
         },
         progress);
+  }
+
+  private static Verdict withCrashes(Verdict safety, FaultTimeline timeline, boolean isFenced) {
+    return safety.validity() == Validity.VALID
+        ? safety.withEvidence(HoldsAcrossCrashes.in(timeline, isFenced))
+        : safety;
   }
 
   /**
@@ -84,9 +85,11 @@ public final class LockCheckers {
     var safety = Linearizable.of(new FencedLock());
     return withProgress(
         safety.vocabulary().spokenBy("lock-fenced"),
-        reading ->
-            explained(
-                safety.judge(reread(reading, withoutStale(reading.plain()))), reading.plain()),
+        reading -> {
+          History plain = reading.plain();
+          Verdict verdict = explained(safety.judge(reread(reading, withoutStale(plain))), plain);
+          return withCrashes(verdict, FaultTimeline.inferred(plain), true);
+        },
         PROGRESS);
   }
 

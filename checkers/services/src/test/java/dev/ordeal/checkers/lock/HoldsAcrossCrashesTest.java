@@ -3,32 +3,43 @@ package dev.ordeal.checkers.lock;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests what the lock checkers conclude from crashes. A step takes 2 ms, and a wait 1 s. */
 class HoldsAcrossCrashesTest {
   /** Each step is an invocation, a completion, or both. */
   private static final Map<String, String> STEPS =
       Map.ofEntries(
-          Map.entry("grant", "p0 invoke acquire; p0 ok acquire"),
+          Map.entry("grant", "p0 invoke acquire; p0 ok acquire holder-node n3"),
           Map.entry("release", "p0 invoke release; p0 ok release"),
+          Map.entry("releasing", "p0 invoke release"),
+          Map.entry("released", "p0 ok release"),
           Map.entry("failed-release", "p0 invoke release; p0 fail release"),
           Map.entry("lost-release", "p0 invoke release; p0 info release"),
-          Map.entry(
-              "orphan-release", "p3 invoke release {non-holder 0}; p3 ok release {non-holder 0}"),
+          Map.entry("retry", "p4 invoke release {non-holder 0}; p4 ok release {non-holder 0}"),
           Map.entry("rejection", "p1 invoke acquire; p1 fail acquire"),
-          Map.entry("request", "p1 invoke acquire"),
-          Map.entry("response", "p1 fail acquire"),
-          Map.entry("rival", "p2 invoke acquire"),
-          Map.entry("rival-granted", "p2 ok acquire"),
-          Map.entry("rival-lost", "p2 info acquire"),
+          Map.entry("error", "p3 invoke acquire; p3 info acquire"),
+          Map.entry("slow-request", "p3 invoke acquire"),
+          Map.entry("timeout", "p3 info acquire"),
+          Map.entry("request", "p2 invoke acquire"),
+          Map.entry("granted", "p2 ok acquire holder-node n3"),
+          Map.entry("next", "p2 invoke acquire; p2 ok acquire holder-node n3"),
+          Map.entry("next-release", "p2 invoke release; p2 ok release"),
+          Map.entry("grant-n1", "p0 invoke acquire; p0 ok acquire holder-node n1"),
+          Map.entry("request-n1", "p0 invoke acquire"),
+          Map.entry("granted-n1", "p0 ok acquire holder-node n1"),
+          Map.entry("next-n2", "p2 invoke acquire; p2 ok acquire holder-node n2"),
+          Map.entry("token-1", "p0 invoke acquire; p0 ok acquire token 1"),
+          Map.entry("token-2", "p2 invoke acquire; p2 ok acquire token 2"),
           Map.entry("kill-n1", "nemesis invoke kill; nemesis info kill nodes [n1] bit true"),
           Map.entry("kill-n2", "nemesis invoke kill; nemesis info kill nodes [n2] bit true"),
           Map.entry("missed-kill", "nemesis invoke kill; nemesis info kill nodes [n1] bit false"),
@@ -37,47 +48,107 @@ class HoldsAcrossCrashesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "grant kill-n1 heal rejection release, MET",
-    "grant kill-n1 rejection release heal, MET",
-    "grant request kill-n1 heal response release, MET",
-    "grant kill-n1 failed-release heal rejection release, MET",
-    "grant kill-n1 heal release grant kill-n1 heal rejection release, MET",
-    "grant rejection kill-n1 heal release rejection, check-undecided:lock-state",
-    "grant kill-n1 heal release grant kill-n2 heal rejection release, check-undecided:lock-state",
+    "grant kill-n1 heal wait rejection release next, MET",
+    "grant kill-n1 wait rejection release next heal, MET",
+    "grant kill-n1 failed-release heal wait rejection release next, MET",
+    "grant kill-n1 heal wait rejection lost-release next, MET",
+    "grant kill-n1 heal wait lost-release wait rejection retry next, MET",
+    "grant kill-n1 heal request wait release granted, MET",
+    "grant request kill-n1 heal wait release granted, MET",
+    "grant kill-n1 heal slow-request wait timeout request release granted, MET",
+    "grant kill-n1 kill-n2 heal request wait release granted, MET",
+    "grant kill-n1 heal release grant kill-n1 heal wait rejection release next, MET",
     "grant release kill-n1 heal rejection, NOT_APPLICABLE",
-    "grant request kill-n1 response release heal, NOT_APPLICABLE",
-    "grant kill-n1 heal rival rejection release rival-granted, NOT_APPLICABLE",
-    "grant kill-n1 heal rival rejection rival-lost release, NOT_APPLICABLE",
-    "grant kill-n1 heal rival rejection rival-lost rejection release, MET",
-    "grant kill-n1 heal rejection rival rejection release rival-granted, MET",
-    "grant kill-n1 heal rejection release rejection grant, check-undecided:lock-state",
-    "grant kill-n1 heal rejection request release response grant, MET",
-    "grant kill-n1 heal rejection release rival rejection rival-granted, MET",
-    "grant kill-n1 rejection release rival rival-lost rejection, check-undecided:lock-state",
-    "grant kill-n1 heal rejection release rejection rival rival-lost, check-undecided:lock-state",
-    "grant kill-n1 rejection lost-release rejection, check-undecided:lock-state",
-    "grant kill-n1 heal rejection lost-release rejection orphan-release, MET",
-    "grant kill-n1 rejection lost-release rejection rival orphan-release rival-granted, MET",
-    "grant kill-n1 rejection lost-release orphan-release rejection, check-undecided:lock-state",
     "grant missed-kill heal release, ''",
     "grant pause heal release, ''"
   })
-  void a_hold_must_be_seen_after_a_crash(String steps, String expected) {
+  void a_handover_at_the_release_shows_that_the_holder_was_known(String steps, String expected) {
+    assertExclusive(steps, expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // No client was kept out.
+    "grant rejection kill-n1 heal wait release next",
+    "grant kill-n1 heal wait request release granted",
+    "grant kill-n1 heal rejection wait release next",
+    "grant kill-n1 heal wait error release next",
+    "grant kill-n1 heal wait error request release granted",
+    // The waiter hangs, and the holder takes the lock again.
+    "grant kill-n1 heal request wait release grant",
+    // The restart, and not the release, may have let the client in.
+    "grant kill-n1 heal rejection release next",
+    "grant kill-n1 request wait release heal granted",
+    "grant kill-n1 heal request wait release wait granted",
+    "grant kill-n1 heal request wait releasing wait released granted",
+    "grant kill-n1 heal wait rejection releasing wait released next",
+    "grant kill-n1 heal wait rejection release rejection next",
+    "grant kill-n1 heal wait rejection release wait next",
+    "grant kill-n1 heal wait rejection lost-release wait rejection next",
+    "grant kill-n1 heal wait lost-release retry wait rejection retry next",
+    "grant kill-n1 heal wait release wait rejection retry next",
+    // There is no handover.
+    "grant kill-n1 heal wait rejection",
+    "grant kill-n1 heal wait rejection release",
+    "grant-n1 kill-n2 wait rejection kill-n1 next",
+    // Other nodes crashed.
+    "grant kill-n1 heal release grant kill-n2 heal wait rejection release next"
+  })
+  void any_other_hold_across_a_crash_is_inconclusive(String steps) {
+    assertExclusive(steps, "check-undecided:lock-state");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "grant-n1 next kill-n1, mutual-exclusion",
+    "grant-n1 next kill-n1 heal grant-n1, mutual-exclusion",
+    "grant-n1 next next-release kill-n1 failed-release, mutual-exclusion",
+    "grant-n1 next-n2 kill-n2, mutual-exclusion",
+    "grant-n1 next-n2 kill-n1 kill-n2, mutual-exclusion",
+    "next request-n1 kill-n1 granted-n1 next-release, mutual-exclusion",
+    "grant-n1 missed-kill next, mutual-exclusion",
+    "grant-n1 kill-n1 next, NOT_APPLICABLE",
+    "grant-n1 request kill-n1 granted lost-release, NOT_APPLICABLE",
+    "grant-n1 kill-n1 heal next next-release grant-n1 release, NOT_APPLICABLE",
+    "request-n1 kill-n1 next granted-n1 next-release, NOT_APPLICABLE"
+  })
+  void a_grant_lasts_until_the_crash_of_its_node(String steps, String expected) {
+    assertExclusive(steps, expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "token-1 kill-n1 heal token-2, ''",
+    "token-1 kill-n1 heal, check-undecided:lock-state"
+  })
+  void a_fenced_lock_must_show_a_token_after_the_crash(String steps, String expected) {
+    assertThat(result(LockCheckers.fenced(), steps)).isEqualTo(expected);
+  }
+
+  private static void assertExclusive(String steps, String expected) {
+    for (Checker checker : List.of(LockCheckers.exclusive(), LockCheckers.exclusiveLeased())) {
+      assertThat(result(checker, steps)).isEqualTo(expected);
+    }
+  }
+
+  private static String result(Checker checker, String steps) {
     var text = new StringBuilder();
-    int second = 0;
+    int millis = 0;
     for (String step : steps.split(" ")) {
+      if (step.equals("wait")) {
+        millis += 1000;
+        continue;
+      }
       for (String line : STEPS.get(step).split("; ")) {
-        text.append(++second).append("s ").append(line).append('\n');
+        text.append(++millis / 1e3).append("s ").append(line).append('\n');
       }
     }
-
-    History recorded = History.parse(text.toString());
-    Evidence evidence =
-        HoldsAcrossCrashes.in(
-            NonHolderReleases.withoutMarked(recorded), FaultTimeline.inferred(recorded));
-
-    var codes = evidence.causes().stream().map(Gap::code);
-    var states = evidence.obligations().stream().map(Obligation::status).map(Enum::name);
-    assertThat(Stream.concat(codes, states).collect(joining())).isEqualTo(expected);
+    Verdict safety = checker.check(History.parse(text.toString())).parts().get("linearizable");
+    return Stream.of(
+            safety.anomalies().stream().map(Anomaly::name),
+            safety.evidence().causes().stream().map(Gap::code),
+            safety.evidence().obligations().stream().map(one -> one.status().name()))
+        .flatMap(words -> words)
+        .collect(joining());
   }
 }

@@ -329,6 +329,13 @@ public final class Thresholds {
   public static final int STALE_TAKEOVERS = 3;
 
   /**
+   * A lock must change hands within this part of the time for which it was held after a crash. An
+   * outage of unknown length ends in that interval by chance in at most 5 % of the cases. Can cause
+   * {@code check-undecided}.
+   */
+  public static final int HANDOVER_DIVISOR = 20;
+
+  /**
    * A rate limiter may round both ends of its window to milliseconds. Can cause {@code
    * limit-exceeded}.
    */

@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.phases.WatchesFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
@@ -207,7 +208,7 @@ public record TrialSettings(
     return new Workload(
         workload.name(),
         workload.connector(),
-        generator,
+        WatchesFaults.like(workload.generator(), generator),
         workload.finalGenerator(),
         workload.checkerName(),
         workload.checker());

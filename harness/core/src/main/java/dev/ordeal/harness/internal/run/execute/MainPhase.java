@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.phases.WatchesFaults;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.LoadDeadline.Extension;
 import dev.ordeal.harness.internal.time.CpuShare;
@@ -34,7 +35,8 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
 
   Generator generator() {
     boolean isList = cluster.capability(ExperimentQueue.class).isPresent();
-    var load = settings.load().applyTo(settings.workload().generator()).onClients();
+    Generator own = settings.workload().generator();
+    var load = WatchesFaults.like(own, settings.load().applyTo(own)).onClients();
     var deadline =
         new LoadDeadline(
             isList ? Collections.max(List.of(settings.time(), FIRST_SUCCESS)) : settings.time(),

@@ -1,0 +1,58 @@
+package dev.ordeal.workloads;
+
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import java.time.Duration;
+
+/**
+ * How long a lock is held after a crash. The checker needs a hold that is far longer than the
+ * handover that follows it. Times are in nanoseconds.
+ *
+ * @param usual the length that suits the slowest handover before the first fault
+ * @param planned the length of the next hold
+ * @param crashes how many crashes the current hold has met
+ * @param longestGap the longest time between a restart and a crash during the current hold
+ */
+record CrashHold(long usual, long planned, int crashes, long longestGap) {
+  /** No round number, because a grace period is one, and must not end with the hold. */
+  private static final long SHORTEST = Duration.ofMillis(1_270).toNanos();
+
+  private static final long LONGEST_USUAL = Duration.ofMillis(6_270).toNanos();
+
+  /** After this many crashes a hold is cut short, so that later crashes meet other grants. */
+  private static final int MOST_CRASHES = 4;
+
+  static final CrashHold FIRST = new CrashHold(SHORTEST, SHORTEST, 0, 0);
+
+  /** Returns the length of the current hold while further crashes may follow. */
+  long betweenCrashes() {
+    return crashes < MOST_CRASHES
+        ? planned
+        : Math.min(planned, (long) (longestGap * Math.pow(0.75, crashes - MOST_CRASHES + 1)));
+  }
+
+  /** Returns the state after a crash has begun, some time after the previous restart. */
+  CrashHold afterCrash(long gap) {
+    return new CrashHold(usual, planned, crashes + 1, crashes == 0 ? 0 : Math.max(longestGap, gap));
+  }
+
+  /** Returns the state after a handover that no fault preceded. */
+  CrashHold afterUsual(long handover) {
+    long enough = Math.min(LONGEST_USUAL, handover * Thresholds.HANDOVER_DIVISOR * 3 / 2);
+    return new CrashHold(Math.max(usual, enough), Math.max(usual, enough), 0, 0);
+  }
+
+  /**
+   * Returns the state after the handover that ends a hold across a crash. The next hold outlasts a
+   * slow handover. It always has another length, so an outage cannot end with both by chance.
+   */
+  CrashHold afterHold(long held, long handover) {
+    long next = planned > usual ? Math.max(usual, planned * 4 / 5) : usual * 9 / 8;
+    boolean wasSlow = handover * Thresholds.HANDOVER_DIVISOR > held;
+    return new CrashHold(usual, wasSlow ? Math.max(next, (held + handover) * 3 / 2) : next, 0, 0);
+  }
+
+  /** Returns the state after any other grant. */
+  CrashHold afterGrant() {
+    return new CrashHold(usual, planned, 0, 0);
+  }
+}
