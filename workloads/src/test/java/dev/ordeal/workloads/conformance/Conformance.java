@@ -127,7 +127,10 @@ final class Conformance {
         .join();
   }
 
-  private Result runHere(long seed, Set<Enum<?>> bugs) {
+  /** A trial that is ready to run, and what it consists of. */
+  record Prepared(Trial trial, Workload workload, Testbed testbed, String label) {}
+
+  Prepared prepare(long seed, Set<Enum<?>> bugs) {
     var random = new SplittableRandom(seed);
     var traits = new LinkedHashSet<>(bugs);
     entry.quirks().stream().filter(any -> random.nextBoolean()).forEach(traits::add);
@@ -147,12 +150,18 @@ final class Conformance {
     if (testbed.has(Quirk.SLOW_RECOVERY) || seed % 2 == 1) {
       trial = trial.recovery(Testbed.RECOVERY);
     }
-    Run run = entry.trial().apply(testbed, trial).run();
     String label = "%s, seed %d, %s on %s".formatted(entry, seed, traits, testbed.nodes());
+    return new Prepared(entry.trial().apply(testbed, trial), workload, testbed, label);
+  }
+
+  private Result runHere(long seed, Set<Enum<?>> bugs) {
+    Prepared prepared = prepare(seed, bugs);
+    Run run = prepared.trial().run();
     var anomalies = run.verdict().anomalies();
     delete(run.directory());
     String first = anomalies.isEmpty() ? Entry.INCONCLUSIVE : anomalies.get(0).name();
-    return new Result(label, run.outcome(), first, testbed.isViolated(), run.text());
+    return new Result(
+        prepared.label(), run.outcome(), first, prepared.testbed().isViolated(), run.text());
   }
 
   private static void delete(Path directory) {

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.history.Op;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,7 @@ record Accuracy(long within) {
     var begin = EndPhase.begin(seen.history());
     if (begin.isEmpty()) {
       return EndPhase.isCalm(seen.history())
-          ? EndPhase.skipped()
+          ? EarlierPhase.skippedUnlessFailed(seen.history(), prefix -> judge(seen.within(prefix)))
           : EndPhase.untold("whether live nodes are no longer suspected");
     }
     Op heal = seen.history().get(begin.getAsInt());

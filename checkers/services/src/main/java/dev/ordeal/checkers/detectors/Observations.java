@@ -43,6 +43,16 @@ record Observations(
     return new Observations(history, byNode, NodeFault.of(history, byNode.keySet()), failures);
   }
 
+  /** Returns what was observed in a prefix of the history. */
+  Observations within(History prefix) {
+    return of(
+        prefix,
+        results.values().stream()
+            .flatMap(List::stream)
+            .filter(result -> result.completion().index() < prefix.size())
+            .toList());
+  }
+
   /** Returns a node that is suspected but never responded, if there is one. */
   Optional<String> unknownNode() {
     return results.entrySet().stream()

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.History;
@@ -45,7 +46,14 @@ record LeaderInTheEnd(long within) {
     var begin = EndPhase.begin(history);
     if (begin.isEmpty()) {
       return EndPhase.isCalm(history)
-          ? EndPhase.skipped()
+          ? EarlierPhase.skippedUnlessFailed(
+              history,
+              prefix ->
+                  judge(
+                      prefix,
+                      results.stream()
+                          .filter(one -> one.completion().index() < prefix.size())
+                          .toList()))
           : EndPhase.untold("whether a leader is elected");
     }
     Op heal = history.get(begin.getAsInt());

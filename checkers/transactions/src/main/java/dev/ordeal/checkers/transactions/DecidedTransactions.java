@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
+import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
@@ -67,7 +68,7 @@ final class DecidedTransactions implements Checker {
   /**
    * Checks a history without a final heal. It passes if no fault is active and no doubt remains.
    */
-  private static Verdict withoutEnd(History history) {
+  private Verdict withoutEnd(History history) {
     if (!EndPhase.isCalm(history)) {
       return EndPhase.untold("whether every transaction is decided");
     }
@@ -75,7 +76,7 @@ final class DecidedTransactions implements Checker {
         .flatMap(periods -> periods.keySet().stream())
         .findFirst()
         .map(id -> EndPhase.untold("whether transaction " + id + ", still in doubt, is decided"))
-        .orElseGet(EndPhase::skipped);
+        .orElseGet(() -> EarlierPhase.skippedUnlessFailed(history, this::check));
   }
 
   /** A retired process cannot poll again, so its responses count only if its node is known. */

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.checkers.transactions.internal.bank.BankDurability;
 import dev.ordeal.checkers.transactions.internal.durability.KeyDurability;
 import dev.ordeal.checkers.transactions.internal.isolation.Order;
@@ -49,7 +50,10 @@ final class Durability {
             forbidsStaleReads && EndPhase.begin(reading.plain()).isEmpty()
                 ? isolation.judge(reading)
                 : joined(
-                    Budget.verdict(() -> durable.apply(reading.plain())),
+                    Budget.verdict(
+                        () ->
+                            EarlierPhase.unlessFailed(
+                                durable.apply(reading.plain()), reading.plain(), durable)),
                     isolation.judge(reading)));
   }
 

@@ -57,7 +57,7 @@ public record ClientProgress(String f, String what, Kind kind) {
     }
     var first = kind == Kind.REFUSABLE ? null : new Starvation(all, -1).waiting().firstEntry();
     if (first == null) {
-      return EndPhase.skipped();
+      return EarlierPhase.skippedUnlessFailed(all.history(), this::check);
     }
     int times = first.getValue().size();
     return EndPhase.untold(

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -202,11 +203,14 @@ public final class RecordedFaults implements FaultRoles {
     return targets.of(invocation, begins(history.f(invocation)));
   }
 
-  /** A {@code heal} that is the last nemesis operation heals all faults. */
+  /**
+   * A {@code heal} that is the last nemesis operation, or begins a final phase, heals all faults.
+   */
   @Override
   public boolean endsAll(History history, int at) {
     boolean isLast = at == last || history.partner(at) == last;
-    return isLast && EventCodec.mayHold(history.f(at), HealAll.class);
+    return EventCodec.mayHold(history.f(at), HealAll.class)
+        && (isLast || FinalHeal.of(history.get(at)).isPresent());
   }
 
   /**
