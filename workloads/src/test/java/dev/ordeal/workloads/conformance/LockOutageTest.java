@@ -335,7 +335,7 @@ class LockOutageTest {
         },
         run -> {
           if (run.outcome() != Outcome.INVALID) {
-            assertNobodyWaited(run);
+            assertNoWaiter(run);
           }
         });
   }
@@ -446,7 +446,7 @@ class LockOutageTest {
   @Test
   void a_single_client_gives_no_evidence() {
     Function<Server, Trial> trial = server -> server.trial(server.blocking()).concurrency(1);
-    assertEachRunWithAHolder(true, trial, LockOutageTest::assertNobodyWaited);
+    assertEachRunWithAHolder(true, trial, LockOutageTest::assertNoWaiter);
   }
 
   @Test
@@ -517,7 +517,7 @@ class LockOutageTest {
         .satisfies(gap -> assertThat(gap.text()).contains(reason));
   }
 
-  private static void assertNobodyWaited(Run run) {
+  private static void assertNoWaiter(Run run) {
     assertThat(run.verdict().evidence().causes())
         .filteredOn(gap -> gap.code().equals(FINDING))
         .anyMatch(gap -> gap.text().contains("neither rejected nor blocked"));

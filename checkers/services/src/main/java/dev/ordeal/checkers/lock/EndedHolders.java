@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
  * a mutex has no such event, so a grant that overlapped no other until its crash is left out.
  */
 final class EndedHolders {
-  private static final int NEVER = Integer.MAX_VALUE;
-
   /** A grant, and the positions of the crash that ends it and of its release. */
   private static final class Hold {
     final Op grant;
     final int crash;
-    int releasing = NEVER;
-    int released = NEVER;
+    int releasing = Integer.MAX_VALUE;
+    int released = Integer.MAX_VALUE;
     boolean isVoid;
 
     Hold(Op grant, int crash) {
@@ -86,7 +84,7 @@ final class EndedHolders {
             completion == null || completion.type() != Type.FAIL ? open.remove(op.process()) : null;
         if (hold != null) {
           hold.releasing = op.index();
-          hold.released = completion == null ? NEVER : completion.index();
+          hold.released = completion == null ? Integer.MAX_VALUE : completion.index();
         }
       }
     }
@@ -96,7 +94,7 @@ final class EndedHolders {
   /** Returns where the first crash begins that may end a grant, or a position after all others. */
   static int end(Op grant, History history, List<AppliedFault> crashes) {
     if (!(node(grant) instanceof String node)) {
-      return NEVER;
+      return Integer.MAX_VALUE;
     }
     Budget.spend(crashes.size());
     int requested = history.invocation(grant).index();
@@ -105,7 +103,7 @@ final class EndedHolders {
         .filter(crash -> crash.applied().position() > requested)
         .mapToInt(crash -> crash.began().position())
         .min()
-        .orElse(NEVER);
+        .orElse(Integer.MAX_VALUE);
   }
 
   private static @Nullable Object node(Op grant) {
