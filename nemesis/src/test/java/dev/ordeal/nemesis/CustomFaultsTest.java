@@ -34,6 +34,7 @@ import dev.ordeal.nemesis.explore.Counterexample;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,25 +149,53 @@ class CustomFaultsTest {
   void its_links_must_carry_the_traffic_on_a_backend_of_the_user(
       Optional<Traffic> traffic, List<String> findings) {
     var grudge = Grudge.oneWay(List.of("n1"), List.of("n2"));
-    var split =
-        CustomFault.of(
-            "split",
-            (node, cluster) ->
-                cluster.capability(Network.class).orElseThrow().cut(grudge, Network.Cut.BLACKHOLE)
-                    ::lift,
-            (node, cluster) ->
-                cluster
-                    .capability(Probes.class)
-                    .orElseThrow()
-                    .links(grudge.links(), 1)
-                    .values()
-                    .stream()
-                    .anyMatch(reply -> reply.answer() != Probes.Answer.ANSWERED));
+    var split = cutting("split", grudge);
     var own = ownBackend(traffic).withFault(split);
 
     var run = trial(split, Plan.parse("custom/split n1, once for 1 s")).on(own).run();
 
-    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).isEqualTo(findings);
+    // The probe of a plan's fault itself reports links that had no traffic.
+    var expected = new ArrayList<>(findings);
+    if (traffic.filter(seen -> seen.ever().isEmpty()).isPresent()) {
+      expected.remove("link-unverified:nodes");
+      expected.add(0, "fault-unconfirmed:custom/split");
+    }
+    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).isEqualTo(expected);
+  }
+
+  private static CustomFault cutting(String name, Grudge grudge) {
+    return CustomFault.of(
+        name,
+        (node, cluster) ->
+            cluster.capability(Network.class).orElseThrow().cut(grudge, Network.Cut.BLACKHOLE)
+                ::lift,
+        (node, cluster) ->
+            cluster
+                .capability(Probes.class)
+                .orElseThrow()
+                .links(grudge.links(), 1)
+                .values()
+                .stream()
+                .anyMatch(reply -> reply.answer() != Probes.Answer.ANSWERED));
+  }
+
+  /** The nodes never send to each other. */
+  @Test
+  void each_needs_traffic_on_its_own_links() {
+    var used = cutting("used", Grudge.oneWay(List.of("n1"), List.of("clients")));
+    var unused = cutting("unused", Grudge.oneWay(List.of("n1"), List.of("n2")));
+    var backend = SimulatedBackend.of(3, name -> new Uptime()).withFault(used).withFault(unused);
+    var plan = Plan.parse("custom/used n1, once for 1 s; and custom/unused n1, once for 1 s");
+
+    var run = trial(used, plan).on(backend).run();
+
+    assertThat(run.verdict().evidence().causes())
+        .singleElement()
+        .satisfies(
+            gap -> {
+              assertThat(gap.code()).isEqualTo("fault-unconfirmed:custom/unused");
+              assertThat(gap.text()).contains("did not use the links", "n2->n1");
+            });
   }
 
   private static Backend ownBackend(Optional<Traffic> traffic) {

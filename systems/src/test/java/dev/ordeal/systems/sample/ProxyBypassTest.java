@@ -12,10 +12,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.InconclusiveError;
+import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.HostPort;
@@ -25,6 +28,8 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -37,6 +42,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +159,62 @@ class ProxyBypassTest {
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
         .hasMessageFindingMatch("link-(bypassed|unverified):nodes");
+  }
+
+  /** A user's nemesis that cuts a link that is in use, and then one that is not. */
+  private record TwoCuts() implements FaultPlan, Nemesis {
+    @Override
+    public String text() {
+      return "two cuts";
+    }
+
+    @Override
+    public Nemesis nemesis() {
+      return this;
+    }
+
+    @Override
+    public Generator schedule() {
+      return Generators.sequence(
+          Generators.sleep(ofMillis(500)),
+          Generators.invoke("cut-n1"),
+          Generators.invoke("cut-n3"),
+          Generators.sleep(ofMillis(200)),
+          Generators.invoke("join"));
+    }
+
+    @Override
+    public Map<String, String> kinds() {
+      return Map.of("cut-n1", "join", "cut-n3", "join");
+    }
+
+    @Override
+    public Set<String> fs() {
+      return Set.of("cut-n1", "cut-n3", "join");
+    }
+
+    @Override
+    public Object invoke(Op op, Cluster cluster) {
+      if (op.f().equals("join")) {
+        heal(cluster);
+      } else {
+        var cut = Grudge.oneWay(List.of(op.f().substring("cut-".length())), List.of("n2"));
+        cluster.capability(Network.class).orElseThrow().cut(cut, Network.Cut.BLACKHOLE);
+      }
+      return Map.of("bit", true);
+    }
+
+    @Override
+    public void heal(Cluster cluster) {
+      cluster.capability(Network.class).orElseThrow().heal();
+    }
+  }
+
+  @Test
+  void a_cut_of_a_used_link_is_no_evidence_for_that_of_an_unused_one(Trial trial) {
+    var run = trial.workload(REGISTER).faults(new TwoCuts()).time(ofSeconds(1)).run();
+
+    assertThatThrownBy(run::assertValid).hasMessageContainingAll("n2->n3", "link-unverified:nodes");
   }
 
   /** Runs the trial and returns the start of its failure message, up to the hint, on one line. */

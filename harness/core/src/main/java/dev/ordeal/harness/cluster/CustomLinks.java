@@ -1,11 +1,13 @@
 package dev.ordeal.harness.cluster;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network.Disturbance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
 
 /**
@@ -33,13 +35,15 @@ public final class CustomLinks {
     return links;
   }
 
-  /** Returns a view of a cluster whose {@link Network} records here. */
-  public Cluster watching(Cluster cluster) {
+  /** Returns a view of a cluster whose {@link Network} records here, and first calls a listener. */
+  public Cluster watching(Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener) {
     return new ForwardingCluster(cluster) {
       @Override
       public <C> Optional<C> capability(Class<C> kind) {
         return kind == Network.class
-            ? cluster.capability(Network.class).map(inner -> kind.cast(new Watched(inner)))
+            ? cluster
+                .capability(Network.class)
+                .map(inner -> kind.cast(new Watched(inner, listener)))
             : super.capability(kind);
       }
     };
@@ -47,9 +51,16 @@ public final class CustomLinks {
 
   private final class Watched implements Network {
     private final Network inner;
+    private final BiConsumer<Set<Link>, Disturbance> listener;
 
-    Watched(Network inner) {
+    Watched(Network inner, BiConsumer<Set<Link>, Disturbance> listener) {
       this.inner = inner;
+      this.listener = listener;
+    }
+
+    private void record(Set<Link> links, Disturbance disturbance) {
+      disturbed.addAll(links);
+      listener.accept(links, disturbance);
     }
 
     @Override
@@ -64,19 +75,19 @@ public final class CustomLinks {
 
     @Override
     public Imposed impose(Set<Link> links, Disturbance disturbance) {
-      disturbed.addAll(links);
+      record(links, disturbance);
       return inner.impose(links, disturbance);
     }
 
     @Override
     public Imposed cut(Grudge grudge, Cut style) {
-      disturbed.addAll(grudge.links());
+      record(grudge.links(), new Disturbance.Severed(style));
       return inner.cut(grudge, style);
     }
 
     @Override
     public Imposed slow(Grudge grudge, Duration latency, Duration jitter) {
-      disturbed.addAll(grudge.links());
+      record(grudge.links(), new Disturbance.Slowed(latency, jitter));
       return inner.slow(grudge, latency, jitter);
     }
 

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.CustomFaults;
 import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.nemesis.internal.evidence.CustomTraffic;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -59,8 +60,12 @@ public record CustomMechanism(String name) implements Mechanism {
     for (Node node : nodes) {
       observed.add(new Observed(fault.probe(), node, cluster));
     }
+    var traffic = new CustomTraffic(cluster, undo.links());
     Cluster watched =
-        cluster.capability(CustomLinks.class).map(links -> links.watching(cluster)).orElse(cluster);
+        cluster
+            .capability(CustomLinks.class)
+            .map(links -> links.watching(cluster, traffic::before))
+            .orElse(cluster);
     for (Node node : nodes) {
       AutoCloseable heal = fault.injection().inject(node, watched);
       undo.add(heal::close);
@@ -68,16 +73,18 @@ public record CustomMechanism(String name) implements Mechanism {
     for (Observed one : observed) {
       one.look();
     }
-    if (!result(observed).confirmed()) {
+    ProbeResult probed = result(observed);
+    boolean isUsed = traffic.isShown();
+    if (!probed.confirmed() || !isUsed) {
       observed.forEach(one -> undo.add(one::look));
-      undo.probeAtHeal(() -> result(observed));
+      undo.probeAtHeal(traffic::look, () -> traffic.afterHeal(result(observed)));
     }
     Map<String, String> traits =
         fault.traits().isEmpty()
             ? Map.of()
             : Map.of(FaultTraits.KEY, FaultTraits.text(fault.traits()));
     var done = Impact.onNodes(nodes.stream().map(Node::name).toList(), traits);
-    return new Effect(done, result(observed));
+    return new Effect(done, isUsed || !probed.confirmed() ? probed : traffic.unused());
   }
 
   private static ProbeResult result(List<Observed> observed) {

@@ -13,6 +13,9 @@ import java.util.Set;
 public record FaultTargets(List<String> nodes, Set<Link> links) {
   /** One direction of a connection. An end is a node, or {@code clients}. */
   public record Link(String from, String to) {
+    /** The end that stands for all clients. */
+    public static final String CLIENTS = "clients";
+
     private static final String ARROW = "->";
 
     /** Returns the link that has a {@link #name}, or empty if the text names no link. */
@@ -21,6 +24,11 @@ public record FaultTargets(List<String> nodes, Set<Link> links) {
       return arrow < 0
           ? Optional.empty()
           : Optional.of(new Link(name.substring(0, arrow), name.substring(arrow + ARROW.length())));
+    }
+
+    /** Returns whether one of its ends is the clients. */
+    public boolean isOfClients() {
+      return from.equals(CLIENTS) || to.equals(CLIENTS);
     }
 
     /** Returns the link as in plan text, such as {@code app->db}. */

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * The links whose proxies were disturbed during a run. The history of a custom fault does not name
  * them.
  *
- * @param unused those of the custom faults, if none of them was seen to carry traffic
+ * @param unused those of each custom fault on none of whose links traffic was seen, unless its
+ *     probe accounts for that
  */
 public record DisturbedProxies(List<Link> links, List<Link> unused) {
   private static final String KEY = "disturbed-links";

@@ -33,7 +33,7 @@ public record LinkFacts(
     List<Silenced> silenced,
     boolean mayMissBypass) {
   /** The subject that stands for the links of the clients. */
-  public static final String CLIENTS = "clients";
+  public static final String CLIENTS = Link.CLIENTS;
 
   /** The subject that stands for the links between nodes that belong to no named service. */
   public static final String NODES = "nodes";

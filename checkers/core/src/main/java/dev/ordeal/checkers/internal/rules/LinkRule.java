@@ -92,7 +92,8 @@ public final class LinkRule {
         continue;
       }
       var doubts = wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses);
-      if (!doubts.isEmpty() && subject.isOnlyDelayedByList()) {
+      if (subject.isOnlyDelayedByList()
+          && (!doubts.isEmpty() || subject.faults.stream().noneMatch(AppliedFault::isConfirmed))) {
         notes.add(DIRECT_CLIENTS);
         notApplicable(subject, "the clients may bypass it");
         continue;

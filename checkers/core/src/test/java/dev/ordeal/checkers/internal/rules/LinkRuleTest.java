@@ -87,7 +87,8 @@ class LinkRuleTest {
       String kind, String position, long direct, String expected, int notes) {
     String fault =
         ("nemesis invoke %1$s {id \"%1$s #%2$s\"}\n"
-                + "nemesis info %1$s {\"clients->queue\" {queue [clients]}, bit true}\n")
+                + "nemesis info %1$s {\"clients->queue\" {queue [clients]}, bit true}\n"
+                + "p1 invoke add\np1 info add\n")
             .formatted(kind, position);
     var strays = new StrayTraffic(direct, "port 9092", "");
 
@@ -96,6 +97,23 @@ class LinkRuleTest {
 
     assertThat(codes(evidence)).isEqualTo(expected);
     assertThat(evidence.notes()).hasSize(notes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"experiment.1, '', 1", "1, fault-unconfirmed:slow, 0"})
+  void so_do_clients_whose_operations_it_did_not_delay(String position, String code, int notes) {
+    String fault =
+        """
+        nemesis invoke slow {id "slow #%s"}
+        nemesis info slow {"clients->queue" {queue [clients]}, latency "1 s", bit true}
+        """;
+    var use = new LinkUse("clients", "queue", 500, List.of(), StrayTraffic.NONE, false, "");
+
+    Evidence evidence = check(fault.formatted(position), Map.of(), use);
+
+    assertThat(codes(evidence)).isEqualTo(code);
+    assertThat(evidence.notes()).hasSize(notes);
+    assertThat(evidence.obligations()).noneMatch(one -> one.status() == Obligation.Status.MET);
   }
 
   @ParameterizedTest

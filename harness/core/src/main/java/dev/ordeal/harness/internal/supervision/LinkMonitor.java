@@ -33,7 +33,7 @@ public interface LinkMonitor extends AutoCloseable {
   /** Ends the measurement, and returns its results. They list no silenced connections. */
   LinkFacts finish(List<LinkFacts.Service> services) throws InterruptedException;
 
-  /** Returns the links that were disturbed, if they are known. Call it once, at the end. */
+  /** Returns the links that were disturbed since the previous call, if they are known. */
   default List<Link> disturbed() {
     return List.of();
   }

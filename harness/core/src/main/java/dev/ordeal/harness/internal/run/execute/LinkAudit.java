@@ -27,10 +27,14 @@ import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,7 +49,11 @@ final class LinkAudit implements AutoCloseable {
   private final boolean isNeeded;
   private final boolean isSampled;
   private final boolean mayDisturbAnyLink;
+  private final boolean isHandWritten;
   private final LinkMonitor monitor;
+
+  /** The proxied links that each function of a hand-written nemesis has disturbed. */
+  private final Map<String, Set<Link>> byFunction = new LinkedHashMap<>();
 
   /**
    * Begins the audit, before the setup hooks and the first operation.
@@ -56,6 +64,7 @@ final class LinkAudit implements AutoCloseable {
   LinkAudit(TrialSettings settings, Cluster cluster, boolean isHandWritten) {
     this.settings = settings;
     this.cluster = cluster;
+    this.isHandWritten = isHandWritten;
     this.services =
         cluster.capability(Services.class).stream()
             .flatMap(all -> all.all().stream())
@@ -129,6 +138,23 @@ final class LinkAudit implements AutoCloseable {
   /** Takes note of an event of the run. */
   void record(Op event) {
     monitor.record(event);
+    if (isHandWritten && event.isNemesis() && event.type().completes()) {
+      byFunction
+          .computeIfAbsent(event.f(), any -> new LinkedHashSet<>())
+          .addAll(monitor.disturbed());
+    }
+  }
+
+  /**
+   * Returns the links of each of the user's faults that met no traffic. A plan checks that at each
+   * injection of a custom fault, if the backend reports its traffic.
+   */
+  private Stream<Link> unused(List<Link> custom, Optional<Traffic> traffic) {
+    return Stream.<Collection<Link>>concat(
+            Stream.of(custom).filter(any -> isHandWritten || traffic.isEmpty()),
+            byFunction.values().stream().filter(any -> traffic.isPresent()))
+        .filter(links -> !hadTraffic(links, traffic))
+        .flatMap(Collection::stream);
   }
 
   /** Returns the facts with the measurements of a run that has reached its end. */
@@ -148,8 +174,10 @@ final class LinkAudit implements AutoCloseable {
         monitor.finish(services).with(traffic.isPresent() ? silenced(traffic.get()) : List.of());
     var disturbed =
         new DisturbedProxies(
-            named(Stream.concat(monitor.disturbed().stream(), custom.stream())),
-            named(custom.stream().filter(any -> !hadTraffic(custom, traffic))));
+            named(
+                Stream.concat(Stream.of(monitor.disturbed(), custom), byFunction.values().stream())
+                    .flatMap(Collection::stream)),
+            named(unused(custom, traffic)));
     return LinkProof.addedTo(
         links.addedTo(undetectable.addedTo(disturbed.addedTo(withPackets(facts, traffic)))),
         proofs(links));
@@ -167,7 +195,7 @@ final class LinkAudit implements AutoCloseable {
     return links.distinct().map(link -> new FaultTargets.Link(link.from(), link.to())).toList();
   }
 
-  private static boolean hadTraffic(List<Link> links, Optional<Traffic> traffic) {
+  private static boolean hadTraffic(Collection<Link> links, Optional<Traffic> traffic) {
     Set<Link> used = traffic.map(Traffic::ever).orElse(Set.of());
     return links.stream()
         .anyMatch(one -> used.contains(one) || used.contains(new Link(one.to(), one.from())));
