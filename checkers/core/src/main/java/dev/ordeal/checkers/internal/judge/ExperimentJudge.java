@@ -296,6 +296,16 @@ public final class ExperimentJudge {
           attempt.ending() == Ending.SKIPPED ? Status.NOT_RUN : Status.INCONCLUSIVE,
           attempt.detail());
     }
+    var pointless =
+        verdict(session).stream()
+            .flatMap(one -> one.evidence().obligations().stream())
+            .filter(one -> one.status() == Obligation.Status.NOT_APPLICABLE)
+            .filter(
+                one -> one.kind() == Obligation.Kind.FAULT && one.subject().equals(entry.name()))
+            .findFirst();
+    if (pointless.isPresent()) {
+      return passed.as(Status.NOT_RUN, pointless.get().detail());
+    }
     boolean hasFailedLater =
         session.attempts().stream().anyMatch(one -> one.ending() == Ending.UNFINISHED);
     if (!entry.name().equals(BASELINE) && hasDamage(session) && !findings(session).isEmpty()) {

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientFailures;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.internal.timeline.RecordedStep;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,8 +93,11 @@ public final class LinkRule {
         continue;
       }
       var doubts = wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses);
-      if (subject.isOnlyDelayedByList()
-          && (!doubts.isEmpty() || subject.faults.stream().noneMatch(AppliedFault::isConfirmed))) {
+      boolean isUnconfirmed = subject.faults.stream().noneMatch(AppliedFault::isConfirmed);
+      if (subject.isOnlyDelayedByList() && (isUnconfirmed || !doubts.isEmpty())) {
+        if (isUnconfirmed) {
+          leaveOutExperiments(subject);
+        }
         notes.add(DIRECT_CLIENTS);
         notApplicable(subject, "the clients may bypass it");
         continue;
@@ -169,6 +173,14 @@ public final class LinkRule {
     boolean isIdle() {
       return !uses.isEmpty() && !isUsed();
     }
+  }
+
+  /** The runner has seen only the probes of these experiments, and takes them for done. */
+  private void leaveOutExperiments(Subject subject) {
+    RecordedStep.in(timeline).stream()
+        .filter(step -> !step.faults().isEmpty() && subject.faults.containsAll(step.faults()))
+        .map(step -> Obligation.open(Kind.FAULT, step.event().name()))
+        .forEach(one -> settled.add(one.notApplicable("it delayed no operation")));
   }
 
   private void notApplicable(Subject subject, String reason) {

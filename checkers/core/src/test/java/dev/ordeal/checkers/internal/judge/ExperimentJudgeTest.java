@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
@@ -99,6 +100,15 @@ class ExperimentJudgeTest {
 
   private Validity outcome() {
     return VerdictPolicy.outcome(judge().verdict());
+  }
+
+  @Test
+  void an_experiment_whose_faults_affected_no_operation_has_not_run() {
+    var pointless = Obligation.open(Obligation.Kind.FAULT, "a").notApplicable("no effect");
+    session(Verdict.valid().withEvidence(Evidence.of(List.of(pointless))), "a", "b");
+
+    assertThat(names(Status.NOT_RUN)).containsExactly("a");
+    assertThat(outcome()).isEqualTo(Validity.VALID);
   }
 
   /** Adds a session in which a was the guest of b. */

@@ -41,6 +41,12 @@ public final class Terminal implements AutoCloseable {
   /** Prints its input, and so returns each event after all that the node has printed before. */
   private static final String ECHO = "stty -opost -echo && echo \"$EVENT$(tty)\" && exec cat";
 
+  /** The syntax of util-linux, and that of macOS and BSD. Each rejects the other's. */
+  private static final List<List<String>> COMMANDS =
+      List.of(
+          List.of("script", "-qc", ECHO, "/dev/null"),
+          List.of("script", "-q", "/dev/null", "/bin/sh", "-c", ECHO));
+
   private final String prefix = "\001" + UUID.randomUUID() + " ";
   private final NodeLog log;
   private final Process script;
@@ -50,14 +56,9 @@ public final class Terminal implements AutoCloseable {
   private Path device = Path.of("");
   private boolean isClosed;
 
-  private Terminal(Path file) throws IOException {
+  private Terminal(Path file, List<String> command) throws IOException {
     this.log = new NodeLog(file);
-    var builder =
-        new ProcessBuilder(
-                Platform.current().isLinux()
-                    ? List.of("script", "-qc", ECHO, "/dev/null")
-                    : List.of("script", "-q", "/dev/null", "/bin/sh", "-c", ECHO))
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().putAll(Map.of("SHELL", "/bin/sh", "EVENT", prefix));
     try {
       this.script = builder.start();
@@ -80,15 +81,17 @@ public final class Terminal implements AutoCloseable {
     if (Platform.current().isWindows()) {
       throw new IOException("Ordeal cannot give one to a process on Windows");
     }
-    var terminal = new Terminal(file);
-    Daemons.start("ordeal-terminal-" + file.getFileName(), terminal::read);
-    Optional<String> name = terminal.awaitEvent();
-    if (name.isEmpty()) {
+    for (List<String> command : COMMANDS) {
+      var terminal = new Terminal(file, command);
+      Daemons.start("ordeal-terminal-" + file.getFileName(), terminal::read);
+      Optional<String> name = terminal.awaitEvent();
+      if (name.isPresent()) {
+        terminal.device = Path.of(name.get());
+        return terminal;
+      }
       terminal.script.destroyForcibly();
-      throw new IOException("the program script could not open one");
     }
-    terminal.device = Path.of(name.get());
-    return terminal;
+    throw new IOException("the program script could not open one");
   }
 
   /** Returns the file to which the node prints. */
