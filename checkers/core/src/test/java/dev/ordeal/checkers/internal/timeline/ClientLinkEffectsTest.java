@@ -11,27 +11,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientLinkEffectsTest {
   /**
    * A write takes 50 ms without faults. The fault lasts from 1 s to 2 s, and its probe confirms it.
-   * The clients use the nodes n1 and n2.
+   * The clients use the nodes n1 and n2. Two writes begin at 1.1 s: the first succeeds at the given
+   * time, and the second ends as given.
    */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          slow      | n1 n2 | latency "100 ms"                  | 1.150 | 1.150s p1 ok write             | false
-          slow      | n1 n2 | latency "100 ms"                  | 1.250 | 1.250s p1 ok write             | true
-          slow      | n1 n2 | latency "100 ms"                  | 1.150 | 1.900s p1 ok write             | false
-          slow      | n1    | latency "100 ms"                  | 1.150 | 1.250s p1 ok write             | true
-          slow      | n1    | latency "100 ms"                  | 1.150 | 1.150s p1 ok write             | false
-          slow      | n1    | latency "40 ms"                   | 1.150 | 1.150s p1 ok write             | false
-          slow      | n1    | latency "900 ms"                  | 1.150 | 1.200s p1 fail write ! timeout | true
-          slow      | n1 n2 | latency "200 ms", jitter "200 ms" | 1.150 | 1.300s p1 ok write             | true
-          slow      | n1 n2 | latency "100 ms", traffic none    | 1.150 | 1.150s p1 ok write             | true
-          partition | n1 n2 | cut blackhole                     | 1.150 | 1.150s p1 ok write             | false
-          partition | n1 n2 | cut blackhole                     | 1.150 | 1.900s p1 info write ! timeout | false
-          partition | n1 n2 | cut blackhole                     | 2.000 | 2.000s p1 ok write             | true
-          partition | n1    | cut refuse                        | 1.150 | 1.150s p1 ok write             | true
-          reset     | n1 n2 | id a                              | 1.150 | 1.150s p1 ok write             | false
+          slow|n1 n2|latency "100 ms"|1.150|1.150 ok|false
+          slow|n1 n2|latency "100 ms"|1.250|1.250 ok|true
+          slow|n1 n2|latency "100 ms"|1.150|1.900 ok|false
+          slow|n1|latency "100 ms"|1.150|1.250 ok|true
+          slow|n1|latency "100 ms"|1.150|1.150 ok|false
+          slow|n1|latency "40 ms"|1.150|1.150 ok|false
+          slow|n1|latency "900 ms"|1.150|1.200 fail ! timeout|true
+          slow|n1 n2|latency "200 ms", jitter "200 ms"|1.150|1.300 ok|true
+          slow|n1 n2|latency "100 ms", traffic none|1.150|1.150 ok|true
+          partition|n1 n2|cut blackhole|1.150|1.150 ok|false
+          partition|n1 n2|cut blackhole|1.150|1.900 info ! timeout|false
+          partition|n1 n2|cut blackhole|2.000|2.000 ok|true
+          partition|n1|cut refuse|1.150|1.150 ok|true
+          reset|n1 n2|id a|1.150|1.150 ok|false
           """)
   void the_operations_must_show_it(
       String kind, String nodes, String parameters, String first, String second, boolean counts) {
@@ -51,7 +52,12 @@ class ClientLinkEffectsTest {
             3.000s nemesis invoke heal {clients [n1 n2], recovery-ms 1000}
             3.000s nemesis info heal
             """
-                .formatted(kind, nodes.replace(" ", " [clients], "), parameters, first, second));
+                .formatted(
+                    kind,
+                    nodes.replace(" ", " [clients], "),
+                    parameters,
+                    first,
+                    second.replaceFirst(" (\\w+)", "s p1 $1 write")));
 
     assertThat(FaultTimeline.of(history, Map.of(kind, "heal-" + kind)).faults())
         .extracting(AppliedFault::isConfirmed)

@@ -101,12 +101,16 @@ final class Programs {
    * Checks that no program of the host takes the place of an upload, whether a node's command names
    * it or a script does.
    *
-   * @param path the node's own {@code PATH}, or an empty string
+   * @param environment the node's own variables, which may set its {@code PATH}
    * @throws SetupFailure if one would
    */
-  void requireUploadsFirst(String program, String path) {
+  void requireUploadsFirst(String program, Map<String, String> environment) {
     String script =
-        "search=%s; check_programs %s".formatted(Shell.quoteText(path), Shell.quoteText(program));
+        Stream.concat(
+                Stream.of(program),
+                environment.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()))
+            .map(Shell::quoteText)
+            .collect(Collectors.joining(" ", "check_programs ", ""));
     if (!passedChecks.contains(script)) {
       var result = host.shell().run(script);
       if (result.code() != 0) {

@@ -189,10 +189,7 @@ final class RemoteService extends StartingHost {
     environment.replaceAll((variable, value) -> own.host.programs().translate(value));
     var temporary = new TempFolder(RemoteData.home(own.host.connection(), name) + "/tmp", Map.of());
     temporary.addTo(environment, command);
-    own.host
-        .programs()
-        .requireUploadsFirst(
-            command.stream().findFirst().orElse(""), environment.getOrDefault("PATH", ""));
+    own.host.programs().requireUploadsFirst(command.stream().findFirst().orElse(""), environment);
     if (Terminal.isNeededBy(command)) {
       if (isLogSearched(name)) {
         Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);

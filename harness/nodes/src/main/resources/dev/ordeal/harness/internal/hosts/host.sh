@@ -180,11 +180,14 @@ relay() {
   [[ -L $home/terminal ]] || { event open && exec cat 0<>"$home/output"; }
 }
 
-# `check_programs PROGRAM` fails if a search of the PATH would pass over an upload, and find a program of the host.
+# `check_programs PROGRAM VARIABLES...` fails if a search of the PATH would pass over an upload, and find a program of the host.
 check_programs() {
-  local file own
+  local file own variable search=$PATH
+  for variable in "${@:2}"; do
+    if [[ $variable == PATH=* ]]; then search=${variable#PATH=}; fi
+  done
   while IFS= read -r -d '' file; do
-    own=$(PATH=${search:-$PATH} type -P -- "${file##*/}") && [[ ! $own -ef $file ]] || continue
+    own=$(PATH=$search type -P -- "${file##*/}") && [[ ! $own -ef $file ]] || continue
     if [[ ${file%/*} != "$root/programs" ]]; then
       [[ ! -f $root/programs/$1 ]] || continue
       echo "$own would run instead of the upload ${file#"$root/programs/"}, whose folder is not on the PATH." \
