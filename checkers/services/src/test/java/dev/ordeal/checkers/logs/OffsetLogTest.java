@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
@@ -195,6 +196,17 @@ class OffsetLogTest {
 
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason()).contains(reason);
+  }
+
+  @Test
+  void commits_after_the_last_crash_are_not_tested() {
+    Verdict verdict = judged(null, "send a 0; kill; heal; seek 0; poll 0a; commit 1; committed 1");
+
+    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
+    assertThat(verdict.evidence().obligations())
+        .filteredOn(one -> one.status() == Obligation.Status.NOT_APPLICABLE)
+        .extracting(Obligation::subject)
+        .containsExactly("committed-offsets");
   }
 
   @Test
