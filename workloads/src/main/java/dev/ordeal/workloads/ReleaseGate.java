@@ -63,17 +63,16 @@ record ReleaseGate(
       return new Pending(
           context.time(), with(DelayedRelease.of(emit.op().process(), context.time())));
     } else if (next instanceof Emit emit && endsHoldAcrossCrash(emit.op().process())) {
-      var retry = new PromptRetry(emit.rest(), emit.op().process(), crashes.rejected(), false);
-      return new Emit(emit.op(), with(retry));
+      long until = context.time() + crashes.hold().planned() / Thresholds.HANDOVER_DIVISOR;
+      var handover =
+          new Handover(emit.rest(), emit.op().process(), crashes.rejected(), false, until);
+      return new Emit(emit.op(), with(handover));
     }
     return next.withRest(this::with);
   }
 
   private boolean endsHoldAcrossCrash(int process) {
-    return grant != null
-        && grant.process() == process
-        && crashes.hasMetHolder()
-        && crashes.rejected() >= 0;
+    return grant != null && grant.process() == process && crashes.hasMetHolder();
   }
 
   private boolean needsDelay(int process, Context context) {
@@ -115,14 +114,7 @@ record ReleaseGate(
   }
 
   private static Context without(int process, Context context) {
-    return new Context(
-        context.time(),
-        context.processes(),
-        context.free().without(process),
-        context.seed(),
-        context.disturbed(),
-        context.finalPhase(),
-        context.load());
+    return Handover.with(context.time(), context.free().without(process), context);
   }
 
   @Override

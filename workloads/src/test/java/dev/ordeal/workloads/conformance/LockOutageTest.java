@@ -282,12 +282,13 @@ class LockOutageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_blocking_acquire_shows_whether_the_holder_is_known(boolean isLeased) {
+  @CsvSource({"false, 14", "true, 14", "false, 6"})
+  void a_blocking_acquire_shows_whether_the_holder_is_known(boolean isLeased, int seconds) {
     Function<Server, Trial> trial =
         server ->
             server
                 .trial(server.blocking())
+                .time(ofSeconds(seconds))
                 .workload(
                     isLeased
                         ? Locks.exclusive(server.blocking(), ofMillis(200))

@@ -122,19 +122,10 @@ final class HoldsAcrossCrashes {
             .filter(op -> nodes.indexOf(op.process()) == nodes.indexOf(next.process()))
             .toList();
     int freed = history.completion(release).filter(op -> op.type() == Type.OK).orElse(next).index();
-    if (!isNegligible(handover, held)
-        || failures.stream()
-            .anyMatch(op -> isRejection(op) && history.partner(op.index()) > freed)) {
-      return Optional.of(
-          ("clients were kept out for %s after the release at %s, which followed the last crash or"
-                  + " restart by %s. A slow restart, a grace period or an orphaned lock would do"
-                  + " that too. Let acquire throw an error while the service is unavailable, use"
-                  + " a client that reconnects, or inject more crashes, further apart.")
-              .formatted(
-                  Notation.moment(handover),
-                  Notation.moment(release.time()),
-                  Notation.moment(held)));
-    }
+    boolean isLate =
+        !isNegligible(handover, held)
+            || failures.stream()
+                .anyMatch(op -> isRejection(op) && history.partner(op.index()) > freed);
     long tried = Math.min(request.time(), release.time());
     boolean waited = request.index() < release.index();
     // An error counts only as the timeout of a blocked client.
@@ -143,10 +134,20 @@ final class HoldsAcrossCrashes {
             || failures.stream()
                 .filter(op -> isRejection(op) || (waited && latency(op) > handover))
                 .anyMatch(op -> isNegligible(tried - op.time(), held));
-    return wasKeptOut
-        ? Optional.empty()
-        : Optional.of(
-            "the next holder was neither rejected nor blocked until the release. Use at least two"
+    if (wasKeptOut && !isLate) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isLate && (waited || wasKeptOut)
+            ? ("clients were kept out for %s after the release at %s, which followed the last crash"
+                    + " or restart by %s. A slow restart, a grace period or an orphaned lock would"
+                    + " do that too. Let acquire throw an error while the service is unavailable,"
+                    + " use a client that reconnects, or inject more crashes, further apart.")
+                .formatted(
+                    Notation.moment(handover),
+                    Notation.moment(release.time()),
+                    Notation.moment(held))
+            : "the next holder was neither rejected nor blocked until the release. Use at least two"
                 + " clients, and give acquire a timeout if a crash can make it hang.");
   }
 

@@ -1,0 +1,64 @@
+package dev.ordeal.workloads;
+
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.history.Op;
+
+/**
+ * Passes a lock to a waiting client at the release that ends a hold across a crash. A rejected
+ * client retries without the usual pause, because an outage that ended during that pause would look
+ * like the effect of the release. The former holder does not compete: it has not waited, so its
+ * grant would be no evidence.
+ *
+ * @param holder the process that releases the lock
+ * @param waiter the process that is to retry, or -1
+ * @param isFree whether the release has completed
+ * @param until when the former holder may compete again if there is no grant, in nanoseconds
+ */
+record Handover(Generator turns, int holder, int waiter, boolean isFree, long until)
+    implements Generator {
+  @Override
+  public Next next(Context context) {
+    if (!isFree) {
+      return turns.next(context).withRest(rest -> new Handover(rest, holder, waiter, false, until));
+    } else if (context.time() >= until) {
+      return turns.next(context);
+    }
+    long afterPause = context.time() + (long) (2 * Locks.RETRY.toNanos() / context.load().pace());
+    Next next =
+        waiter >= 0
+                && context.free().contains(waiter)
+                && turns.next(with(afterPause, context.free().only(waiter), context))
+                    instanceof Emit emit
+                && emit.op().f().equals("acquire")
+            ? new Emit(emit.op().withTime(context.time()), emit.rest())
+            : turns.next(with(context.time(), context.free().without(holder), context));
+    next = next.withRest(rest -> new Handover(rest, holder, -1, true, until));
+    return next instanceof Pending pending
+        ? new Pending(Math.min(pending.wake(), until), pending.rest())
+        : next;
+  }
+
+  /** Returns a context with another time and other free processes. */
+  static Context with(long time, ProcessSet free, Context context) {
+    return new Context(
+        time,
+        context.processes(),
+        free,
+        context.seed(),
+        context.disturbed(),
+        context.finalPhase(),
+        context.load());
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    Generator rest = turns.update(context, event);
+    boolean completes = event.process() == holder && event.type().completes();
+    boolean isGrant = event.type() == Op.Type.OK && event.f().equals("acquire");
+    return isGrant || (completes && event.type() == Op.Type.FAIL)
+        ? rest
+        : new Handover(rest, holder, waiter, isFree || completes, until);
+  }
+}
