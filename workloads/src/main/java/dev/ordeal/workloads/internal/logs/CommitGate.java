@@ -68,7 +68,8 @@ record CommitGate(
   Map<String, Long> admit(int process, Map<String, Long> offsets, Context context) {
     Long read = reads.get(process);
     boolean isNemesisBusy = context.disturbed() == context.time();
-    if (read == null || !(read > context.disturbed() || (isNemesisBusy && spared != null))) {
+    boolean isSafe = spared != null || byKey.values().stream().allMatch(one -> one.offset == 0);
+    if (read == null || !(read > context.disturbed() || (isNemesisBusy && isSafe))) {
       return Map.of();
     }
     var admitted = new TreeMap<>(offsets);
@@ -110,7 +111,8 @@ record CommitGate(
     Map<String, Long> offsets = LogSteps.offsets(completion.value());
     if (keys.stream().anyMatch(key -> known(key).hasReplaced(offsets.getOrDefault(key, 0L)))) {
       return new CommitGate(keys, byKey, inFlight, Map.of(), spared);
-    } else if (reads.getOrDefault(completion.process(), 0L) <= context.disturbed()) {
+    } else if (spared != null
+        && reads.getOrDefault(completion.process(), 0L) <= context.disturbed()) {
       return this;
     }
     int current = spared == null ? -1 : keys.indexOf(spared);
