@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import java.util.ArrayList;
@@ -38,6 +39,11 @@ public final class BypassedNodes {
     boolean contains(History history, int invocation) {
       int end = history.partner(invocation);
       return end >= 0 && from <= history.time(invocation) && history.time(end) <= to;
+    }
+
+    boolean overlaps(History history, int invocation) {
+      int end = history.partner(invocation);
+      return end >= 0 && from <= history.time(end) && history.time(invocation) <= to;
     }
   }
 
@@ -100,8 +106,17 @@ public final class BypassedNodes {
   static Optional<String> gap(FaultTimeline timeline, List<String> nodes) {
     History history = timeline.history();
     Requests load = Requests.in(history).load();
-    Requests whileDown = within(load, silences(timeline, nodes));
-    if (whileDown.size() < Thresholds.BYPASSING_SUCCESSES || whileDown.hasFailure()) {
+    List<Span> silences = silences(timeline, nodes);
+    Requests whileDown = within(load, silences);
+    // A client's timeout may be longer than the outage.
+    Requests affected =
+        load.where(
+            at ->
+                silences.stream().anyMatch(one -> one.overlaps(history, at))
+                    && history.cause(history.partner(at)) != FailureCause.REJECTED);
+    if (whileDown.size() < Thresholds.BYPASSING_SUCCESSES
+        || whileDown.hasFailure()
+        || affected.hasFailure()) {
       return Optional.empty();
     }
     int enough = Math.min(Thresholds.BYPASSING_FUNCTIONS, load.by(history::f).size());

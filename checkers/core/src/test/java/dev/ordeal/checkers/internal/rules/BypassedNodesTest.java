@@ -103,6 +103,21 @@ class BypassedNodesTest {
     assertThat(gaps(List.of("n1"), i -> i == 7 ? "fail" : "ok")).isEmpty();
   }
 
+  /** A client library may succeed locally, as with an empty poll, while its requests wait. */
+  @Test
+  void a_request_that_times_out_after_the_outage_shows_it_too() {
+    String poll = "1.%1$d0s p0 invoke poll\n1.%1$d5s p0 ok poll\n";
+    String seek = "1.%1$d0s p0 invoke seek\n1.%1$d5s p0 ok seek\n";
+    String local =
+        IntStream.range(10, 22)
+            .mapToObj(i -> (i % 2 == 0 ? poll : seek).formatted(i))
+            .collect(Collectors.joining());
+    String history = KILL + "1.050s p1 invoke send\n" + local + RESTART + "4.050s p1 %s send";
+
+    assertThat(BypassedNodes.gap(timeline(history.formatted("ok")), List.of("n1"))).isPresent();
+    assertThat(BypassedNodes.gap(timeline(history.formatted("info")), List.of("n1"))).isEmpty();
+  }
+
   @Test
   void another_node_may_have_served_them() {
     assertThat(gaps(List.of("n1", "n2"), i -> "ok")).isEmpty();
