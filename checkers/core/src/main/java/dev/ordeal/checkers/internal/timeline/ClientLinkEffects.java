@@ -111,7 +111,9 @@ final class ClientLinkEffects {
         spared.add(f);
       }
     }
-    return affected.stream().anyMatch(f -> !coversAll || !spared.contains(f));
+    // A cut between two operations still breaks the idle connections of a pool.
+    return (!isDelay && spared.isEmpty())
+        || affected.stream().anyMatch(f -> !coversAll || !spared.contains(f));
   }
 
   private boolean hasFailed(int invocation) {

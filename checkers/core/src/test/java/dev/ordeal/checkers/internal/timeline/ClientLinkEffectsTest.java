@@ -4,11 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a fault on the clients' links counts only if it affected their operations. */
 class ClientLinkEffectsTest {
+  @Test
+  void a_reset_of_idle_connections_counts() {
+    var history =
+        History.parse(
+            """
+            1s nemesis invoke reset
+            1s nemesis info reset {clients {n1 [clients]}, bit true}
+            2s nemesis invoke heal-reset
+            2s nemesis info heal-reset
+            3s nemesis invoke heal {clients [n1], recovery-ms 1000}
+            3s nemesis info heal
+            """);
+
+    assertThat(FaultTimeline.of(history, Map.of("reset", "heal-reset")).faults())
+        .singleElement()
+        .matches(AppliedFault::isConfirmed);
+  }
+
   /**
    * A write takes 50 ms without faults. The fault lasts from 1 s to 2 s, and its probe confirms it.
    * The clients use the nodes n1 and n2. Two writes begin at 1.1 s: the first succeeds at the given
