@@ -23,11 +23,17 @@ record CrashHold(long usual, long planned, int crashes, long longestGap) {
 
   static final CrashHold FIRST = new CrashHold(SHORTEST, SHORTEST, 0, 0);
 
-  /** Returns the length of the current hold while further crashes may follow. */
-  long betweenCrashes() {
-    return crashes < MOST_CRASHES
-        ? planned
-        : Math.min(planned, (long) (longestGap * Math.pow(0.75, crashes - MOST_CRASHES + 1)));
+  /**
+   * Returns the length of the current hold.
+   *
+   * @param isUncertain whether the release may meet a service or a holder that is not ready
+   * @param isFinal whether no further crash follows
+   */
+  long length(boolean isUncertain, boolean isFinal) {
+    long full = isUncertain ? planned + Math.min(2 * planned, LONGEST_USUAL) : planned;
+    return isFinal || crashes < MOST_CRASHES
+        ? full
+        : Math.min(full, (long) (longestGap * Math.pow(0.75, crashes - MOST_CRASHES + 1)));
   }
 
   /** Returns the state after a crash has begun, some time after the previous restart. */

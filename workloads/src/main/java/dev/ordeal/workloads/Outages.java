@@ -6,19 +6,27 @@ import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.Op;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * What a generator knows about crashes from the events of the nemesis. Times are in nanoseconds.
  *
  * @param active the crashes that have begun, and whose heal has not completed
+ * @param others how many events each other active fault has had
  * @param invoked the id of the latest invocation, which its completion may lack
  * @param crashed when a crash last began or completed, or -1
  * @param changed when a crash or its heal last began or completed, or -1
  */
-record Outages(Set<InjectionId> active, InjectionId invoked, long crashed, long changed) {
-  static final Outages NONE = new Outages(Set.of(), InjectionId.NONE, -1, -1);
+record Outages(
+    Set<InjectionId> active,
+    Map<InjectionId, Integer> others,
+    InjectionId invoked,
+    long crashed,
+    long changed) {
+  static final Outages NONE = new Outages(Set.of(), Map.of(), InjectionId.NONE, -1, -1);
 
   /** Returns whether an event is the invocation or the completion of a crash. */
   static boolean isCrash(Op event) {
@@ -38,8 +46,17 @@ record Outages(Set<InjectionId> active, InjectionId invoked, long crashed, long 
       now.removeAll(healsAll ? active : Set.of(id));
     }
     boolean isChange = isCrash || active.contains(id) || (healsAll && !active.isEmpty());
+    Map<InjectionId, Integer> rest = healsAll ? new HashMap<>() : new HashMap<>(others);
+    // A fault has four events: its injection and its heal each begin and complete.
+    if (!healsAll
+        && (isChange
+            || EventCodec.failure(event).isPresent()
+            || rest.merge(id, 1, Integer::sum) == 4)) {
+      rest.remove(id);
+    }
     return new Outages(
         now,
+        rest,
         completes ? invoked : id,
         isCrash ? event.time() : crashed,
         isChange ? event.time() : changed);

@@ -93,10 +93,9 @@ record ReleaseGate(
             .finalPhase()
             .map(phase -> phase.deadline() - RESERVE)
             .orElse(context.disturbed() + Thresholds.LONGEST_TIMEOUT.toNanos());
-    long hold =
-        context.finalPhase().isPresent()
-            ? crashes.hold().planned()
-            : crashes.hold().betweenCrashes();
+    // Blocked clients do not show when the service is back, and another fault may hit the holder.
+    boolean isUncertain = lastRejection == NEVER || !crashes.outages().others().isEmpty();
+    long hold = crashes.hold().length(isUncertain, context.finalPhase().isPresent());
     if (lastRejection == NEVER) {
       return crashes.outages().active().isEmpty()
           ? Math.min(latest, Math.max(release.due(), crashes.lastTrouble()) + hold)

@@ -309,14 +309,15 @@ class LockOutageTest {
     }
   }
 
-  /** The first hold lasts 1.27 s, so some of these outages end just after its release. */
+  /** Some of these outages end at about the release of the first hold. */
   @ParameterizedTest
   @EnumSource
   void an_outage_that_ends_with_one_hold_is_exposed_by_the_next(Grace grace) {
-    for (int millis = 1270; millis <= 1500; millis += 23) {
+    for (int step = 0; step <= 10; step++) {
+      int millis = (1270 + 23 * step) * (grace == Grace.REJECTS ? 1 : 3);
       var server = new Server(millis, false);
       Trial trial = server.trial(server.starting(grace, ofMillis(millis)));
-      Run run = trial.faults(server.kills(ofSeconds(3), 4)).run();
+      Run run = trial.faults(server.kills(ofSeconds(6), 4)).time(ofSeconds(30)).run();
       assertThat(run.outcome()).as("seed and milliseconds %d", millis).isEqualTo(Outcome.INVALID);
     }
   }
@@ -464,7 +465,7 @@ class LockOutageTest {
                       : client.begin(op);
         };
 
-    assertGrantsResume(server.trial(starting).run());
+    assertGrantsResume(server.trial(starting).time(ofSeconds(20)).run());
   }
 
   @ParameterizedTest
@@ -487,7 +488,7 @@ class LockOutageTest {
           return completion;
         };
 
-    assertGrantsResume(server.trial(node -> blocking).run());
+    assertGrantsResume(server.trial(node -> blocking).time(ofSeconds(20)).run());
   }
 
   /** Runs a trial with each seed, and checks the runs in which the kill met a holder. */
@@ -527,7 +528,7 @@ class LockOutageTest {
   private static void assertGrantsResume(Run run) {
     long period = ofSeconds(2).toNanos();
     assertThat(run.history().oks("acquire").map(grant -> grant.time() / period))
-        .as("the periods of 2 s with a grant, before and after the outage")
-        .contains(0L, 4L, 5L, 6L);
+        .as("the periods of 2 s with a grant, before the outage and after its hold")
+        .contains(0L, 6L, 7L, 8L);
   }
 }
