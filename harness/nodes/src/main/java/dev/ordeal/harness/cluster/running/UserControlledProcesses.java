@@ -84,7 +84,7 @@ final class UserControlledProcesses {
   void freeze(Node node) {
     var way = ways.get(Deed.KILL);
     if (way != null && way.there() instanceof FreezingKill kill && alive(node)) {
-      kill.freeze().accept(node);
+      kill.freeze(node);
     }
   }
 

@@ -47,9 +47,8 @@ public record AdoptedContainers(
     var addresses =
         containers.stream().<Supplier<String>>map(container -> new Server(this, container));
     NodeAction start = node -> start(container(node));
-    NodeAction kill = reservingPorts((engine, id) -> engine.killContainerCmd(id).exec());
     return new RunningRunner(addresses.toList(), Map.of(), this::isUp, List.of())
-        .with(Deed.KILL, new FreezingKill(this::freeze, kill), start)
+        .with(Deed.KILL, new Kill(this), start)
         .with(Deed.STOP, reservingPorts((engine, id) -> engine.stopContainerCmd(id).exec()), start)
         .with(Deed.PAUSE, this::pause, on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
   }
@@ -136,14 +135,22 @@ public record AdoptedContainers(
     return new HostPort(container.getHost(), outside);
   }
 
-  /** A container that could not be started again is not killed, and so must keep running. */
-  private void freeze(Node node) {
-    try {
-      if (!isRemovedAtExit(container(node))) {
-        pause(node);
+  private record Kill(AdoptedContainers all) implements NodeAction, FreezingKill {
+    @Override
+    public void to(Node node) throws Exception {
+      all.reservingPorts((engine, id) -> engine.killContainerCmd(id).exec()).to(node);
+    }
+
+    /** A container that could not be started again is not killed, and so must keep running. */
+    @Override
+    public void freeze(Node node) {
+      try {
+        if (!isRemovedAtExit(all.container(node))) {
+          all.pause(node);
+        }
+      } catch (DockerException cannotPause) {
+        // The container has exited, or the engine is rootless. The kills still run in parallel.
       }
-    } catch (DockerException cannotPause) {
-      // The container has exited, or the engine is rootless. The kills still run in parallel.
     }
   }
 
