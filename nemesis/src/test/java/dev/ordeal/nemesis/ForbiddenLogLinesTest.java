@@ -199,6 +199,14 @@ class ForbiddenLogLinesTest {
     }
   }
 
+  /** As logrus does, which prints {@code level=panic} only if its output is no terminal. */
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
+  void a_logger_that_formats_for_a_terminal_is_no_pass() throws IOException {
+    Run run = printed("[ -t 1 ] && printf '\\033[31mPANI\\033[0m\\n' || echo level=panic");
+    assertThat(codes(run)).contains("log-incomplete:app.log");
+  }
+
   @Test
   void a_node_without_a_log_is_no_silent_pass() throws IOException {
     try (var server = Replicas.listening()) {

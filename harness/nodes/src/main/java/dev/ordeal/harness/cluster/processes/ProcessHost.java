@@ -194,7 +194,7 @@ final class ProcessHost extends StartingHost {
       startsWithoutTerminal(node.name(), "");
       return;
     }
-    Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);
+    startsOnTerminal(node.name(), environment);
     try {
       process(node).useTerminal();
     } catch (IOException none) {

@@ -192,7 +192,7 @@ final class RemoteService extends StartingHost {
     own.host.programs().requireUploadsFirst(command.stream().findFirst().orElse(""), environment);
     if (Terminal.isNeededBy(command)) {
       if (isLogSearched(name)) {
-        Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);
+        startsOnTerminal(name, environment);
       }
       if (!own.process.output().hasTerminal()) {
         startsWithoutTerminal(name, "the program script is missing or fails on " + own.host.name());

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -14,7 +15,7 @@ import java.util.function.Function;
 public final class FileLogs implements WholeLogs, AutoCloseable {
   private final Function<Node, Path> files;
   private final Consumer<Node> flush;
-  private final Function<Node, Optional<String>> buffered;
+  private final BiFunction<Node, Boolean, Optional<String>> doubt;
   private final Set<LogFollower> open = ConcurrentHashMap.newKeySet();
 
   /**
@@ -22,13 +23,15 @@ public final class FileLogs implements WholeLogs, AutoCloseable {
    *
    * @param files returns the log file of a node, which need not exist yet
    * @param flush returns when that file has all that the node has printed so far
-   * @param buffered returns why a node may have kept lines from that file, as a clause
+   * @param doubt returns why a search may miss a line, given whether the file has colour codes
    */
   public FileLogs(
-      Function<Node, Path> files, Consumer<Node> flush, Function<Node, Optional<String>> buffered) {
-    this.buffered = buffered;
+      Function<Node, Path> files,
+      Consumer<Node> flush,
+      BiFunction<Node, Boolean, Optional<String>> doubt) {
     this.files = files;
     this.flush = flush;
+    this.doubt = doubt;
   }
 
   @Override
@@ -43,7 +46,7 @@ public final class FileLogs implements WholeLogs, AutoCloseable {
             node.name(),
             files.apply(node),
             () -> flush.accept(node),
-            () -> buffered.apply(node),
+            hasColours -> doubt.apply(node, hasColours),
             fromStart,
             line);
     open.removeIf(LogFollower::isClosed);

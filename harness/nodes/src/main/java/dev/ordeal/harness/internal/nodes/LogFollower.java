@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Tails a node's log file and passes each new line to a listener. A dedicated thread polls every
@@ -19,23 +19,24 @@ final class LogFollower implements WholeLogs.Reading {
 
   private final Path file;
   private final Runnable flush;
-  private final Supplier<Optional<String>> buffered;
+  private final Function<Boolean, Optional<String>> doubt;
   private final Consumer<String> listener;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final LogLines lines;
   private Optional<String> loss = Optional.empty();
+  private boolean hasColours;
 
   LogFollower(
       String name,
       Path file,
       Runnable flush,
-      Supplier<Optional<String>> buffered,
+      Function<Boolean, Optional<String>> doubt,
       boolean fromStart,
       Consumer<String> listener) {
     this.file = file;
     this.flush = flush;
-    this.buffered = buffered;
+    this.doubt = doubt;
     this.listener = listener;
     this.lines = fromStart ? LogLines.ofAll(file) : LogLines.fromNowOn(file);
     this.thread = Daemons.thread("ordeal-log-" + name, this::run);
@@ -79,7 +80,7 @@ final class LogFollower implements WholeLogs.Reading {
       }
       flush.run();
       var skipped = lines.finish(this::dispatch);
-      loss = loss.or(() -> skipped).or(buffered);
+      loss = loss.or(() -> skipped).or(() -> doubt.apply(hasColours));
     } catch (IOException lost) {
       fail(lost);
     }
@@ -95,6 +96,7 @@ final class LogFollower implements WholeLogs.Reading {
 
   private void dispatch(String line) {
     loss = loss.or(() -> LogLines.lossIn(line));
+    hasColours |= line.contains("\033[");
     if (closed.getCount() == 0 || LogLines.isMark(line)) {
       return;
     }

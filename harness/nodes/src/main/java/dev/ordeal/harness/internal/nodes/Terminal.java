@@ -31,7 +31,17 @@ public final class Terminal implements AutoCloseable {
    * gets unbuffered behind a pipe.
    */
   public static final Map<String, String> ENVIRONMENT =
-      Map.of("TERM", "dumb", "NO_COLOR", "1", "PAGER", "cat", "PYTHONUNBUFFERED", "1");
+      Map.of(
+          "TERM",
+          "dumb",
+          "NO_COLOR",
+          "1",
+          "SPRING_OUTPUT_ANSI_ENABLED",
+          "never",
+          "PAGER",
+          "cat",
+          "PYTHONUNBUFFERED",
+          "1");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -50,7 +50,7 @@ public final class ClusterParts {
         new FileLogs(
             node -> logFile(node.name()),
             node -> host(node.name()).flushLog(node),
-            node -> host(node.name()).bufferedLog(node));
+            (node, hasColours) -> host(node.name()).logDoubt(node, hasColours));
     topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));
   }
 

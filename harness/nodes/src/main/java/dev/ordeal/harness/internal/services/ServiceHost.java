@@ -117,8 +117,8 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   /** Waits until a node's log file has all that the node has printed, or a marker of the loss. */
   protected void flushLog(Node node) {}
 
-  /** Returns why a node may have kept printed lines in a buffer, as a clause. */
-  Optional<String> bufferedLog(Node node) {
+  /** Returns why a search of a node's whole log may still miss a line, as a clause. */
+  Optional<String> logDoubt(Node node, boolean hasColours) {
     return Optional.empty();
   }
 

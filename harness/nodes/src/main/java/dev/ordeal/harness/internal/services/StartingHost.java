@@ -46,6 +46,7 @@ public abstract class StartingHost extends ServiceHost {
   private final Map<String, String> versions = new ConcurrentHashMap<>();
   private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
   private final Map<String, String> withoutTerminal = new ConcurrentHashMap<>();
+  private final Set<String> onTerminal = ConcurrentHashMap.newKeySet();
 
   protected StartingHost(ServiceSpec spec, ClusterParts parts) {
     super(spec, parts);
@@ -139,6 +140,12 @@ public abstract class StartingHost extends ServiceHost {
     return parts().isLogSearched(node);
   }
 
+  /** Records that a node is to print to a {@link Terminal}, and adds its default variables. */
+  protected final void startsOnTerminal(String node, Map<String, String> environment) {
+    onTerminal.add(node);
+    Terminal.ENVIRONMENT.forEach(environment::putIfAbsent);
+  }
+
   /**
    * Records that a node that needs a {@link Terminal} has none.
    *
@@ -150,12 +157,20 @@ public abstract class StartingHost extends ServiceHost {
   }
 
   @Override
-  final Optional<String> bufferedLog(Node node) {
-    return Optional.ofNullable(withoutTerminal.get(node.name()))
-        .map(
-            ("many programs buffer their output unless it is a terminal, and it had none, because"
-                    + " %s. If it flushes each line, waive this finding")
-                ::formatted);
+  final Optional<String> logDoubt(Node node, boolean hasColours) {
+    String obstacle = withoutTerminal.get(node.name());
+    if (obstacle != null) {
+      return Optional.of(
+          "many programs buffer their output unless it is a terminal, and it had none, because "
+              + obstacle
+              + ". If it flushes each line, waive this finding");
+    }
+    return hasColours && onTerminal.contains(node.name())
+        ? Optional.of(
+            "it printed colours to its terminal despite NO_COLOR, and such a logger may also change"
+                + " its format there. Turn its colours off, or waive this finding if the pattern"
+                + " fits this log")
+        : Optional.empty();
   }
 
   /** Creates the folder for this service's clock files. */

@@ -157,7 +157,7 @@ final class ContainerHost extends StartingHost {
     program(name).environment().apply(place).forEach(container::addEnv);
     if (isLogSearched(name)) {
       container.withCreateContainerCmdModifier(create -> create.withTty(true));
-      Terminal.ENVIRONMENT.forEach(container.getEnvMap()::putIfAbsent);
+      startsOnTerminal(name, container.getEnvMap());
     } else if (Terminal.isNeededBy(command)) {
       startsWithoutTerminal(name, "");
     }
