@@ -41,9 +41,9 @@ record CrashHold(long usual, long planned, int crashes, long longestGap) {
     return new CrashHold(usual, planned, crashes + 1, crashes == 0 ? 0 : Math.max(longestGap, gap));
   }
 
-  /** Returns the state after a handover that no fault preceded. */
+  /** Returns the state after a handover before any fault. One after a restart is slower. */
   CrashHold afterUsual(long handover) {
-    long enough = Math.min(LONGEST_USUAL, handover * Thresholds.HANDOVER_DIVISOR * 3 / 2);
+    long enough = Math.min(LONGEST_USUAL, handover * Thresholds.HANDOVER_DIVISOR * 4);
     return new CrashHold(Math.max(usual, enough), Math.max(usual, enough), 0, 0);
   }
 

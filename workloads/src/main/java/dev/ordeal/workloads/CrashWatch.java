@@ -56,7 +56,7 @@ record CrashWatch(
     long now = completion.time();
     if (completion.type() == Op.Type.OK) {
       return new CrashWatch(
-          outages, holdAfterGrant(now), now, -1, unavailable, rejected, isDisturbed);
+          outages, holdAfterGrant(invoked, now), now, -1, unavailable, rejected, isDisturbed);
     }
     // A slow error may be the timeout of a client that waited for the lock.
     boolean isUnavailable =
@@ -67,9 +67,9 @@ record CrashWatch(
         outages, hold, granted, released, isUnavailable ? now : unavailable, waiter, isDisturbed);
   }
 
-  private CrashHold holdAfterGrant(long now) {
+  private CrashHold holdAfterGrant(long invoked, long now) {
     if (released >= 0 && !isDisturbed) {
-      return hold.afterUsual(now - released);
+      return hold.afterUsual(now - Math.max(released, invoked));
     }
     return hasMetHolder() && released > outages.changed()
         ? hold.afterHold(released - outages.changed(), now - released)
