@@ -16,7 +16,7 @@ record CrashHold(long usual, long planned, int crashes, long longestGap) {
   /** No round number, because a grace period is one, and must not end with the hold. */
   private static final long SHORTEST = Duration.ofMillis(1_270).toNanos();
 
-  private static final long LONGEST_USUAL = Duration.ofMillis(6_270).toNanos();
+  private static final long LONGEST_USUAL = Duration.ofMillis(4_270).toNanos();
 
   /** After this many crashes a hold is cut short, so that later crashes meet other grants. */
   private static final int MOST_CRASHES = 4;

@@ -73,10 +73,10 @@ class RedisSetupsTrial {
   }
 
   /**
-   * Returns a client whose lock outlasts a hold and a slow restart. If it is abandoned after a
+   * Returns a client whose lock outlasts a hold across all the kills. If it is abandoned after a
    * kill, it expires within the recovery time.
    */
   private Client longTimeoutClient(Node node) {
-    return RedisLockTrial.client(new RedisLock(redis, ofSeconds(10)));
+    return RedisLockTrial.client(new RedisLock(redis, ofSeconds(16)));
   }
 }
