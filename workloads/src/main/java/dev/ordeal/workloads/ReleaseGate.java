@@ -63,7 +63,7 @@ record ReleaseGate(
       return new Pending(
           context.time(), with(DelayedRelease.of(emit.op().process(), context.time())));
     } else if (next instanceof Emit emit && endsHoldAcrossCrash(emit.op().process())) {
-      long until = context.time() + crashes.hold().planned() / Thresholds.HANDOVER_DIVISOR;
+      long until = context.time() + crashes.hold().planned();
       var handover =
           new Handover(emit.rest(), emit.op().process(), crashes.rejected(), false, until);
       return new Emit(emit.op(), with(handover));

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +39,18 @@ final class EndedHolders {
   /**
    * Returns the history in which the ended grants and their releases have failed. If one of them
    * overlapped another grant, that pair stays as the witness, and all later grants fail.
+   *
+   * @param endsLateGrants whether a crash also ends a grant that was requested before it, but
+   *     arrived only after the restart had begun. Either incarnation may have made that grant.
    */
-  static History withoutTheirGrants(History history, FaultTimeline timeline) {
+  static History withoutTheirGrants(
+      History history, FaultTimeline timeline, boolean endsLateGrants) {
     if (history.oks("acquire").allMatch(grant -> node(grant) == null)) {
       return history;
     }
     var crashes =
         timeline.faults().stream().filter(one -> one.isCrash() && !one.isIneffective()).toList();
-    List<Hold> holds = holds(history, crashes);
+    List<Hold> holds = holds(history, crashes, endsLateGrants);
     Hold previous = null;
     boolean isViolated = false;
     for (Hold hold : holds) {
@@ -69,13 +74,16 @@ final class EndedHolders {
     return NonHolderReleases.failed(history, voided);
   }
 
-  private static List<Hold> holds(History history, List<AppliedFault> crashes) {
+  private static List<Hold> holds(
+      History history, List<AppliedFault> crashes, boolean endsLateGrants) {
     var holds = new ArrayList<Hold>();
     var open = new HashMap<Integer, Hold>();
     for (Op op : history.clientOps().toList()) {
       Budget.spend(1);
       if (op.f().equals("acquire") && op.type() == Type.OK) {
-        var hold = new Hold(op, end(op, history, crashes));
+        var ending =
+            crashes.stream().filter(one -> endsLateGrants || one.healing().position() > op.index());
+        var hold = new Hold(op, end(op, history, ending.toList()));
         holds.add(hold);
         open.put(op.process(), hold);
       } else if (op.f().equals("release") && op.type() == Type.INVOKE) {
@@ -99,11 +107,25 @@ final class EndedHolders {
     Budget.spend(crashes.size());
     int requested = history.invocation(grant).index();
     return crashes.stream()
-        .filter(crash -> crash.targets().nodes().contains(node))
+        .filter(crash -> hits(crash, node, history))
         .filter(crash -> crash.applied().position() > requested)
         .mapToInt(crash -> crash.began().position())
         .min()
         .orElse(Integer.MAX_VALUE);
+  }
+
+  /** Another tool's nemesis has the nodes as its input, or as the keys of its result. */
+  private static boolean hits(AppliedFault crash, String node, History history) {
+    if (!crash.targets().nodes().isEmpty()) {
+      return crash.targets().nodes().contains(node);
+    }
+    return Stream.of(crash.began(), crash.applied())
+        .map(moment -> history.get(moment.position()))
+        .anyMatch(
+            op ->
+                node.equals(op.value())
+                    || (op.value() instanceof List<?> names && names.contains(node))
+                    || (op.value() instanceof Map<?, ?> results && results.containsKey(node)));
   }
 
   private static @Nullable Object node(Op grant) {

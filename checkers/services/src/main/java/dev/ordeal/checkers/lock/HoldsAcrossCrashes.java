@@ -75,6 +75,7 @@ final class HoldsAcrossCrashes {
                   doubt.ifPresentOrElse(
                       why -> unseen.put(victims, fact + why), () -> seen.add(victims)));
     }
+    var skipped = List.copyOf(unseen.values());
     unseen.keySet().removeAll(seen);
     if (!unseen.isEmpty()) {
       return Evidence.missing(Gap.Cause.CHECK_UNDECIDED, SUBJECT, unseen.firstEntry().getValue());
@@ -83,11 +84,13 @@ final class HoldsAcrossCrashes {
     return isFenced
         ? Evidence.none()
         : Evidence.of(
-            List.of(
-                seen.isEmpty()
-                    ? obligation.notApplicable("the lock was free or changing hands at each crash")
-                    : obligation.met(
-                        "it was still held after a crash of " + String.join("; ", seen))));
+                List.of(
+                    seen.isEmpty()
+                        ? obligation.notApplicable(
+                            "the lock was free or changing hands at each crash")
+                        : obligation.met(
+                            "it was still held after a crash of " + String.join("; ", seen))))
+            .and(Evidence.noting(Evidence.NoteKind.UNTESTED, skipped));
   }
 
   /** Returns the grant whose holder has neither begun to release nor crashed at a position. */

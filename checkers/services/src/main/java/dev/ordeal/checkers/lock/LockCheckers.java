@@ -6,6 +6,7 @@ import static dev.ordeal.checkers.lock.NonHolderReleases.withoutStale;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
@@ -35,6 +36,11 @@ public final class LockCheckers {
   private static final int SHOWN_FAULTS = 2;
   private static final Checker PROGRESS = new Progress("acquire", "the lock").contended();
 
+  private static final String LATE_GRANT =
+      "two clients held the lock, unless a grant that arrived after the restart of its holder-node"
+          + " was made before the crash. Let acquire throw if it loses its connection, instead of"
+          + " reconnecting";
+
   private LockCheckers() {}
 
   /**
@@ -63,8 +69,16 @@ public final class LockCheckers {
         safety.vocabulary().besides("read", "write").spokenBy(name),
         reading -> {
           var timeline = FaultTimeline.inferred(reading.plain());
-          History holds = EndedHolders.withoutTheirGrants(withoutMarked(reading.plain()), timeline);
-          return withCrashes(safety.judge(reread(reading, holds)), timeline, false);
+          History plain = withoutMarked(reading.plain());
+          History holds = EndedHolders.withoutTheirGrants(plain, timeline, true);
+          Verdict verdict = safety.judge(reread(reading, holds));
+          History withLate = EndedHolders.withoutTheirGrants(plain, timeline, false);
+          if (verdict.validity() == Validity.VALID
+              && !withLate.equals(holds)
+              && safety.judge(reread(reading, withLate)).validity() == Validity.INVALID) {
+            return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, LATE_GRANT);
+          }
+          return withCrashes(verdict, timeline, false);
         },
         progress);
   }

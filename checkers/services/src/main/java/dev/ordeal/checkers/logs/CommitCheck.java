@@ -13,6 +13,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.checkers.logs.internal.Commits;
+import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -189,7 +190,31 @@ final class CommitCheck {
         .filter(alike -> !isAnyObserved(alike))
         .findFirst()
         .map(alike -> unobserved(alike.get(0)))
-        .orElse(Verdict.valid());
+        .orElseGet(() -> Verdict.valid().withEvidence(lastCommits(crashes)));
+  }
+
+  /** A broker may lose only its latest commit, which a commit in flight can overwrite. */
+  private Evidence lastCommits(List<AppliedFault> crashes) {
+    return crashes.isEmpty() || crashes.stream().anyMatch(this::isLastCommitRead)
+        ? Evidence.none()
+        : Evidence.noting(
+            Evidence.NoteKind.UNTESTED,
+            List.of(
+                "The last commit before each crash was overwritten before a read could show it."
+                    + " Inject more crashes."));
+  }
+
+  private boolean isLastCommitRead(AppliedFault crash) {
+    for (int at = crash.began().position(); at >= 0; at--) {
+      Budget.spend(1);
+      if (history.type(at) == Op.Type.OK && history.f(at).equals("commit")) {
+        var offsets = LogSteps.offsets(history.value(history.partner(at)));
+        return reads.stream()
+            .filter(read -> read.invocation > crash.applied().position())
+            .anyMatch(read -> Long.valueOf(read.offset).equals(offsets.get(read.key)));
+      }
+    }
+    return false;
   }
 
   private boolean isAnyObserved(Collection<AppliedFault> crashes) {

@@ -11,6 +11,7 @@ import dev.ordeal.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -110,7 +111,9 @@ class HoldsAcrossCrashesTest {
     "grant-n1 kill-n1 next, NOT_APPLICABLE",
     "grant-n1 request kill-n1 granted lost-release, NOT_APPLICABLE",
     "grant-n1 kill-n1 heal next next-release grant-n1 release, NOT_APPLICABLE",
-    "request-n1 kill-n1 next granted-n1 next-release, NOT_APPLICABLE"
+    "request-n1 kill-n1 next granted-n1 next-release, NOT_APPLICABLE",
+    "request-n1 kill-n1 heal granted-n1 next next-release release, check-undecided",
+    "request-n1 kill-n1 heal granted-n1 release next next-release, NOT_APPLICABLE"
   })
   void a_grant_lasts_until_the_crash_of_its_node(String steps, String expected) {
     assertExclusive(steps, expected);
@@ -125,13 +128,40 @@ class HoldsAcrossCrashesTest {
     assertThat(result(LockCheckers.fenced(), steps)).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, 0", "[n1], 0", "{n1 killed}, 0", "n2, 1"})
+  void the_kill_of_another_tool_ends_a_grant_on_its_nodes(String nodes, int violations) {
+    String history =
+        """
+        p0 invoke acquire
+        p0 ok acquire holder-node n1
+        nemesis invoke kill %1$s
+        nemesis info kill %1$s
+        p1 invoke acquire
+        p1 ok acquire holder-node n3
+        """;
+    assertThat(LockCheckers.exclusive().check(History.parse(history.formatted(nodes))).anomalies())
+        .hasSize(violations);
+  }
+
+  @Test
+  void a_crash_without_a_handover_is_untested_even_if_another_has_one() {
+    String steps =
+        "grant kill-n1 heal wait rejection release next next-release"
+            + " grant kill-n1 heal wait rejection release wait next";
+    assertThat(safety(LockCheckers.exclusive(), steps).evidence().notes())
+        .singleElement()
+        .asString()
+        .startsWith("Nothing shows that the lock was still held after the kill of n1");
+  }
+
   private static void assertExclusive(String steps, String expected) {
     for (Checker checker : List.of(LockCheckers.exclusive(), LockCheckers.exclusiveLeased())) {
       assertThat(result(checker, steps)).isEqualTo(expected);
     }
   }
 
-  private static String result(Checker checker, String steps) {
+  private static Verdict safety(Checker checker, String steps) {
     var text = new StringBuilder();
     int millis = 0;
     for (String step : steps.split(" ")) {
@@ -143,7 +173,11 @@ class HoldsAcrossCrashesTest {
         text.append(++millis / 1e3).append("s ").append(line).append('\n');
       }
     }
-    Verdict safety = checker.check(History.parse(text.toString())).parts().get("linearizable");
+    return checker.check(History.parse(text.toString())).parts().get("linearizable");
+  }
+
+  private static String result(Checker checker, String steps) {
+    Verdict safety = safety(checker, steps);
     return Stream.of(
             safety.anomalies().stream().map(Anomaly::name),
             safety.evidence().causes().stream().map(Gap::code),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.SuspiciousEndings;
@@ -196,6 +197,34 @@ class OffsetLogTest {
 
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason()).contains(reason);
+  }
+
+  @Test
+  void a_last_commit_that_was_overwritten_after_the_crash_is_not_tested() {
+    String history =
+        """
+        p0 invoke send [[send a 1]]
+        p0 ok send [[send a [0 1]]]
+        p1 invoke poll [[poll]]
+        p1 ok poll [[poll {a [[0 1]]}]]
+        p1 invoke commit {b 1}
+        p1 ok commit
+        p1 invoke commit {a 1}
+        p1 ok commit
+        p1 invoke commit {a 2}
+        nemesis invoke kill
+        nemesis info kill
+        nemesis invoke heal
+        nemesis info heal
+        p1 ok commit
+        p1 invoke committed [a b]
+        p1 ok committed {a 2 b 1}
+        p2 invoke poll [[poll]]
+        p2 ok poll [[poll {a [[0 1]]}]]
+        """;
+    Checker checker = LogCheckers.offsetLog();
+    assertThat(checker.check(History.parse(history)).evidence().notes())
+        .anyMatch(note -> note.startsWith("The last commit before each crash was overwritten"));
   }
 
   @Test
