@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.internal.catalogue.DependencyFit;
+import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.literals.Quotes;
 import java.util.List;
@@ -122,6 +123,7 @@ public final class DependenciesOf implements NamedPlan {
 
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    Exclusions.requireKnownNames(this, cluster, new TextSelector());
     try {
       return new StackPlan(this, DependencyFit.of(this, cluster, leftOut));
     } catch (SetupFailure reportedByTheNemesis) {

@@ -15,6 +15,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.history.Op;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@link Plan#everything()} on a stack of services, in virtual time. */
 @Tag("ci")
@@ -300,9 +301,14 @@ class StackPlanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kill dv", "silence app->dv"})
-  void an_exclusion_with_an_unknown_name_is_rejected(String exclusion) {
-    assertThatThrownBy(() -> run("everything but " + exclusion, 1))
+  @CsvSource({
+    "everything, kill dv",
+    "everything, silence app->dv",
+    "dependencies-of app, kill one@dv"
+  })
+  void an_exclusion_with_an_unknown_name_is_rejected(String plan, String exclusion) {
+    assertThatThrownBy(() -> run(plan + " but " + exclusion, 1))
+        .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("cannot exclude '" + exclusion + "'");
   }
 

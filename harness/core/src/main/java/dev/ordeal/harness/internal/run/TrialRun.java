@@ -242,6 +242,9 @@ public final class TrialRun {
           .flatMap(List::stream)
           .map(machine -> "machine " + machine + " was down, so no node ran on it")
           .forEach(problems::add);
+    } catch (SetupFailure unfitPlan) {
+      close(open);
+      throw unfitPlan;
     } catch (Throwable failure) {
       close(open);
       throw harnessFailure(
