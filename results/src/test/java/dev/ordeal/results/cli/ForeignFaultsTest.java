@@ -85,6 +85,9 @@ class ForeignFaultsTest {
     "crash n1;start [isolated];restart n1;stop nil;start [isolated], 2",
     "start-partition nil;stop-partition nil;stop n1;start n1;stop n1, 2",
     "start-partition nil;stop-partition nil;stop n1;start n1, 1",
+    "crash n1;start nil;restart n1, 2",
+    "crash n1;start nil;restart n1;stop nil, 1",
+    "crash n1;restart n1;start all, 1",
     "kill n1;start n1;stop n1;start n1, 1",
     "kill n1;start n1;stop n1, 2"
   })

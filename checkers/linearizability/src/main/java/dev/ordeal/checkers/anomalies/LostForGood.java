@@ -2,24 +2,26 @@ package dev.ordeal.checkers.anomalies;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
-import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.anomalies.ValueFlow.Item;
+import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a lost write from a stale read. A replica that lags catches up, but a lost write stays
- * away: once a read has missed it, so do all later reads of the object. That takes a second read,
- * or one after the final heal. A register that is overwritten in the meantime does not show which
- * of the two happened, and keeps its stale read.
+ * away: once a read has missed it, so do all later reads of the object. That takes more than one
+ * client or read, or a healed fault in between. A register that is overwritten in the meantime does
+ * not show which of the two happened, and keeps its stale read.
  */
 record LostForGood(History history, ValueFlow<?> flow) {
   private static final String STALE = "stale-read";
@@ -43,8 +45,7 @@ record LostForGood(History history, ValueFlow<?> flow) {
 
   private Optional<Anomaly> loss(Anomaly found, Op write, @Nullable Object stale) {
     Item item = item(write);
-    int misses = 0;
-    int last = -1;
+    var misses = new ArrayList<Integer>();
     for (int at = write.index() + 1; at < history.size(); at++) {
       Budget.spend(1);
       if (!flow.isKnown(history, at) || history.outcome(at) == Type.FAIL) {
@@ -61,16 +62,15 @@ record LostForGood(History history, ValueFlow<?> flow) {
       }
       if (flow.model().role(call) instanceof Role.Read read) {
         if (flow.isList() ? !shows(read.value(), item) : Objects.equals(read.value(), stale)) {
-          misses++;
-          last = at;
-        } else if (misses > 0) {
+          misses.add(at);
+        } else if (!misses.isEmpty()) {
           return Optional.empty();
         }
-      } else if (misses > 0 && flow.shown(call).contains(item)) {
+      } else if (!misses.isEmpty() && flow.shown(call).contains(item)) {
         return Optional.empty();
       }
     }
-    if (misses < 2 && last < EndPhase.begin(history).orElse(history.size())) {
+    if (!areLasting(misses, write)) {
       return Optional.empty();
     }
     String because =
@@ -78,6 +78,19 @@ record LostForGood(History history, ValueFlow<?> flow) {
             .formatted(found.because(), CauseDescriptions.value(item.value()));
     return Optional.of(
         new Anomaly(name(), because, found.witness(), found.argument(), found.breaks()));
+  }
+
+  /** Returns whether the reads that miss a write are more than a lagging replica explains. */
+  private boolean areLasting(List<Integer> misses, Op write) {
+    if (misses.stream().map(history::process).distinct().count() > 1) {
+      return true;
+    } else if (misses.isEmpty()
+        || !new FinalReads(history, -1).isFinal(history.get(misses.get(misses.size() - 1)))) {
+      return false;
+    }
+    return misses.size() > 1
+        || IntStream.range(write.index(), misses.get(0))
+            .anyMatch(at -> history.process(at) == Op.NEMESIS);
   }
 
   private String name() {

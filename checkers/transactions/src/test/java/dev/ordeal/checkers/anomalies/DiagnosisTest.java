@@ -99,6 +99,22 @@ class DiagnosisTest {
     isCalled("lost-write", new Register(), History.parse(history));
   }
 
+  @Test
+  void one_client_behind_a_partition_does_not_show_a_loss() {
+    String history =
+        """
+        nemesis invoke partition
+        nemesis info partition
+        p0 invoke write 1
+        p0 ok write 1
+        p1 invoke read
+        p1 ok read nil
+        p1 invoke read
+        p1 ok read nil
+        """;
+    isCalled("stale-read", new Register(), History.parse(history));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

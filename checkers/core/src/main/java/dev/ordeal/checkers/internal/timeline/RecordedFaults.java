@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Some pairs are ambiguous, such as {@code start} and {@code stop}: a partition nemesis injects
  * its fault with {@code start}, and a process nemesis with {@code stop}. The function that occurs
- * first is then taken to inject the fault, unless it heals another fault that is active. If only
- * one of the pair occurs, and only after all client operations, it is treated as a heal without a
+ * first is then taken to inject the fault, unless it is the only heal of another fault. If only one
+ * of the pair occurs, and only after all client operations, it is treated as a heal without a
  * fault.
  */
 public final class RecordedFaults implements FaultRoles {
@@ -110,7 +111,7 @@ public final class RecordedFaults implements FaultRoles {
         kinds.keySet().stream()
             .filter(kind -> name.ends(name(kind)) || name.startsWhatWasStopped(name(kind)))
             .toList();
-    if (!ended.isEmpty() && name.isVague() && isUndone(name)) {
+    if (!ended.isEmpty() && name.isVague()) {
       return beginsFault(f, ended, history);
     }
     return ended.isEmpty() && !name.onlyEnds();
@@ -119,25 +120,29 @@ public final class RecordedFaults implements FaultRoles {
   /**
    * Returns whether a bare {@code start} or {@code stop} injects a fault, although its name could
    * also heal the given kinds. It does if its first operation reports a partition, or if other
-   * functions have healed those kinds by then.
+   * functions heal those kinds. One that only repeats such a heal needs a heal of its own to count.
    */
   private boolean beginsFault(String f, List<String> ended, History history) {
-    var latest = new HashMap<String, Integer>();
+    var functions = new ArrayList<String>();
     for (Op op : Events.ops(history)) {
-      if (op.f().equals(f)) {
-        int report = history.partner(op.index());
-        return (report >= 0 && isPartition(history.value(report)))
-            || ended.stream().allMatch(kind -> !name(kind).isVague() && isHealed(kind, latest));
+      functions.add(op.f());
+      if (op.f().equals(f) && isPartition(op.value())) {
+        return true;
       }
-      latest.put(op.f(), op.index());
     }
-    return false;
-  }
-
-  private boolean isHealed(String kind, Map<String, Integer> latest) {
-    return latest.entrySet().stream()
-        .filter(other -> other.getValue() > latest.getOrDefault(kind, -1))
-        .anyMatch(other -> name(other.getKey()).ends(name(kind)));
+    int first = functions.indexOf(f);
+    for (String kind : ended) {
+      int injected = functions.subList(0, first).lastIndexOf(kind);
+      boolean isHealedByOther =
+          IntStream.range(injected + 1, functions.size())
+              .takeWhile(at -> !functions.get(at).equals(kind))
+              .filter(at -> !functions.get(at).equals(f) && (at > first || isUndone(name(f))))
+              .anyMatch(at -> name(functions.get(at)).ends(name(kind)));
+      if (name(kind).isVague() || !isHealedByOther) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Jepsen's partitioner returns {@code [:isolated grudge]}, and formerly {@code "Cut off …"}. */

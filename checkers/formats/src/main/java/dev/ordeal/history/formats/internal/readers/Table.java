@@ -140,7 +140,7 @@ public final class Table {
     } else if (cells.stream().anyMatch(this::holdsRow)) {
       throw new MalformedHistoryException(
           "a quote is not closed, so its cell would hold the rows after it: close or remove it");
-    } else if (cells.size() != header.size() && cells.get(0).startsWith("# ")) {
+    } else if (!isFirstCellQuoted && cells.get(0).startsWith("# ")) {
       records.skip(line, Tape.ABSENT);
       return;
     } else if (cells.size() != header.size()) {
