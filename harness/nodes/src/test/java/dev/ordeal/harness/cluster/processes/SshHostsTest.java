@@ -188,6 +188,18 @@ class SshHostsTest {
     }
   }
 
+  /** A shell's search of the PATH continues after a program that it cannot start. */
+  @ParameterizedTest
+  @ValueSource(strings = {H1, H2})
+  void an_upload_that_cannot_start_is_not_passed_over(String host) throws IOException {
+    Path program = Files.writeString(folder.resolve("perl"), "#!/bin/sh\r\nexit 1\r\n");
+    assertThat(program.toFile().setExecutable(true, false)).isTrue();
+
+    assertThatThrownBy(() -> open(EchoNodes.of(1).on(only(host).upload(program))).close())
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("the upload perl cannot start");
+  }
+
   /** Each upload has the name of a program that the host has too. */
   @ParameterizedTest
   @CsvSource({
