@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -35,15 +36,21 @@ public final class CustomLinks {
     return links;
   }
 
-  /** Returns a view of a cluster whose {@link Network} records here, and first calls a listener. */
-  public Cluster watching(Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener) {
+  /**
+   * Returns a view of a cluster whose {@link Network} records here.
+   *
+   * @param listener is called before links are disturbed
+   * @param onLift is called before any are restored
+   */
+  public Cluster watching(
+      Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener, Runnable onLift) {
     return new ForwardingCluster(cluster) {
       @Override
       public <C> Optional<C> capability(Class<C> kind) {
         return kind == Network.class
             ? cluster
                 .capability(Network.class)
-                .map(inner -> kind.cast(new Watched(inner, listener)))
+                .map(inner -> kind.cast(new Watched(inner, listener, onLift)))
             : super.capability(kind);
       }
     };
@@ -52,8 +59,10 @@ public final class CustomLinks {
   private final class Watched implements Network {
     private final Network inner;
     private final BiConsumer<Set<Link>, Disturbance> listener;
+    private final Runnable onLift;
 
-    Watched(Network inner, BiConsumer<Set<Link>, Disturbance> listener) {
+    Watched(Network inner, BiConsumer<Set<Link>, Disturbance> listener, Runnable onLift) {
+      this.onLift = onLift;
       this.inner = inner;
       this.listener = listener;
     }
@@ -76,24 +85,53 @@ public final class CustomLinks {
     @Override
     public Imposed impose(Set<Link> links, Disturbance disturbance) {
       record(links, disturbance);
-      return inner.impose(links, disturbance);
+      return new WatchedFault(inner.impose(links, disturbance), onLift);
     }
 
     @Override
     public Imposed cut(Grudge grudge, Cut style) {
       record(grudge.links(), new Disturbance.Severed(style));
-      return inner.cut(grudge, style);
+      return new WatchedFault(inner.cut(grudge, style), onLift);
     }
 
     @Override
     public Imposed slow(Grudge grudge, Duration latency, Duration jitter) {
       record(grudge.links(), new Disturbance.Slowed(latency, jitter));
-      return inner.slow(grudge, latency, jitter);
+      return new WatchedFault(inner.slow(grudge, latency, jitter), onLift);
     }
 
     @Override
     public void heal() {
+      onLift.run();
       inner.heal();
+    }
+  }
+
+  private record WatchedFault(Network.Imposed inner, Runnable onLift) implements Network.Imposed {
+    @Override
+    public void lift() {
+      onLift.run();
+      inner.lift();
+    }
+
+    @Override
+    public Map<Link, Long> affected() {
+      return inner.affected();
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      return inner.obstacle();
+    }
+
+    @Override
+    public Optional<String> unreadable() {
+      return inner.unreadable();
+    }
+
+    @Override
+    public boolean hasPassedReads() {
+      return inner.hasPassedReads();
     }
   }
 }

@@ -14,6 +14,7 @@ import dev.ordeal.checkers.internal.facts.PacketUse;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientFailures;
+import dev.ordeal.checkers.internal.timeline.ClientLinkEffects;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.internal.timeline.RecordedStep;
@@ -32,6 +33,9 @@ public final class LinkRule {
   private static final String DIRECT_CLIENTS =
       "The delay of the clients' links may have missed their requests, because they may also"
           + " connect to the nodes directly.";
+  private static final String MAYBE_MISSED =
+      "No operation clearly showed %s on the clients' links. The clients may hide that, or send"
+          + " only other traffic to node.address(): add partition(CLIENTS) to find out.";
 
   private final FaultTimeline timeline;
   private final LinkFacts links;
@@ -60,6 +64,10 @@ public final class LinkRule {
             .map(Obligation::subject)
             .toList());
     rule.checkUnused(DisturbedProxies.in(facts.recorded()).unused());
+    var doubtful = ClientLinkEffects.doubtful(facts.timeline());
+    if (!doubtful.isEmpty()) {
+      rule.notes.add(MAYBE_MISSED.formatted(String.join(", ", doubtful)));
+    }
     return Evidence.missing(rule.gaps)
         .and(Evidence.noting(Evidence.NoteKind.UNTESTED, rule.notes))
         .and(Evidence.of(measured.isPresent() ? rule.settled : List.of()));

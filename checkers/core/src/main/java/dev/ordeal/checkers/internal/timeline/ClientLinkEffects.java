@@ -1,40 +1,57 @@
 package dev.ordeal.checkers.internal.timeline;
 
-import dev.ordeal.checkers.internal.events.FaultTargets;
+import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
- * Withdraws the confirmation of a fault on the clients' links that affected no operation. Traffic
- * on such a link may be only a handshake or a health check, while the operations go another way.
+ * Decides whether a fault on the clients' links affected their operations. Traffic on such a link
+ * may be only a handshake or a health check, while the operations go another way.
  *
  * <p>A delay must make an operation fail, or take that much longer than its function's fastest. If
- * a delay, a partition or a reset covers all nodes that the clients use, it must affect all
+ * a delay, a partition, a reset or a hold covers all nodes that the clients use, it must affect all
  * operations of some function. A client may leave a single node that is cut off without any sign in
- * the history, so the traffic alone confirms that.
+ * the history, so the traffic alone confirms that. A client may also hide any other fault, such as
+ * a lost response by a retry. Such a fault stays confirmed, but is {@linkplain #doubtful doubtful}.
  */
-final class ClientLinkEffects {
+public final class ClientLinkEffects {
   private static final String DELAY = "slow";
-  private static final Set<String> KINDS = Set.of(DELAY, "partition", "reset");
+  private static final Set<String> CUTS = Set.of("partition", "reset", "hold");
   private static final String UNAFFECTED =
       "the clients used these links, but their operations were not affected: do they send those"
-          + " to another address than node.address()? If this is intended, use .withoutTraffic()";
+          + " to another address than node.address()?";
+  private static final String IF_INTENDED = " If this is intended, use .withoutTraffic()";
+
+  private enum Effect {
+    /** The operations show the fault. */
+    SHOWN,
+    /** They neither show it, nor were expected to. */
+    UNKNOWN,
+    /** Either the clients have hidden it, or their operations do not use the links. */
+    DOUBTFUL,
+    /** They would have shown it if they used the links. */
+    ABSENT
+  }
 
   private final History history;
   private final ClientFailures failures;
   private final List<String> nodes;
   private final int[] load;
 
-  /** For each function, its shortest successful operation that overlapped no fault. */
-  private final Map<String, Long> fastest = new HashMap<>();
+  /** For each function, the sorted latencies of its successes that overlapped no fault. */
+  private final Map<String, List<Long>> baseline = new HashMap<>();
 
   private ClientLinkEffects(History history, List<AppliedFault> faults) {
     this.history = history;
@@ -44,76 +61,174 @@ final class ClientLinkEffects {
     var windows = new FaultWindows(faults);
     for (int at : load) {
       if (isOk(at) && !windows.meet(history.time(at), end(at))) {
-        fastest.merge(history.f(at), end(at) - history.time(at), Math::min);
+        baseline.computeIfAbsent(history.f(at), any -> new ArrayList<>()).add(took(at));
       }
     }
+    baseline.values().forEach(Collections::sort);
   }
 
   /** Returns the faults, of which those without an effect on the operations are unconfirmed. */
   static List<AppliedFault> require(History history, List<AppliedFault> faults) {
-    if (faults.stream().noneMatch(ClientLinkEffects::needsEffect)) {
+    if (faults.stream().allMatch(fault -> needingEffect(fault).isEmpty())) {
       return faults;
     }
     var effects = new ClientLinkEffects(history, faults);
     return faults.stream()
-        .map(
-            fault ->
-                needsEffect(fault) && !effects.shows(fault)
-                    ? fault.probed(
-                        new Probe(Probe.Result.UNCONFIRMED, UNAFFECTED, fault.probe().reported()))
-                    : fault)
+        .map(fault -> effects.of(fault) == Effect.ABSENT ? unconfirmed(fault) : fault)
         .toList();
   }
 
-  private static boolean needsEffect(AppliedFault fault) {
-    var links = fault.targets().links();
-    return fault.isConfirmed()
-        && KINDS.contains(fault.kind())
-        && !fault.impact().needsNoTraffic()
-        && !links.isEmpty()
-        && links.stream().allMatch(FaultTargets.Link::isOfClients);
+  /**
+   * Returns the kinds of the confirmed faults that may have missed the operations. There are none
+   * if any fault has shown that the operations use the clients' links.
+   */
+  public static List<String> doubtful(FaultTimeline timeline) {
+    var faults = timeline.faults();
+    if (faults.stream().allMatch(fault -> needingEffect(fault).isEmpty())) {
+      return List.of();
+    }
+    var effects = new ClientLinkEffects(timeline.history(), faults);
+    var kinds = new LinkedHashSet<String>();
+    for (AppliedFault fault : faults) {
+      Effect effect = effects.of(fault);
+      if (effect == Effect.SHOWN) {
+        return List.of();
+      } else if (effect == Effect.DOUBTFUL) {
+        kinds.add(fault.kind());
+      }
+    }
+    return List.copyOf(kinds);
   }
 
-  private boolean shows(AppliedFault fault) {
-    var ends =
-        fault.targets().links().stream()
-            .flatMap(link -> Stream.of(link.from(), link.to()))
-            .collect(Collectors.toSet());
-    boolean coversAll = !nodes.isEmpty() && ends.containsAll(nodes);
-    boolean isDelay = fault.kind().equals(DELAY);
-    if (!isDelay && !coversAll) {
-      return true;
+  private static AppliedFault unconfirmed(AppliedFault fault) {
+    String why = isCustom(fault) ? UNAFFECTED : UNAFFECTED + IF_INTENDED;
+    return fault.probed(new Probe(Probe.Result.UNCONFIRMED, why, fault.probe().reported()));
+  }
+
+  private static boolean isCustom(AppliedFault fault) {
+    return fault.impact().parameters().containsKey(LinkDisturbance.ACTS_AS);
+  }
+
+  /** A fault that names its requests cannot mistake a health check for them. */
+  private static Optional<LinkDisturbance> needingEffect(AppliedFault fault) {
+    return fault.isConfirmed()
+            && !fault.impact().needsNoTraffic()
+            && !fault.impact().parameters().containsKey("request")
+        ? LinkDisturbance.of(fault)
+        : Optional.empty();
+  }
+
+  private Effect of(AppliedFault fault) {
+    Effect effect = needingEffect(fault).map(done -> of(fault, done)).orElse(Effect.UNKNOWN);
+    return effect == Effect.ABSENT && !wasSteady(fault) ? Effect.DOUBTFUL : effect;
+  }
+
+  /** A custom fault may restore its links before its heal. */
+  private boolean wasSteady(AppliedFault fault) {
+    return !isCustom(fault)
+        || (fault.isHealed()
+            && EventCodec.result(history.value(fault.healed().position()))
+                .impact()
+                .parameters()
+                .containsKey(LinkDisturbance.STEADY));
+  }
+
+  private Effect of(AppliedFault fault, LinkDisturbance done) {
+    boolean coversAll = !nodes.isEmpty() && nodes.stream().allMatch(done::covers);
+    int[] met =
+        IntStream.of(load).filter(at -> fault.overlaps(history.time(at), end(at))).toArray();
+    if (done.kind().equals(DELAY)) {
+      return ofDelay(fault, met, coversAll, done.isTwoWay());
+    } else if (CUTS.contains(done.kind()) && !fault.impact().parameters().containsKey("count")) {
+      return ofCut(fault, met, coversAll);
     }
-    long latency = fault.nanos("latency");
-    long least = isDelay ? latency - fault.nanos("jitter") : Long.MAX_VALUE;
-    // However large the jitter is, half of the data is delayed by the latency or more.
-    long usual = Math.max(least, latency / 2);
-    var affected = new HashSet<String>();
-    var spared = new HashSet<String>();
-    for (int at : load) {
-      long start = history.time(at);
-      long took = end(at) - start;
-      if (!fault.overlaps(start, end(at))) {
-        continue;
-      }
-      String f = history.f(at);
-      boolean hasWaited =
-          isDelay
-              ? took - fastest.getOrDefault(f, 0L) >= usual
-              : start <= fault.healing().time() && end(at) >= fault.healing().time();
-      if (hasWaited || hasFailed(at)) {
-        affected.add(f);
-      }
-      if (isOk(at)
-          && start >= fault.applied().time()
-          && end(at) < fault.healing().time()
-          && took < least) {
-        spared.add(f);
-      }
+    return standsOut(fault, met) ? Effect.SHOWN : Effect.DOUBTFUL;
+  }
+
+  private Effect ofCut(AppliedFault fault, int[] met, boolean coversAll) {
+    var spared = spared(fault, met, Long.MAX_VALUE);
+    long heal = fault.healing().time();
+    boolean isFelt =
+        IntStream.of(met)
+            .filter(at -> !spared.contains(history.f(at)))
+            .anyMatch(at -> hasFailed(at) || (history.time(at) <= heal && end(at) >= heal));
+    if (isFelt) {
+      return Effect.SHOWN;
     }
     // A cut between two operations still breaks the idle connections of a pool.
-    return (!isDelay && spared.isEmpty())
-        || affected.stream().anyMatch(f -> !coversAll || !spared.contains(f));
+    return coversAll && !spared.isEmpty() ? Effect.ABSENT : Effect.UNKNOWN;
+  }
+
+  private Effect ofDelay(AppliedFault fault, int[] met, boolean coversAll, boolean isTwoWay) {
+    long latency = fault.nanos("latency");
+    long least = latency - fault.nanos("jitter");
+    // However large the jitter is, half of the data is delayed by the latency or more.
+    long usual = Math.max(least, latency / 2);
+    // Once an operation has avoided the delay, the others must show it in both directions. The
+    // margin is for the precision of timers.
+    Set<String> spared =
+        coversAll && !spared(fault, met, least).isEmpty()
+            ? spared(fault, met, isTwoWay ? least * 3 / 2 : least)
+            : Set.of();
+    int[] others = IntStream.of(met).filter(at -> !spared.contains(history.f(at))).toArray();
+    boolean isFelt = false;
+    for (int at : others) {
+      // Beside operations that were not delayed, one at the edge of the fault proves little.
+      isFelt |=
+          hasFailed(at)
+              || (took(at) - quantile(history.f(at), 0) >= usual
+                  && (spared.isEmpty()
+                      || isWithin(fault, at)
+                      || took(at) - quantile(history.f(at), 0.5) >= usual / (isTwoWay ? 1 : 2)));
+    }
+    if (!isFelt) {
+      return Effect.ABSENT;
+    }
+    if (standsOut(fault, others)) {
+      return Effect.SHOWN;
+    }
+    return spared.isEmpty() ? Effect.UNKNOWN : Effect.DOUBTFUL;
+  }
+
+  /** Returns the functions that succeeded during a fault in less than the given time. */
+  private Set<String> spared(AppliedFault fault, int[] met, long time) {
+    return IntStream.of(met)
+        .filter(at -> isOk(at) && isWithin(fault, at) && took(at) < time)
+        .mapToObj(history::f)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns whether an operation failed, or the latency of a function left its usual range: each of
+   * its operations within the fault was slower than nine in ten are without faults.
+   */
+  private boolean standsOut(AppliedFault fault, int[] met) {
+    var slower = new HashSet<String>();
+    var usual = new HashSet<String>();
+    for (int at : met) {
+      String f = history.f(at);
+      if (hasFailed(at)) {
+        return true;
+      } else if (isWithin(fault, at) && baseline.containsKey(f)) {
+        (took(at) > quantile(f, 0.9) ? slower : usual).add(f);
+      }
+    }
+    return !usual.containsAll(slower);
+  }
+
+  /** Returns a quantile below 1 of a function's latency without faults; 0 if that is unknown. */
+  private long quantile(String f, double quantile) {
+    var sorted = baseline.getOrDefault(f, List.of(0L));
+    return sorted.get((int) (quantile * sorted.size()));
+  }
+
+  private boolean isWithin(AppliedFault fault, int invocation) {
+    return history.time(invocation) >= fault.applied().time()
+        && end(invocation) < fault.healing().time();
+  }
+
+  private long took(int invocation) {
+    return end(invocation) - history.time(invocation);
   }
 
   private boolean hasFailed(int invocation) {
