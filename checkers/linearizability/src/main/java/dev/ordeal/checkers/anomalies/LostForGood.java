@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a lost write from a stale read. A replica that lags catches up, but a lost write stays
- * away: once a read has missed it, so do all later reads of the object. That takes more than one
- * client or read, or a healed fault in between. A register that is overwritten in the meantime does
- * not show which of the two happened, and keeps its stale read.
+ * away: once a read has missed it, so do all later reads of the object, until after all faults have
+ * ended. That takes a second read, or a healed fault in between. A register that is overwritten in
+ * the meantime does not show which of the two happened, and keeps its stale read.
  */
 record LostForGood(History history, ValueFlow<?> flow) {
   private static final String STALE = "stale-read";
@@ -82,9 +82,7 @@ record LostForGood(History history, ValueFlow<?> flow) {
 
   /** Returns whether the reads that miss a write are more than a lagging replica explains. */
   private boolean areLasting(List<Integer> misses, Op write) {
-    if (misses.stream().map(history::process).distinct().count() > 1) {
-      return true;
-    } else if (misses.isEmpty()
+    if (misses.isEmpty()
         || !new FinalReads(history, -1).isFinal(history.get(misses.get(misses.size() - 1)))) {
       return false;
     }

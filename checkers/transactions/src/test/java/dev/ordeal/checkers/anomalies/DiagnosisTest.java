@@ -100,7 +100,7 @@ class DiagnosisTest {
   }
 
   @Test
-  void one_client_behind_a_partition_does_not_show_a_loss() {
+  void reads_during_a_partition_do_not_show_a_loss() {
     String history =
         """
         nemesis invoke partition
@@ -109,8 +109,8 @@ class DiagnosisTest {
         p0 ok write 1
         p1 invoke read
         p1 ok read nil
-        p1 invoke read
-        p1 ok read nil
+        p2 invoke read
+        p2 ok read nil
         """;
     isCalled("stale-read", new Register(), History.parse(history));
   }
