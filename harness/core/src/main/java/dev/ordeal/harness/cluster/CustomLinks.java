@@ -36,8 +36,13 @@ public final class CustomLinks {
     return links;
   }
 
+  /** Returns a view of a cluster whose {@link Network} records here. */
+  public Cluster watching(Cluster cluster) {
+    return watching(cluster, (links, disturbance) -> {}, () -> {});
+  }
+
   /**
-   * Returns a view of a cluster whose {@link Network} records here.
+   * Returns a view of a cluster whose {@link Network} records here, and calls two listeners.
    *
    * @param listener is called before links are disturbed
    * @param onLift is called before any are restored
