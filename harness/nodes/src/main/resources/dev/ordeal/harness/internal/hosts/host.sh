@@ -180,13 +180,13 @@ relay() {
   [[ -L $home/terminal ]] || { event open && exec cat 0<>"$home/output"; }
 }
 
-# `guard NAME` ends the search of the PATH right after an upload. `sh` and `env` pass over one that they cannot start.
-guard() {
-  local new=$root/guards/.$BASHPID
+# `end_search NAME` ends the search of the PATH right after an upload. `sh` and `env` pass over one that they cannot start.
+end_search() {
+  local new=$root/stubs/.$BASHPID
   local why='cannot start: it needs an interpreter or an ELF loader that this host lacks, or its first line ends with CRLF'
-  [[ -x $root/guards/$1 ]] || {
-    mkdir -p -- "$root/guards" && printf '#!/bin/sh\necho "the upload ${0##*/} %s" >&2\nexit 126\n' "$why" >"$new" &&
-      chmod 755 -- "$root/guards" "$new" && mv -f -- "$new" "$root/guards/$1"
+  [[ -x $root/stubs/$1 ]] || {
+    mkdir -p -- "$root/stubs" && printf '#!/bin/sh\necho "the upload ${0##*/} %s" >&2\nexit 126\n' "$why" >"$new" &&
+      chmod 755 -- "$root/stubs" "$new" && mv -f -- "$new" "$root/stubs/$1"
   }
 }
 
@@ -203,7 +203,7 @@ check_programs() {
       echo "$own would run instead of the upload ${file#"$root/programs/"}, whose folder is not on the PATH." \
         "Give the command the path of the one that you mean"
     elif [[ -x $file ]]; then
-      guard "${file##*/}" && continue
+      end_search "${file##*/}" && continue
     elif [[ $(stat -L -c %A -- "$file") == ???x* ]]; then
       echo "$own would run instead of the upload, because ${root%/*} is mounted noexec. Choose another with SshHosts.folder"
     else
@@ -239,7 +239,7 @@ keep() {
     # What the new shell prints as it starts is not the node's.
     # shellcheck disable=SC2016 # The new shell expands it.
     exec env -- "${variables[@]}" "$BASH" --norc -c 'export PATH=$1:$PATH; exec -- "${@:2}" >&3 2>&3 3>&-' ordeal \
-      "$root/programs:$root/guards" "${words[@]}"
+      "$root/programs:$root/stubs" "${words[@]}"
   ) 0<>"$home/input" 3>"$home/$sink"
   event "exited $start $?" >"$home/$sink"
   read -r 0<>"$home/input"
