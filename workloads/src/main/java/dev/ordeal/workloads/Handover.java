@@ -2,7 +2,7 @@ package dev.ordeal.workloads;
 
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.harness.internal.phases.Contexts;
 import dev.ordeal.history.Op;
 
 /**
@@ -29,27 +29,17 @@ record Handover(Generator turns, int holder, int waiter, boolean isFree, long un
     Next next =
         waiter >= 0
                 && context.free().contains(waiter)
-                && turns.next(with(afterPause, context.free().only(waiter), context))
+                && turns.next(
+                        Contexts.with(
+                            context, afterPause, context.processes(), context.free().only(waiter)))
                     instanceof Emit emit
                 && emit.op().f().equals("acquire")
             ? new Emit(emit.op().withTime(context.time()), emit.rest())
-            : turns.next(with(context.time(), context.free().without(holder), context));
+            : turns.next(Contexts.withFree(context, context.free().without(holder)));
     next = next.withRest(rest -> new Handover(rest, holder, -1, true, until));
     return next instanceof Pending pending
         ? new Pending(Math.min(pending.wake(), until), pending.rest())
         : next;
-  }
-
-  /** Returns a context with another time and other free processes. */
-  static Context with(long time, ProcessSet free, Context context) {
-    return new Context(
-        time,
-        context.processes(),
-        free,
-        context.seed(),
-        context.disturbed(),
-        context.finalPhase(),
-        context.load());
   }
 
   @Override

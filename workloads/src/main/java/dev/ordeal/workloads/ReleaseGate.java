@@ -3,6 +3,7 @@ package dev.ordeal.workloads;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.Contexts;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -113,7 +114,7 @@ record ReleaseGate(
   }
 
   private static Context without(int process, Context context) {
-    return Handover.with(context.time(), context.free().without(process), context);
+    return Contexts.withFree(context, context.free().without(process));
   }
 
   @Override

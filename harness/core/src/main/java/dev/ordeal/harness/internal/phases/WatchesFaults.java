@@ -38,14 +38,8 @@ public record WatchesFaults(Generator generator) implements Generator {
     }
 
     private static Context ofClients(Context context) {
-      return new Context(
-          context.time(),
-          context.processes().clients(),
-          context.free().clients(),
-          context.seed(),
-          context.disturbed(),
-          context.finalPhase(),
-          context.load());
+      return Contexts.with(
+          context, context.time(), context.processes().clients(), context.free().clients());
     }
   }
 }
