@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.internal.faults;
 
+import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.checkers.internal.timeline.LinkDisturbance;
 import dev.ordeal.harness.cluster.Grudge.Link;
-import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.util.HashSet;
@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
  * can require an effect on their operations as for a built-in fault. Thread-safe.
  */
 final class CustomDisturbance {
-  private final Set<Link> links = new HashSet<>();
+  private final Set<FaultTargets.Link> links = new HashSet<>();
   private final Set<Disturbance> disturbances = new HashSet<>();
   private boolean isHealing;
   private boolean isLiftedEarly;
 
   synchronized void add(Set<Link> disturbed, Disturbance disturbance) {
-    links.addAll(disturbed);
+    disturbed.forEach(link -> links.add(new FaultTargets.Link(link.from(), link.to())));
     disturbances.add(disturbance);
   }
 
@@ -42,10 +42,7 @@ final class CustomDisturbance {
   /** Returns the injection's fields: none unless it did one thing, and only to clients' links. */
   synchronized Map<String, String> fields() {
     var fields = new LinkedHashMap<String, String>();
-    if (disturbances.size() != 1
-        || !links.stream()
-            .allMatch(
-                one -> one.from().equals(Network.CLIENTS) || one.to().equals(Network.CLIENTS))) {
+    if (disturbances.size() != 1 || !links.stream().allMatch(FaultTargets.Link::isOfClients)) {
       return fields;
     }
     Disturbance disturbance = disturbances.iterator().next();
@@ -55,10 +52,7 @@ final class CustomDisturbance {
     fields.put(LinkDisturbance.ACTS_AS, kind(disturbance));
     fields.put(
         LinkDisturbance.LINKS,
-        links.stream()
-            .map(link -> link.from() + "->" + link.to())
-            .sorted()
-            .collect(Collectors.joining(" ")));
+        links.stream().map(FaultTargets.Link::name).sorted().collect(Collectors.joining(" ")));
     if (disturbance instanceof Disturbance.Slowed slowed) {
       fields.put("latency", TimeText.of(slowed.latency()));
       fields.put("jitter", TimeText.of(slowed.jitter()));

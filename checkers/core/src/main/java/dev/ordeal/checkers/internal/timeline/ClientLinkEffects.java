@@ -237,8 +237,7 @@ public final class ClientLinkEffects {
   }
 
   private boolean isOk(int invocation) {
-    int done = history.partner(invocation);
-    return done >= 0 && history.type(done) == Op.Type.OK;
+    return history.outcome(invocation) == Op.Type.OK;
   }
 
   /** An operation that is in flight has lasted until the last op. */
