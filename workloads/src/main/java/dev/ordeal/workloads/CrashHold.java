@@ -31,9 +31,11 @@ record CrashHold(long usual, long planned, int crashes, long longestGap) {
    */
   long length(boolean isUncertain, boolean isFinal) {
     long full = isUncertain ? planned + Math.min(2 * planned, LONGEST_USUAL) : planned;
+    // Holds that are cut short alternate in length too.
+    int cuts = crashes - MOST_CRASHES + (planned > usual ? 2 : 1);
     return isFinal || crashes < MOST_CRASHES
         ? full
-        : Math.min(full, (long) (longestGap * Math.pow(0.75, crashes - MOST_CRASHES + 1)));
+        : Math.min(full, (long) (longestGap * Math.pow(0.75, cuts)));
   }
 
   /** Returns the state after a crash has begun, some time after the previous restart. */
@@ -52,7 +54,7 @@ record CrashHold(long usual, long planned, int crashes, long longestGap) {
    * slow handover. It always has another length, so an outage cannot end with both by chance.
    */
   CrashHold afterHold(long held, long handover) {
-    long next = planned > usual ? Math.max(usual, planned * 4 / 5) : usual * 9 / 8;
+    long next = planned > usual ? Math.max(usual, planned * 4 / 5) : usual * 5 / 4;
     boolean wasSlow = handover * Thresholds.HANDOVER_DIVISOR > held;
     return new CrashHold(usual, wasSlow ? Math.max(next, (held + handover) * 3 / 2) : next, 0, 0);
   }

@@ -112,7 +112,7 @@ public final class Locks {
    * lock until the service rejects other clients. After a crash, it keeps the lock until they have
    * been rejected or blocked for a few seconds, so that a restarted server must remember its
    * holder. Unless one of them then gets the lock at the release, the run is inconclusive ({@code
-   * check-undecided:lock-state}).
+   * check-undecided:lock-state}). If {@code acquire} blocks, inject at least two crashes.
    *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.conformance;
 
-import static dev.ordeal.checkers.Obligation.Status.NOT_APPLICABLE;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -241,6 +240,10 @@ class LockOutageTest {
           });
     }
 
+    Trial killedTwice(Client.Connector connector) {
+      return trial(connector).faults(kills(ofSeconds(9), 2)).time(ofSeconds(30));
+    }
+
     Trial trial(Client.Connector connector) {
       return Trial.named("lock")
           .on(testbed.cluster)
@@ -257,7 +260,7 @@ class LockOutageTest {
   @ParameterizedTest
   @CsvSource({"REFUSED, 14", "NO_RESPONSE, 14", "ERROR, 14", "REFUSED, 6"})
   void a_server_that_forgets_its_holder_is_invalid(Symptom symptom, int seconds) {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server -> server.trial(server.connector(symptom)).time(ofSeconds(seconds)),
         run -> run.assertAnomaly("mutual-exclusion"));
@@ -266,7 +269,7 @@ class LockOutageTest {
   @ParameterizedTest
   @CsvSource({"REFUSED, 14", "NO_RESPONSE, 14", "ERROR, 14", "REFUSED, 6"})
   void a_server_that_keeps_its_holder_is_valid(Symptom symptom, int seconds) {
-    assertEachRunWithAHolder(
+    assertEachRun(
         true,
         server -> server.trial(server.connector(symptom)).time(ofSeconds(seconds)),
         Run::assertValid);
@@ -276,25 +279,25 @@ class LockOutageTest {
   @ValueSource(ints = {200, 900})
   void an_acquire_may_wait_for_a_while_before_it_is_rejected(int millis) {
     Function<Server, Trial> trial =
-        server -> server.trial(server.pooled(ofMillis(millis), op -> op.fail("held")));
-    assertEachRunWithAHolder(true, trial, Run::assertValid);
-    assertEachRunWithAHolder(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
+        server -> server.killedTwice(server.pooled(ofMillis(millis), op -> op.fail("held")));
+    assertEachRun(true, trial, Run::assertValid);
+    assertEachRun(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 14", "true, 14", "false, 6"})
+  @CsvSource({"false, 30", "true, 30", "false, 19"})
   void a_blocking_acquire_shows_whether_the_holder_is_known(boolean isLeased, int seconds) {
     Function<Server, Trial> trial =
         server ->
             server
-                .trial(server.blocking())
+                .killedTwice(server.blocking())
                 .time(ofSeconds(seconds))
                 .workload(
                     isLeased
                         ? Locks.exclusive(server.blocking(), ofMillis(200))
                         : Locks.exclusive(server.blocking()));
-    assertEachRunWithAHolder(true, trial, Run::assertValid);
-    assertEachRunWithAHolder(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
+    assertEachRun(true, trial, Run::assertValid);
+    assertEachRun(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
   }
 
   @ParameterizedTest
@@ -303,9 +306,31 @@ class LockOutageTest {
     for (int millis : new int[] {100, 120, 150, 500, 1000, 1500, 2000, 3000, 5000}) {
       var server = new Server(millis, false);
       Run run = server.trial(server.starting(grace, ofMillis(millis))).run();
-      assertThat(run.outcome() != Outcome.VALID || isUntested(run))
+      assertThat(run.outcome()).as("seed and milliseconds %d", millis).isNotEqualTo(Outcome.VALID);
+    }
+  }
+
+  /** These outages end just after the release, which follows the restart by 3.81 s. */
+  @ParameterizedTest
+  @EnumSource(names = {"BLOCKS", "QUEUES"})
+  void one_crash_cannot_tell_a_slow_handover_from_the_end_of_an_outage(Grace grace) {
+    for (int millis = 3840; millis < 4000; millis += 20) {
+      var server = new Server(millis, false);
+      Run run = server.trial(server.starting(grace, ofMillis(millis))).run();
+      assertThat(run.verdict().evidence().gaps())
           .as("seed and milliseconds %d", millis)
-          .isTrue();
+          .anyMatch(text -> text.contains("Inject this crash at least twice"));
+    }
+  }
+
+  /** The lock is free for about a tenth of the time. */
+  @Test
+  void the_first_crash_meets_a_holder_whenever_it_is_due() {
+    for (int millis = 0; millis < 400; millis += 10) {
+      var server = new Server(1, false);
+      Trial trial = server.trial(server.connector(Symptom.REFUSED)).time(ofSeconds(2));
+      Run run = trial.faults(server.kills(ofMillis(millis), 1)).run();
+      assertThat(run.outcome()).as("seed 1, at %d ms", millis).isEqualTo(Outcome.INVALID);
     }
   }
 
@@ -324,7 +349,7 @@ class LockOutageTest {
 
   @Test
   void waiters_that_hang_on_broken_connections_are_no_evidence() {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server -> {
           AsyncClient hanging =
@@ -358,7 +383,7 @@ class LockOutageTest {
 
   @Test
   void rejections_by_a_server_that_is_down_are_no_evidence() {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server -> server.trial(server.connector(Symptom.REJECTED)),
         run -> assertUndecided(run, KEPT_OUT));
@@ -366,7 +391,7 @@ class LockOutageTest {
 
   @Test
   void rejections_by_a_server_that_is_loading_are_no_evidence() {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server ->
             server.trial(
@@ -381,7 +406,7 @@ class LockOutageTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
   void rejections_during_a_grace_period_are_no_evidence(int millis) {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server -> server.trial(server.withGracePeriod(ofMillis(millis), Op::ok)),
         run -> assertUndecided(run, KEPT_OUT));
@@ -390,7 +415,7 @@ class LockOutageTest {
   @Test
   void an_indeterminate_release_does_not_excuse_a_grace_period() {
     UnaryOperator<Op> release = op -> op.info(FailureCause.ERROR, "starting");
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server -> server.trial(server.withGracePeriod(POLL, release)),
         run -> assertUndecided(run, KEPT_OUT));
@@ -399,7 +424,7 @@ class LockOutageTest {
   @ParameterizedTest
   @ValueSource(ints = {300, 1500, 3000})
   void rejections_that_overtake_a_grant_are_no_evidence(int millis) {
-    assertEachRunWithAHolder(
+    assertEachRun(
         false,
         server ->
             server.trial(
@@ -423,7 +448,7 @@ class LockOutageTest {
 
   @Test
   void timeouts_do_not_keep_an_orphaned_lock_from_being_released() {
-    assertEachRunWithAHolder(
+    assertEachRun(
         true,
         server ->
             server
@@ -448,7 +473,7 @@ class LockOutageTest {
   @Test
   void a_single_client_gives_no_evidence() {
     Function<Server, Trial> trial = server -> server.trial(server.blocking()).concurrency(1);
-    assertEachRunWithAHolder(true, trial, LockOutageTest::assertNoWaiter);
+    assertEachRun(true, trial, LockOutageTest::assertNoWaiter);
   }
 
   @Test
@@ -491,24 +516,12 @@ class LockOutageTest {
     assertGrantsResume(server.trial(node -> blocking).time(ofSeconds(20)).run());
   }
 
-  /** Runs a trial with each seed, and checks the runs in which the kill met a holder. */
-  private void assertEachRunWithAHolder(
+  private void assertEachRun(
       boolean isDurable, Function<Server, Trial> trial, Consumer<Run> check) {
-    int checked = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
-      var server = new Server(seed, isDurable);
-      Run run = trial.apply(server).run();
-      if (!isUntested(run)) {
-        assertThatCode(() -> check.accept(run)).as("seed %d", seed).doesNotThrowAnyException();
-        checked++;
-      }
+      Run run = trial.apply(new Server(seed, isDurable)).run();
+      assertThatCode(() -> check.accept(run)).as("seed %d", seed).doesNotThrowAnyException();
     }
-    assertThat(checked).as("a kill may also meet a free lock").isGreaterThan(SEEDS / 2);
-  }
-
-  private static boolean isUntested(Run run) {
-    return run.verdict().evidence().obligations().stream()
-        .anyMatch(one -> one.subject().equals("lock-state") && one.status() == NOT_APPLICABLE);
   }
 
   private static void assertUndecided(Run run, String reason) {

@@ -1,5 +1,8 @@
 package dev.ordeal.checkers.lock;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -15,6 +18,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +30,17 @@ import java.util.stream.Stream;
 /**
  * Checks that a run could have shown a lock service that forgets its holder in a crash. The
  * evidence is a <em>handover</em>: another client, rejected or blocked, is kept out long after the
- * crash, and gets the lock at the holder's release. If a slow restart, a pool or a grace period had
- * kept it out, that would not have ended just then.
+ * crash, and gets the lock at the holder's release. A slow restart, a pool or a grace period could
+ * have kept it out too, but would have had to end just then. Where that moment is not known
+ * exactly, another crash must show that the service is ready sooner.
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = "lock-state";
+  private static final String UNSEEN =
+      "Nothing shows that the lock was still held after the %s of %s at %s: %s";
+  private static final String ONE_LENGTH =
+      "a blocked client got it at the release, but a slow restart or a grace period of %s would"
+          + " look the same. Inject this crash at least twice, 10 s or more apart.";
 
   private final History history;
   private final List<AppliedFault> crashes;
@@ -59,21 +69,51 @@ final class HoldsAcrossCrashes {
         : new HoldsAcrossCrashes(timeline.history(), crashes, isFenced).evidence();
   }
 
+  /**
+   * The end of a hold across a crash.
+   *
+   * @param doubt why it is no handover, and what to change
+   * @param held the time from the last crash or restart to the release
+   * @param isExact whether the next grant is tied to the release so closely that one is enough
+   */
+  private record Ending(Optional<String> doubt, long held, boolean isExact) {
+    static Ending doubtful(String why) {
+      return new Ending(Optional.of(why), 0, false);
+    }
+  }
+
   private Evidence evidence() {
     var seen = new TreeSet<String>();
     var unseen = new TreeMap<String, String>();
-    for (AppliedFault crash : crashes) {
-      var names = new TreeSet<>(crash.targets().nodes());
-      String victims = names.isEmpty() ? "a node" : String.join(", ", names);
-      String fact =
-          "Nothing shows that the lock was still held after the %s of %s at %s: "
-              .formatted(crash.kind(), victims, Notation.moment(crash.applied().time()));
-      holdAt(crash.applied().position())
-          .map(this::doubt)
-          .ifPresent(
-              doubt ->
-                  doubt.ifPresentOrElse(
-                      why -> unseen.put(victims, fact + why), () -> seen.add(victims)));
+    var bySize =
+        crashes.stream()
+            .collect(groupingBy(crash -> crash.targets().nodes().size(), TreeMap::new, toList()));
+    // A cluster may be slow only after the loss of many nodes, so a smaller crash shows nothing
+    // about a larger one.
+    boolean isConclusive = false;
+    for (var alike : bySize.descendingMap().values()) {
+      var endings = new LinkedHashMap<AppliedFault, Ending>();
+      for (AppliedFault crash : alike) {
+        holdAt(crash.applied().position()).ifPresent(grant -> endings.put(crash, ending(grant)));
+      }
+      long soonest = alike.stream().mapToLong(this::timeToGrant).min().orElseThrow();
+      isConclusive |=
+          endings.values().stream()
+              .filter(one -> one.doubt.isEmpty())
+              .anyMatch(one -> one.isExact || !isNegligible(one.held - soonest, one.held));
+      for (var entry : endings.entrySet()) {
+        AppliedFault crash = entry.getKey();
+        Ending ending = entry.getValue();
+        var names = new TreeSet<>(crash.targets().nodes());
+        String victims = names.isEmpty() ? "a node" : String.join(", ", names);
+        if (ending.doubt.isEmpty() && isConclusive) {
+          seen.add(victims);
+        } else {
+          String time = Notation.moment(crash.applied().time());
+          String why = ending.doubt.orElse(ONE_LENGTH.formatted(Notation.moment(ending.held)));
+          unseen.put(victims, UNSEEN.formatted(crash.kind(), victims, time, why));
+        }
+      }
     }
     var skipped = List.copyOf(unseen.values());
     unseen.keySet().removeAll(seen);
@@ -102,17 +142,28 @@ final class HoldsAcrossCrashes {
         .filter(grant -> release(grant).filter(op -> op.index() < position).isEmpty());
   }
 
-  /** Returns why a hold is no evidence, and what to change. */
-  private Optional<String> doubt(Op grant) {
+  /** Returns how soon after a crash or its restart the service is known to grant the lock. */
+  private long timeToGrant(AppliedFault crash) {
+    int position = crash.applied().position();
+    boolean wasHeld = holdAt(position).isPresent();
+    // The response to an earlier acquire may have been in flight at the crash.
+    return after(history.get(position))
+        .filter(op -> isAcquire(op, Type.OK) && (wasHeld || history.partner(op.index()) > position))
+        .mapToLong(grant -> grant.time() - lastCrashOrRestart(grant))
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private Ending ending(Op grant) {
     Op next = after(grant).filter(op -> isAcquire(op, Type.OK)).findFirst().orElse(null);
     if (next == null) {
-      return Optional.of("no grant followed. If the restart is slow, raise .recovery(...).");
+      return Ending.doubtful("no grant followed. If the restart is slow, raise .recovery(...).");
     } else if (isFenced) {
-      return Optional.empty();
+      return new Ending(Optional.empty(), 0, true);
     }
     Op own = release(grant).filter(op -> op.index() < next.index()).orElse(null);
     if (own == null) {
-      return Optional.of("its holder crashed too. Leave more time between the crashes.");
+      return Ending.doubtful("its holder crashed too. Leave more time between the crashes.");
     }
     Op release = retry(own, next).orElse(own);
     Op request = history.invocation(next);
@@ -138,9 +189,16 @@ final class HoldsAcrossCrashes {
                 .filter(op -> isRejection(op) || (waited && latency(op) > handover))
                 .anyMatch(op -> isNegligible(tried - op.time(), held));
     if (wasKeptOut && !isLate) {
-      return Optional.empty();
+      // A service that rejects at once cannot have made its next holder wait.
+      boolean rejectsAtOnce =
+          !waited
+              && failures.stream()
+                  .filter(op -> isRejection(op) && isNegligible(tried - op.time(), held))
+                  .anyMatch(op -> isNegligible(latency(op), held));
+      boolean isInstant = isNegligible(handover * Thresholds.HANDOVER_DIVISOR, held);
+      return new Ending(Optional.empty(), held, rejectsAtOnce || isInstant);
     }
-    return Optional.of(
+    return Ending.doubtful(
         isLate && (waited || wasKeptOut)
             ? ("clients were kept out for %s after the release at %s, which followed the last crash"
                     + " or restart by %s. A slow restart, a grace period or an orphaned lock would"

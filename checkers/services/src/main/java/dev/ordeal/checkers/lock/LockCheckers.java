@@ -49,7 +49,7 @@ public final class LockCheckers {
    * acquire and release operations are checked. A lack of progress is inconclusive if the lock may
    * still be held by a process that stopped after an indeterminate operation. So is a crash during
    * a hold, unless another process is rejected or blocked long after the crash, and gets the lock
-   * at the release.
+   * at the release. A blocked process may need two crashes to show that.
    */
   public static Checker exclusive() {
     return exclusive("lock-exclusive", new OrphanedLock(PROGRESS));

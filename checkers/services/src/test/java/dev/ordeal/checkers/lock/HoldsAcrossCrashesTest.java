@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what the lock checkers conclude from crashes. A step takes 2 ms, and a wait 1 s. */
+/** Tests what the lock checkers conclude from crashes. */
 class HoldsAcrossCrashesTest {
-  /** Each step is an invocation, a completion, or both. */
+  /**
+   * Each step is an invocation, a completion, or both. It takes 2 ms, a moment 30 ms, and a wait 1
+   * s.
+   */
   private static final Map<String, String> STEPS =
       Map.ofEntries(
           Map.entry("grant", "p0 invoke acquire; p0 ok acquire holder-node n3"),
@@ -43,6 +46,7 @@ class HoldsAcrossCrashesTest {
           Map.entry("token-2", "p2 invoke acquire; p2 ok acquire token 2"),
           Map.entry("kill-n1", "nemesis invoke kill; nemesis info kill nodes [n1] bit true"),
           Map.entry("kill-n2", "nemesis invoke kill; nemesis info kill nodes [n2] bit true"),
+          Map.entry("kill-all", "nemesis invoke kill; nemesis info kill nodes [n1 n2] bit true"),
           Map.entry("missed-kill", "nemesis invoke kill; nemesis info kill nodes [n1] bit false"),
           Map.entry("pause", "nemesis invoke pause; nemesis info pause nodes [n1] bit true"),
           Map.entry("heal", "nemesis invoke heal; nemesis info heal"));
@@ -97,6 +101,32 @@ class HoldsAcrossCrashesTest {
   })
   void any_other_hold_across_a_crash_is_inconclusive(String steps) {
     assertExclusive(steps, "check-undecided:lock-state");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "one, check-undecided:lock-state",
+    "one one, check-undecided:lock-state",
+    "one two, MET",
+    "two one, MET",
+    "kill-n1 heal next next-release one, MET",
+    // A response that was in flight at the crash does not show that the service was ready.
+    "request kill-n1 granted heal wait wait next-release one, check-undecided:lock-state",
+    "one two one-of-all, check-undecided:lock-state",
+    "one one-of-all two-of-all, MET",
+    "grant kill-n1 heal wait rejection release moment next, MET",
+    "grant kill-n1 heal request wait rejection release moment granted, check-undecided:lock-state"
+  })
+  void a_blocked_client_that_is_not_served_instantly_needs_another_crash(
+      String holds, String expected) {
+    String hold = "grant kill-%s heal request %s release moment granted next-release";
+    assertExclusive(
+        holds
+            .replace("one-of-all", hold.formatted("all", "wait"))
+            .replace("two-of-all", hold.formatted("all", "wait wait"))
+            .replace("one", hold.formatted("n1", "wait"))
+            .replace("two", hold.formatted("n1", "wait wait")),
+        expected);
   }
 
   @ParameterizedTest
@@ -167,6 +197,9 @@ class HoldsAcrossCrashesTest {
     for (String step : steps.split(" ")) {
       if (step.equals("wait")) {
         millis += 1000;
+        continue;
+      } else if (step.equals("moment")) {
+        millis += 30;
         continue;
       }
       for (String line : STEPS.get(step).split("; ")) {

@@ -11,7 +11,9 @@ import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Release;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Strike;
@@ -160,7 +162,9 @@ record ServiceExperiments(
   Stream<Procedure> kills() {
     var changes = changes(Fault::kill);
     if (changes.isEmpty() || !keepsWrites()) {
-      return eachNode("kill", Fault::kill).map(one -> one.quickIf(nodes.size() == 1));
+      return nodes.size() == 1
+          ? eachNode("kill", Fault::kill).map(this::ofAll)
+          : eachNode("kill", Fault::kill);
     }
     var after =
         changes.stream()
@@ -187,8 +191,24 @@ record ServiceExperiments(
     boolean isNew = nodes.size() > 1 || (keepsWrites() && !changes(Fault::kill).isEmpty());
     return victims(Fault::kill).size() == nodes.size() && isNew
         ? Stream.of(
-            ending(nodes.size() > 1 ? "kill all replicas" : "kill", Fault.kill(all())).quick())
+            ofAll(ending(nodes.size() > 1 ? "kill all replicas" : "kill", Fault.kill(all()))))
         : Stream.of();
+  }
+
+  /** Clients that wait for a lock can tell its holder from a slow restart only by two kills. */
+  private Procedure ofAll(Procedure kill) {
+    if (seen.lease().isEmpty() || !keepsWrites()) {
+      return kill.quick();
+    }
+    Procedure healed = kill;
+    for (Fault fault : kill.faults()) {
+      healed = healed.heal(fault);
+    }
+    return healed
+        .then(new AwaitClients(Goal.SUCCESS, Instruction.FAILOVER))
+        .inject(Fault.kill(all()))
+        .lasting(MOMENT)
+        .quick();
   }
 
   /** Returns a restart during which the first connection to each dependency breaks. */

@@ -4,12 +4,12 @@ import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.facts.FunctionCounts;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
+import dev.ordeal.harness.internal.phases.LeaseHolder;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -19,7 +19,6 @@ import java.util.Set;
 final class ClientWatch {
   private final List<String> serving;
   private final ClientNodes nodes;
-  private final Optional<Lease> lease;
   private FunctionCounts successes = FunctionCounts.NONE;
 
   /** The processes whose operation began during the current wait. */
@@ -33,19 +32,20 @@ final class ClientWatch {
   /** All such pairs that have ever succeeded. */
   private final Set<List<Object>> known = new HashSet<>();
 
-  /** The process that has last obtained the lease, until it begins to return it. */
-  private OptionalInt holder = OptionalInt.empty();
+  private LeaseHolder holder;
 
   /** Follows clients that use these nodes. */
   ClientWatch(List<String> serving, Optional<Lease> lease) {
     this.serving = serving;
     this.nodes = ClientNodes.unnamed(serving.size());
-    this.lease = lease;
+    this.holder = LeaseHolder.of(lease);
   }
 
   /** Returns the node whose client holds the lease. */
   Optional<String> holder() {
-    return holder.stream().mapToObj(process -> serving.get(nodes.indexOf(process))).findFirst();
+    return holder.process().stream()
+        .mapToObj(process -> serving.get(nodes.indexOf(process)))
+        .findFirst();
   }
 
   /** Begins a wait. */
@@ -64,7 +64,7 @@ final class ClientWatch {
     if (event.isNemesis()) {
       return;
     }
-    lease.ifPresent(held -> follow(held, event));
+    holder = holder.after(event);
     if (!event.type().completes()) {
       fresh.add(event.process());
       return;
@@ -78,15 +78,6 @@ final class ClientWatch {
     if (fresh.remove(event.process())) {
       untried.remove(attempt);
       unserved.removeIf(f -> isOk && f.equals(event.f()));
-    }
-  }
-
-  private void follow(Lease held, Op event) {
-    if (event.f().equals(held.gained()) && event.type() == Op.Type.OK) {
-      holder = OptionalInt.of(event.process());
-    } else if (event.f().equals(held.returned())
-        && holder.equals(OptionalInt.of(event.process()))) {
-      holder = OptionalInt.empty();
     }
   }
 }

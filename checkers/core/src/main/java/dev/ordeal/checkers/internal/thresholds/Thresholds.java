@@ -330,8 +330,9 @@ public final class Thresholds {
 
   /**
    * A lock must change hands within this part of the time for which it was held after a crash. An
-   * outage of unknown length ends in that interval by chance in at most 5 % of the cases. Can cause
-   * {@code check-undecided}.
+   * outage of unknown length ends in that interval by chance in at most 5 % of the cases, so a
+   * blocked client needs a second observation, or a handover that is shorter by this factor again.
+   * Can cause {@code check-undecided}.
    */
   public static final int HANDOVER_DIVISOR = 20;
 

@@ -41,9 +41,11 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
         new LoadDeadline(
             isList ? Collections.max(List.of(settings.time(), FIRST_SUCCESS)) : settings.time(),
             this::review);
-    var faults =
-        new IgnoringObservers(deadline.watch(settings.faults().schedule(cluster, settings.time())))
-            .onNemesisHearingAll();
+    // Only a workload that sees the crashes can keep its lease across one.
+    var lease = settings.workload().expected().lease().filter(any -> own instanceof WatchesFaults);
+    var schedule =
+        CrashesDuringHolds.of(settings.faults().schedule(cluster, settings.time()), lease);
+    var faults = new IgnoringObservers(deadline.watch(schedule)).onNemesisHearingAll();
     var work =
         settings.faults().endsTrial()
             ? new UntilFaultsEnd(faults, load, false)
