@@ -33,6 +33,7 @@ final class LogBroker {
     CORRUPTS,
     FORGETS_COMMITS,
     FORGETS_COMMITS_AT_A_KILL,
+    FORGETS_THE_LATEST_COMMIT,
     COMMITS_AHEAD,
     STALLS
   }
@@ -52,6 +53,9 @@ final class LogBroker {
   private final Map<String, Long> ends = new HashMap<>();
   private final Map<String, Long> committed = new HashMap<>();
 
+  /** The offsets that the latest acknowledged commit replaced. */
+  private final Map<String, Long> overwritten = new HashMap<>();
+
   /** The offset after the last record that a member has received. */
   private final Map<String, Long> delivered = new HashMap<>();
 
@@ -69,6 +73,9 @@ final class LogBroker {
           logs.keySet().forEach(this::crash);
           if (testbed.has(LogBug.FORGETS_COMMITS_AT_A_KILL) && hasCommit) {
             committed.clear();
+            testbed.violated();
+          } else if (testbed.has(LogBug.FORGETS_THE_LATEST_COMMIT) && !overwritten.isEmpty()) {
+            committed.putAll(overwritten);
             testbed.violated();
           }
         });
@@ -97,6 +104,7 @@ final class LogBroker {
             .bug(LogBug.CORRUPTS, "thin-air-read")
             .bug(LogBug.FORGETS_COMMITS, "lost-commit")
             .bug(LogBug.FORGETS_COMMITS_AT_A_KILL, "lost-commit")
+            .bug(LogBug.FORGETS_THE_LATEST_COMMIT, "lost-commit")
             .bug(LogBug.COMMITS_AHEAD, "unrequested-commit")
             .bug(NodeBug.REPLICA_HANGS, "no-progress");
     var lenient =
@@ -320,6 +328,8 @@ final class LogBroker {
     @Override
     public boolean commit(Map<String, Long> offsets) throws Exception {
       int known = knownGeneration;
+      var before = new HashMap<String, Long>();
+      offsets.keySet().forEach(key -> before.put(key, committed.getOrDefault(key, 0L)));
       boolean isAccepted =
           testbed.call(
               node,
@@ -330,6 +340,10 @@ final class LogBroker {
                 return known == generation;
               });
       hasCommit |= isAccepted;
+      if (isAccepted) {
+        overwritten.clear();
+        overwritten.putAll(before);
+      }
       return isAccepted;
     }
 

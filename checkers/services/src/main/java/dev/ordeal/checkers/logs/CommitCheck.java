@@ -18,14 +18,15 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Checks each read of the group's committed offsets. It must return requested offsets, and include
@@ -53,6 +54,9 @@ final class CommitCheck {
 
   /** In the order of their completions. */
   private final List<Read> reads = new ArrayList<>();
+
+  /** For a key and an offset that only one commit explains, the last read that returned it. */
+  private final Map<Map.Entry<String, Long>, Integer> lastShown = new HashMap<>();
 
   CommitCheck(History history, FinalReads finals, Violations violations) {
     this.history = history;
@@ -85,6 +89,9 @@ final class CommitCheck {
             (key, offset) -> {
               var replaced = commits.replacing(key, offset, history.time(at), end(at));
               reads.add(new Read(at, key, offset, replaced));
+              if (replaced.isEmpty() && commits.isRequestedOnce(key, offset, end(at))) {
+                lastShown.merge(Map.entry(key, offset), at, Math::max);
+              }
               if (offset != 0 && commits.possibleUntil(key, offset, end(at)) == Commits.NEVER) {
                 unrequested(key, offset, at);
               }
@@ -164,8 +171,8 @@ final class CommitCheck {
   }
 
   /**
-   * A new commit hides the loss of the earlier ones. So for any nodes that crashed after a commit,
-   * some read must have returned a commit from before one of their crashes.
+   * A broker may lose only its latest commit, and a new commit hides that. So for any nodes that
+   * crashed after a commit, reads must show that the latest one survived one of their crashes.
    */
   private Verdict checkCrashes() {
     var crashes =
@@ -187,54 +194,40 @@ final class CommitCheck {
               Evidence.of(List.of(obligation.notApplicable("no commit preceded a crash"))));
     }
     return byVictims.values().stream()
-        .filter(alike -> !isAnyObserved(alike))
+        .filter(alike -> alike.stream().noneMatch(this::isLatestCommitRead))
         .findFirst()
         .map(alike -> unobserved(alike.get(0)))
-        .orElseGet(() -> Verdict.valid().withEvidence(lastCommits(crashes)));
+        .orElseGet(Verdict::valid);
   }
 
-  /** A broker may lose only its latest commit, which a commit in flight can overwrite. */
-  private Evidence lastCommits(List<AppliedFault> crashes) {
-    return crashes.isEmpty() || crashes.stream().anyMatch(this::isLastCommitRead)
-        ? Evidence.none()
-        : Evidence.noting(
-            Evidence.NoteKind.UNTESTED,
-            List.of(
-                "The last commit before each crash was overwritten before a read could show it."
-                    + " Inject more crashes."));
-  }
-
-  private boolean isLastCommitRead(AppliedFault crash) {
-    for (int at = crash.began().position(); at >= 0; at--) {
-      Budget.spend(1);
-      if (history.type(at) == Op.Type.OK && history.f(at).equals("commit")) {
-        var offsets = LogSteps.offsets(history.value(history.partner(at)));
-        return reads.stream()
-            .filter(read -> read.invocation > crash.applied().position())
-            .anyMatch(read -> Long.valueOf(read.offset).equals(offsets.get(read.key)));
+  /**
+   * The crash happened at some time during its injection, so several commits may have been the
+   * latest. A read certainly follows the crash if it began after the injection. On the assumption
+   * that a commit was the latest, so does a read that began after a later commit.
+   */
+  private boolean isLatestCommitRead(AppliedFault crash) {
+    int applied = crash.applied().position();
+    int[] candidates = commits.possiblyLatest(crash.began().position(), applied);
+    for (int commit : candidates) {
+      Budget.spend(candidates.length);
+      int crashed =
+          IntStream.of(candidates)
+              .filter(later -> later > history.partner(commit))
+              .map(history::partner)
+              .reduce(applied, Math::min);
+      if (!LogSteps.offsets(history.value(commit)).entrySet().stream()
+          .allMatch(offset -> lastShown.getOrDefault(offset, -1) > crashed)) {
+        return false;
       }
     }
-    return false;
-  }
-
-  private boolean isAnyObserved(Collection<AppliedFault> crashes) {
-    return crashes.stream().anyMatch(crash -> reads.stream().anyMatch(read -> spans(read, crash)));
-  }
-
-  private boolean spans(Read read, AppliedFault crash) {
-    Budget.spend(1);
-    if (read.invocation < crash.applied().position() || read.replaced.isPresent()) {
-      return false;
-    }
-    long written = commits.possibleUntil(read.key, read.offset, end(read.invocation));
-    return written != Commits.NEVER && written <= crash.began().time();
+    return true;
   }
 
   private static Verdict unobserved(AppliedFault crash) {
     return Verdict.unknown(
         Gap.Cause.CHECK_UNDECIDED,
-        ("cannot decide %s: after the %s at %s, the group committed each key again before a client"
-                + " read the committed offsets. Use more keys, or inject more crashes")
+        ("cannot decide %s: after the %s at %s, another commit may have overwritten the latest one"
+                + " before a client read it. Use more than one key, or inject more crashes")
             .formatted(QUESTION, crash.kind(), Notation.moment(crash.began().time())));
   }
 

@@ -199,32 +199,44 @@ class OffsetLogTest {
     assertThat(verdict.reason()).contains(reason);
   }
 
-  @Test
-  void a_last_commit_that_was_overwritten_after_the_crash_is_not_tested() {
-    String history =
-        """
-        p0 invoke send [[send a 1]]
-        p0 ok send [[send a [0 1]]]
-        p1 invoke poll [[poll]]
-        p1 ok poll [[poll {a [[0 1]]}]]
-        p1 invoke commit {b 1}
-        p1 ok commit
-        p1 invoke commit {a 1}
-        p1 ok commit
-        p1 invoke commit {a 2}
-        nemesis invoke kill
-        nemesis info kill
-        nemesis invoke heal
-        nemesis info heal
-        p1 ok commit
-        p1 invoke committed [a b]
-        p1 ok committed {a 2 b 1}
-        p2 invoke poll [[poll]]
-        p2 ok poll [[poll {a [[0 1]]}]]
-        """;
-    Checker checker = LogCheckers.offsetLog();
-    assertThat(checker.check(History.parse(history)).evidence().notes())
-        .anyMatch(note -> note.startsWith("The last commit before each crash was overwritten"));
+  /** Each row continues the commits of b 1 and a 1. An operation begins with + and ends with -. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UNKNOWN | +1 {a 2}; +kill; -kill; -1; read {a 2 b 1}
+          VALID   | +1 {b 2}; +kill; -kill; -1; read {a 1 b 2}
+          INVALID | +1 {b 2}; +kill; -kill; -1; read {b 2}
+          UNKNOWN | +1 {a 1}; +kill; -kill; -1; read {a 1 b 1}
+          UNKNOWN | +1 {a 1}; -1; +kill; -kill; read {a 1 b 1}
+          UNKNOWN | +1 {a 2 b 2}; -1; +1 {b 3}; +kill; -kill; -1; read {a 2 b 3}
+          UNKNOWN | +1 {a 2}; +2 {b 2}; -1; -2; +1 {a 3}; +kill; -kill; -1; read {a 3 b 2}
+          UNKNOWN | +kill; +1 {b 2}; -1; +1 {b 3}; -kill; -1; read {a 1 b 3}
+          UNKNOWN | +kill; read {a 1 b 1}; +1 {a 2}; -1; -kill; read {a 2 b 1}
+          VALID   | +kill; +1 {b 2}; -1; read {a 1 b 2}; +1 {a 2}; -1; -kill; read {a 2 b 2}
+          VALID   | +1 {a 2}; +kill; -kill; -1; +kill; -kill; read {a 2 b 1}
+          """)
+  void the_latest_commit_before_a_crash_must_be_read_back(Validity expected, String events) {
+    var text = new StringBuilder("p0 invoke send [[send a 1]]\np0 ok send [[send a [0 1]]]\n");
+    for (String event : ("+1 {b 1}; -1; +1 {a 1}; -1; " + events).split("; ", -1)) {
+      text.append(
+          event
+              .replace("+kill", "nemesis invoke kill")
+              .replace("-kill", "nemesis info kill\nnemesis invoke heal\nnemesis info heal")
+              .replaceFirst("^\\+(\\d)", "p$1 invoke commit")
+              .replaceFirst("^-(\\d)", "p$1 ok commit")
+              .replace("read", "p3 invoke committed [a b]\np3 ok committed"));
+      text.append('\n');
+    }
+    text.append("p4 invoke poll [[poll]]\np4 ok poll [[poll {a [[0 1]]}]]\n");
+
+    Verdict verdict = LogCheckers.offsetLog().check(History.parse(text.toString()));
+
+    assertThat(verdict.validity()).as("%s", verdict).isEqualTo(expected);
+    if (expected == Validity.UNKNOWN) {
+      assertThat(verdict.reason()).contains("may have overwritten the latest one");
+    }
   }
 
   @Test

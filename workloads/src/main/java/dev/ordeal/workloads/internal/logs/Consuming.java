@@ -134,7 +134,7 @@ record Consuming(
   @Override
   public Generator update(Context context, Op event) {
     Consuming updated = after(event, context.processes().concurrency());
-    return gate == null ? updated : updated.with(gate.after(event, context));
+    return gate == null ? updated : updated.with(gate.after(event));
   }
 
   Consuming after(Op event, int clients) {

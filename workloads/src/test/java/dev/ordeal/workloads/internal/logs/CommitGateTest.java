@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class CommitGateTest {
   private static final List<String> KEYS = List.of("a", "b");
-  private static final Map<String, Long> FIRST = Map.of("a", 1L, "b", 1L);
+  private static final Map<String, Long> FIRST = Map.of("a", 1L);
 
   private CommitGate gate = CommitGate.of(KEYS);
   private long now;
@@ -25,12 +25,14 @@ class CommitGateTest {
     return new Context(now, processes, processes, 0, isNemesisBusy ? now : disturbed);
   }
 
+  private void observe(Op event) {
+    gate = gate.after(event.withTime(++now));
+  }
+
   private void perform(int process, String f, Object input, Object result) {
     Op op = Op.invoke(f, input).withProcess(process);
-    for (Op event : List.of(op, op.ok(result))) {
-      Context context = context();
-      gate = gate.after(event.withTime(context.time()), context);
-    }
+    observe(op);
+    observe(op.ok(result));
   }
 
   private Set<String> admitted(int process) {
@@ -40,7 +42,7 @@ class CommitGateTest {
   @Test
   void a_read_before_a_fault_admits_no_commit_after_it() {
     perform(0, "committed", KEYS, Map.of());
-    assertThat(admitted(0)).containsExactly("a", "b");
+    assertThat(admitted(0)).containsExactly("a");
 
     disturbed = ++now;
     assertThat(admitted(0)).isEmpty();
@@ -50,7 +52,7 @@ class CommitGateTest {
   void an_outdated_read_stops_every_member_until_it_has_read_again() {
     perform(0, "commit", FIRST, FIRST);
     perform(0, "committed", KEYS, FIRST);
-    perform(1, "committed", KEYS, Map.of("a", 1L));
+    perform(1, "committed", KEYS, Map.of());
     assertThat(admitted(0)).isEmpty();
 
     perform(0, "committed", KEYS, FIRST);
@@ -59,18 +61,46 @@ class CommitGateTest {
   }
 
   @Test
-  void commits_spare_one_key_for_as_long_as_the_nemesis_is_busy() {
+  void a_commit_spares_the_keys_of_the_latest_one_and_continues_during_an_injection() {
     isNemesisBusy = true;
-    perform(0, "committed", KEYS, Map.of());
-    assertThat(admitted(0)).containsExactly("a", "b");
-
     perform(0, "commit", FIRST, FIRST);
-    perform(0, "committed", KEYS, FIRST);
     perform(0, "committed", KEYS, FIRST);
     assertThat(admitted(0)).containsExactly("b");
 
-    isNemesisBusy = false;
-    perform(0, "committed", KEYS, FIRST);
+    perform(0, "commit", Map.of("b", 1L), Map.of());
+    perform(0, "committed", KEYS, Map.of("a", 1L, "b", 1L));
     assertThat(admitted(0)).containsExactly("a");
+  }
+
+  @Test
+  void the_next_commit_needs_a_read_that_began_after_the_last_one_ended() {
+    Op commit = Op.invoke("commit", FIRST).withProcess(0);
+    observe(commit);
+    perform(1, "committed", KEYS, FIRST);
+    assertThat(admitted(1)).isEmpty();
+
+    observe(commit.ok(FIRST));
+    assertThat(admitted(1)).isEmpty();
+  }
+
+  @Test
+  void the_offset_of_a_failed_commit_is_not_requested_again() {
+    Op commit = Op.invoke("commit", Map.of("a", 9L)).withProcess(0);
+    observe(commit);
+    observe(commit.fail("rebalancing"));
+    perform(0, "committed", KEYS, Map.of());
+
+    assertThat(admitted(0)).containsExactly("b");
+  }
+
+  @Test
+  void a_single_key_is_committed_again_but_not_during_an_injection() {
+    gate = CommitGate.of(List.of("a"));
+    perform(0, "commit", FIRST, FIRST);
+    perform(0, "committed", List.of("a"), FIRST);
+    assertThat(gate.admit(0, Map.of("a", 2L), context())).containsOnlyKeys("a");
+
+    isNemesisBusy = true;
+    assertThat(gate.admit(0, Map.of("a", 2L), context())).isEmpty();
   }
 }

@@ -32,13 +32,16 @@ public final class Commits {
   /** For each key and time, the commit that began last among those acknowledged by then. */
   private final Map<String, NavigableMap<Long, Acknowledged>> latest = new HashMap<>();
 
+  /** The invocations of the successful commits. */
+  private final int[] acknowledged;
+
   /** Reads the commits of a history. */
   public Commits(History history) {
     this.history = history;
     int[] all = history.invocations().filter(at -> history.f(at).equals("commit")).toArray();
     IntStream.of(all).forEach(this::request);
-    IntStream.of(all)
-        .filter(at -> history.outcome(at) == Op.Type.OK)
+    acknowledged = IntStream.of(all).filter(at -> history.outcome(at) == Op.Type.OK).toArray();
+    IntStream.of(acknowledged)
         .boxed()
         .sorted(Comparator.comparingInt(history::partner))
         .forEach(this::acknowledge);
@@ -75,6 +78,26 @@ public final class Commits {
   /** Returns whether a commit was acknowledged before a time. */
   public boolean isAcknowledgedBefore(long time) {
     return latest.values().stream().anyMatch(ofKey -> ofKey.firstKey() < time);
+  }
+
+  /**
+   * Returns the invocations of the successful commits that may have been the latest to take effect
+   * at some moment between two positions.
+   */
+  public int[] possiblyLatest(int from, int to) {
+    Budget.spend(acknowledged.length);
+    int last = IntStream.of(acknowledged).filter(at -> history.partner(at) < from).max().orElse(-1);
+    return IntStream.of(acknowledged).filter(at -> at < to && history.partner(at) > last).toArray();
+  }
+
+  /** Returns whether exactly one commit of an offset began by a time, and it succeeded. */
+  public boolean isRequestedOnce(String key, long offset, long time) {
+    var ofOffset = requests.get(new Commit(key, offset));
+    var last = ofOffset == null ? null : ofOffset.floorEntry(time);
+    return ofOffset != null
+        && last != null
+        && last.getValue() != Long.MAX_VALUE
+        && ofOffset.lowerKey(last.getKey()) == null;
   }
 
   /** Returns until when the commits of an offset that began by a time may take effect. */
