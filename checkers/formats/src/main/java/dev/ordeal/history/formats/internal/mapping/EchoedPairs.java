@@ -18,8 +18,13 @@ import java.util.stream.Stream;
 final class EchoedPairs {
   private EchoedPairs() {}
 
-  /** Returns the assumption that the pairs have keys, unless some read names a key by itself. */
-  static Optional<Assumption> in(History history, Signatures functions) {
+  /**
+   * Returns the assumption that the pairs have keys, unless some read names a key by itself.
+   *
+   * @param hasInputs whether invocations have records of their own. Otherwise even {@code [key
+   *     nil]} may be a result.
+   */
+  static Optional<Assumption> in(History history, Signatures functions, boolean hasInputs) {
     var reads = new BitSet();
     var ofReads = history.invocations().filter(at -> functions.role(history.f(at)) == Role.READ);
     for (var each = ofReads.iterator(); each.hasNext(); ) {
@@ -28,7 +33,7 @@ final class EchoedPairs {
       boolean isOk = history.outcome(at) == Type.OK;
       if (input instanceof List<?> pair
           && pair.size() == 2
-          && pair.get(1) != null
+          && (pair.get(1) != null || !hasInputs)
           && (!isOk || pair.equals(history.value(history.partner(at))))) {
         reads.set(at);
       } else if (input != null || isOk) {

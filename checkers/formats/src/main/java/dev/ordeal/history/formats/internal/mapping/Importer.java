@@ -263,7 +263,9 @@ public final class Importer {
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
     if (!hasKeys) {
-      EchoedPairs.in(all, mapping.signatures()).ifPresent(doubts::add);
+      var keyed = EchoedPairs.in(all, mapping.signatures(), hasInvocations && !hasSpans);
+      keyed.ifPresent(doubts::add);
+      keyed.ifPresent(assumptions::add);
     }
     var places = ops.lines.places(positions, lines);
     var typing = typing(mayBeMerged);
