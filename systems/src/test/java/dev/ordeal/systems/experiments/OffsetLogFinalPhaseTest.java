@@ -50,6 +50,7 @@ class OffsetLogFinalPhaseTest {
     NODE_REPEATS_A_RECORD,
     KEEPS_ONLY_MARKERS,
     FORGETS_COMMITS_ONCE,
+    FORGETS_A_COMMIT_JUST_BEFORE_THE_NEXT,
     RETURNS_STALE_COMMITS,
     REJECTS_SENDS,
     REJECTS_MEMBERS,
@@ -61,6 +62,8 @@ class OffsetLogFinalPhaseTest {
   private final Map<String, Long> committed = new HashMap<>();
   private int sent;
   private int reads;
+  private int commitCount;
+  private Map<String, Long> beforeLastCommit = Map.of();
 
   /** Every member of the group reads every key. */
   private final class Session implements LogClient {
@@ -151,6 +154,11 @@ class OffsetLogFinalPhaseTest {
 
     @Override
     public boolean commit(Map<String, Long> offsets) {
+      if (bug == Bug.FORGETS_A_COMMIT_JUST_BEFORE_THE_NEXT && ++commitCount == 5) {
+        committed.clear();
+        committed.putAll(beforeLastCommit);
+      }
+      beforeLastCommit = Map.copyOf(committed);
       committed.putAll(offsets);
       return true;
     }
@@ -186,6 +194,14 @@ class OffsetLogFinalPhaseTest {
   @Test
   void the_group_does_not_overwrite_lost_commits() {
     assertThat(verdict(Bug.FORGETS_COMMITS_ONCE, 6).counts()).containsOnlyKeys("lost-commit");
+  }
+
+  /** A client that retries a commit across a restart gives no read the time to see the loss. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6, 12})
+  void a_commit_in_flight_does_not_hide_the_loss_of_the_latest_one(int clients) {
+    assertThat(verdict(Bug.FORGETS_A_COMMIT_JUST_BEFORE_THE_NEXT, clients).counts())
+        .containsOnlyKeys("lost-commit");
   }
 
   @ParameterizedTest

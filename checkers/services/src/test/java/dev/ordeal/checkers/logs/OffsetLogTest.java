@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.SuspiciousEndings;
