@@ -3,6 +3,7 @@ package dev.ordeal.checkers.logs;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.TreeMap;
  *
  * <p>Other tools commit within a poll, also for a consumer with assigned keys. So each consumer
  * that did not seek counts as part of the group. In a transaction, or in a history without explicit
- * commits, its unsuccessful poll may have consumed any record that was sent before its end.
- * Mutable.
+ * commits, its unsuccessful poll may have consumed any record that was sent before its end. An
+ * aborted transaction has consumed none. Mutable.
  */
 final class GroupCheck {
   /** A record that the group jumped over. */
@@ -71,7 +72,9 @@ final class GroupCheck {
 
   void beginUnsuccessfulPoll(int invocation) {
     int end = history.partner(invocation);
-    if (!hasExplicitCommits || history.f(invocation).equals("txn")) {
+    if (index.isTransaction(invocation)
+        ? history.outcome(invocation) != Op.Type.FAIL
+        : !hasExplicitCommits) {
       unknownUntil = Math.max(unknownUntil, end < 0 ? Long.MAX_VALUE : history.time(end));
     }
   }

@@ -221,10 +221,10 @@ final class LogIndex {
     }
   }
 
-  /** Jepsen names a transaction {@code send} if it has no other steps. */
-  private boolean isTransaction(int invocation) {
-    return history.f(invocation).equals("txn")
-        || LogSteps.of(history.value(invocation)).sends().size() > 1;
+  /** Jepsen names a transaction {@code send} or {@code poll} if it has no other steps. */
+  boolean isTransaction(int invocation) {
+    var steps = LogSteps.of(history.value(invocation));
+    return history.f(invocation).equals("txn") || steps.sends().size() + steps.polls() > 1;
   }
 
   private Proof ofPoll(KeyLog log, LogSteps.Entry entry, String which, List<Integer> ops) {

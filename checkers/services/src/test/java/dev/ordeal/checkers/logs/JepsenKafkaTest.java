@@ -2,6 +2,7 @@ package dev.ordeal.checkers.logs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
@@ -142,6 +143,30 @@ class JepsenKafkaTest {
     assertThat(verdict.validity()).as("%s: %s", name, verdict).isEqualTo(Validity.VALID);
   }
 
+  /** Jepsen allows every skip between the operations of a member, even if no member gets b. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          skipped-record | 1 fail txn <x1b> y_d
+          skipped-record | 1 fail poll <x1b> <>
+          skipped-record | 1 fail txn <> y_d
+          ''             | 1 fail txn <x1b> y_d; 1 ok poll <x1b>
+          ''             | 1 fail txn <x1b> y_d; 2 ok subscribe :x; 2 ok poll <x1b>
+          ''             | 2 ok subscribe :x; 2 info txn <x1b> y_d
+          ''             | 1 fail poll <x1b>
+          """)
+  void the_group_must_receive_the_records_of_an_aborted_transaction_again(
+      String anomaly, String between) throws IOException {
+    String member = "1 ok subscribe :x; 1 ok poll <x0a>; " + between + "; 1 ok poll <x2c>; ";
+
+    Verdict verdict = ofFile(edn(THREE + member + "3 ok rewind :x; 3 ok poll <x0a,x1b,x2c>"));
+
+    assertThat(String.join("", verdict.counts().keySet())).isEqualTo(anomaly);
+    assertThat(verdict.validity()).as("%s", verdict).isNotEqualTo(Validity.UNKNOWN);
+  }
+
   @Test
   void uncommitted_reads_may_be_allowed() throws IOException {
     String history = edn("0 ok txn x0a <x0a>; 1 ok poll <x0a>");
@@ -196,9 +221,19 @@ class JepsenKafkaTest {
     assertThat(ofFile(history).reason()).contains("both as text and as a number");
   }
 
+  /** Each poll returns this many records, in rows with the same times. */
   @ParameterizedTest
-  @CsvSource({"0 1 2, ''", "0 2, lost-record", "0 1 1 2, rewound-poll"})
-  void a_file_may_have_one_row_for_each_record(String polled, String anomaly) throws IOException {
+  @CsvSource({
+    "0 1 2, 1, ''",
+    "0 2, 1, lost-record",
+    "0 1 1 2, 1, rewound-poll",
+    "0 1 2, 2, ''",
+    "0 1 2, 3, ''",
+    "0 2, 2, lost-record",
+    "0 1 2 2, 2, rewound-poll"
+  })
+  void a_file_may_have_one_row_for_each_record(String polled, int batch, String anomaly)
+      throws IOException {
     String row = "%s,%s,orders-0,%s,v%3$s,%d,%d\n";
     String[] offsets = polled.split(" ");
     String sends =
@@ -207,7 +242,10 @@ class JepsenKafkaTest {
             .collect(Collectors.joining());
     String polls =
         IntStream.range(0, offsets.length)
-            .mapToObj(i -> row.formatted("consumer", "poll", offsets[i], 50 + 10 * i, 55 + 10 * i))
+            .mapToObj(
+                i ->
+                    row.formatted(
+                        "consumer", "poll", offsets[i], 50 + i / batch * 10, 55 + i / batch * 10))
             .collect(Collectors.joining());
     String empty = "consumer,poll,,,,200,205\n";
 
@@ -215,5 +253,14 @@ class JepsenKafkaTest {
 
     assertThat(String.join("", verdict.counts().keySet())).isEqualTo(anomaly);
     assertThat(verdict.validity()).as("%s", verdict).isNotEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void the_hint_for_overlapping_sends_does_not_drop_the_clients() {
+    String rows = "client,op,key,offset,value,start,end\np,send,k,0,a,0,5\np,send,k,1,b,1,6\n";
+
+    assertThatThrownBy(() -> ofFile(rows))
+        .hasMessageContaining("record concurrent operations with different values")
+        .hasMessageNotContaining("--field process=");
   }
 }

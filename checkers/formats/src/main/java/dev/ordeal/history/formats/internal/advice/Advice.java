@@ -7,6 +7,7 @@ import dev.ordeal.history.formats.Mapping;
 import dev.ordeal.history.formats.Signatures;
 import dev.ordeal.history.formats.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
+import dev.ordeal.history.formats.internal.mapping.LogFields;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.Outcomes;
 import dev.ordeal.history.formats.internal.mapping.Translations;
@@ -17,8 +18,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,7 @@ public final class Advice {
       "out(put|come)?|result|res|ret(val)?|return\\w*|resp|response|reply|read|observed|got|items";
   private final Sample sample;
   private final Signatures signatures;
+  private final boolean needsProcesses;
   private final Proposal proposal;
   private final UnclearValues unclear;
   private final Map<String, List<Map<String, Object>>> calls = new LinkedHashMap<>();
@@ -50,6 +54,7 @@ public final class Advice {
   public Advice(Sample sample, Mapping mapping, FieldMapping given) {
     this.sample = sample;
     signatures = mapping.signatures();
+    needsProcesses = mapping.traits().contains(Mapping.Trait.PROCESSES);
     proposal =
         new Proposal(
             sample.names().stream().filter(name -> !given.isNamed(name)).toList(),
@@ -131,12 +136,28 @@ public final class Advice {
                     < TimeAdvice.time(other, proposal.field(Meaning.END));
     for (var row : sample.rows.subList(0, Math.min(sample.rows.size(), Sample.CONSECUTIVE))) {
       var last = previous.put(row.get(client), row);
-      if (last != null && beginsEarly.test(row, last) && beginsEarly.test(last, row)) {
-        proposal.ask("the operations of one " + client + " overlap; --field process= means none");
+      if (last != null
+          && beginsEarly.test(row, last)
+          && beginsEarly.test(last, row)
+          && !areOfOnePoll(last, row)) {
+        String fix =
+            needsProcesses
+                ? "record concurrent operations with different values in that field"
+                : "--field process= means none";
+        proposal.ask("the operations of one " + client + " overlap; " + fix);
         return false;
       }
     }
     return true;
+  }
+
+  private boolean areOfOnePoll(Map<String, Object> one, Map<String, Object> other) {
+    return LogFields.areExpected(signatures)
+        && !hasEvents
+        && "poll".equals(one.get(proposal.field(Meaning.F)))
+        && Stream.of(Meaning.F, Meaning.START, Meaning.END)
+            .map(proposal::field)
+            .allMatch(field -> Objects.equals(one.get(field), other.get(field)));
   }
 
   /** Returns the requests or the responses among some records. A whole operation is both. */

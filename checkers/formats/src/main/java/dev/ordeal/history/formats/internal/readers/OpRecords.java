@@ -20,6 +20,7 @@ import dev.ordeal.history.formats.internal.mapping.KeyedValues;
 import dev.ordeal.history.formats.internal.mapping.LogFields;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.Outcomes;
+import dev.ordeal.history.formats.internal.mapping.PollRows;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
 import dev.ordeal.history.formats.internal.mapping.RecordedOps;
 import dev.ordeal.history.formats.internal.mapping.Unmapped;
@@ -56,6 +57,7 @@ public final class OpRecords {
   private final UnusedFields unused;
   private final KeyedValues values;
   private final @Nullable LogFields logFields;
+  private final PollRows pollRows;
 
   /** The fields of the last record, or {@code ABSENT} for a tuple. */
   private int lastMap = ABSENT;
@@ -91,6 +93,7 @@ public final class OpRecords {
     current = new CurrentRecord(tape, fields, outcomes, ops);
     unused = new UnusedFields(fields, tape, ops, mapping);
     values = new KeyedValues(tape, ops);
+    pollRows = new PollRows(ops);
     logFields =
         LogFields.areExpected(mapping.signatures())
             ? new LogFields(tape, mapping.signatures())
@@ -300,6 +303,12 @@ public final class OpRecords {
     if (Clients.isClient(op.process)) {
       unused.observe(op, true, input, output);
     }
+    if (logFields != null && type == Type.OK && start != null && end != null) {
+      int result = logFields.merged(op, lastMap, fields.at(Meaning.KEY), output);
+      if (pollRows.join(op.process, start, end, tape.object(result))) {
+        return;
+      }
+    }
     op.type = Type.INVOKE;
     op.beginsSpan = true;
     op.setTime(start);
@@ -454,6 +463,7 @@ public final class OpRecords {
       throw ops.error(lineWithoutProcess, "this op has no process, but others have one");
     }
     values.finish();
+    pollRows.finish();
     outcomes.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
     return importer.result(preview, fields.has(Meaning.F), fields.has(Meaning.KEY), unused);
