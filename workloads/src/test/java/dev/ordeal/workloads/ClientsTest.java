@@ -2,6 +2,7 @@ package dev.ordeal.workloads;
 
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.harness.Trial;
@@ -15,6 +16,8 @@ import dev.ordeal.results.RunStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,26 @@ class ClientsTest {
           .extracting(Op::server)
           .containsOnly(Optional.of("n3"));
     }
+  }
+
+  @Test
+  void a_supplier_of_the_serving_node_that_throws_is_a_defect_and_no_outcome() {
+    Supplier<String> refused =
+        () -> {
+          throw new UncheckedIOException(new ConnectException("Connection refused"));
+        };
+    var data = new ConcurrentHashMap<Long, Long>();
+    var trial =
+        Trial.named("redirected")
+            .on(RunningBackend.inThisJvm(1))
+            .workload(
+                Stores.of(node -> Clients.store(data::get, data::put).servedBy(refused))
+                    .linearizable())
+            .time(ofMillis(300))
+            .store(RunStore.at(store).withoutReports())
+            .quiet();
+
+    assertThatThrownBy(trial::run).hasStackTraceContaining("the supplier of servedBy threw");
   }
 
   static Stream<Workload> correct() {

@@ -99,16 +99,33 @@ public final class Handlers implements Client {
    * Returns a copy whose present handlers name the node that served each successful operation; see
    * {@link Op#servedBy}.
    *
-   * @param node is called after each handler, and returns null if the client's own node served it
+   * @param node is called after each successful operation, and returns null if the client's own
+   *     node served it. If it throws, the trial ends with an error.
    */
   public Handlers servedBy(Supplier<@Nullable String> node) {
     var naming = new LinkedHashMap<String, Client>();
-    byF.forEach((f, handler) -> naming.put(f, op -> served(handler.invoke(op), node.get())));
+    byF.forEach((f, handler) -> naming.put(f, op -> served(handler.invoke(op), node)));
     return new Handlers(naming, closing, timers);
   }
 
-  private static Op served(Op completion, @Nullable String node) {
-    return completion == null || node == null ? completion : completion.servedBy(node);
+  private static Op served(Op completion, Supplier<@Nullable String> node) {
+    if (completion == null || completion.type() != Op.Type.OK) {
+      return completion;
+    }
+    try {
+      String name = node.get();
+      return name == null ? completion : completion.servedBy(name);
+    } catch (VirtualMachineError fatal) {
+      throw fatal;
+    } catch (Throwable thrown) {
+      // Any other exception would be taken for the outcome of an operation that has succeeded.
+      var defect =
+          new ClientContractException(
+              "the supplier of servedBy threw %s after a successful %s: it must return a node's name or null"
+                  .formatted(thrown, completion.f()));
+      defect.initCause(thrown);
+      throw defect;
+    }
   }
 
   private static void tried(Callable<?> task) {
