@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the verdict on the log lines that a trial forbids. */
 @Timeout(180)
@@ -160,12 +162,12 @@ class ForbiddenLogLinesTest {
   }
 
   /** The file shows that the script has run, which a line without its break cannot. */
-  private Run printed(String script) throws IOException {
+  private Run printed(String script, String... waived) throws IOException {
     Path done = store.resolve("done" + script.hashCode());
     var app = printing(script + "; touch " + done).readyWhen(node -> done.toFile().exists());
     try (var front = Replicas.listening()) {
       var stack = Stack.of(Service.running("front", front::getLocalSocketAddress), app);
-      return trial().on(stack).time(ofMillis(200)).forbidLogLine("panic").run();
+      return trial().on(stack).time(ofMillis(200)).forbidLogLine("panic").waive(waived).run();
     }
   }
 
@@ -197,6 +199,32 @@ class ForbiddenLogLinesTest {
         assertThat(codes(trial.on(open).run())).contains("log-incomplete:app.log");
       }
     }
+  }
+
+  /** Returns a script that ends when Perl, with a redirection, has a line in its buffer. */
+  private static String buffering(String redirection) {
+    return "mkfifo printed; perl -e 'print qq(panic\\n); open F, q(>printed); close F; sleep 600' "
+        + redirection
+        + " & cat printed";
+  }
+
+  @ParameterizedTest
+  @CsvSource({"| tee x.log, a pipe", "> x.log, a file", "> /dev/null, another device"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
+  void a_redirected_output_is_no_pass(String redirection, String target) throws IOException {
+    Run run = printed(buffering(redirection));
+
+    assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(codes(run)).containsExactly("log-incomplete:app.log");
+    assertThat(run.verdict().evidence().gaps())
+        .anyMatch(gap -> gap.contains("standard output of its process perl goes to " + target));
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
+  void a_redirection_can_be_waived_and_that_of_a_brief_helper_is_ignored() throws IOException {
+    printed(buffering("| tee x.log"), "log-incomplete:app.log").assertValid();
+    printed("(while :; do now=$(sleep 0.1); done &)").assertValid();
   }
 
   /** As logrus does, which prints {@code level=panic} only if its output is no terminal. */

@@ -6,12 +6,15 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure.Pressed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.debug.Debugging;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLog;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.TempFolder;
 import dev.ordeal.harness.internal.nodes.Terminal;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
@@ -85,6 +88,25 @@ final class NodeProcess {
     terminal.ifPresent(Terminal::flush);
   }
 
+  private Path sink() {
+    return terminal.map(Terminal::device).orElse(log.file());
+  }
+
+  /** Measures where the processes print. A JVM without children needs no measurement. */
+  List<Redirection> redirections() {
+    var pids = pids();
+    if (pids.size() < (terminal.isPresent() ? 1 : 2) || Platform.current().isWindows()) {
+      return List.of();
+    }
+    try {
+      var words = Redirection.command(sink().toString(), pids);
+      var result = Command.run(Duration.ofSeconds(END_SECONDS), words);
+      return result.isSuccess() ? Redirection.parse(result.output()) : Redirection.UNKNOWN;
+    } catch (IOException failure) {
+      return Redirection.UNKNOWN;
+    }
+  }
+
   /** Releases the terminal, if there is one. The process must have ended. */
   void closeLog() {
     terminal.ifPresent(Terminal::close);
@@ -104,9 +126,7 @@ final class NodeProcess {
         new ProcessBuilder(command)
             .directory(new File(place.data()))
             .redirectErrorStream(true)
-            .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(
-                    terminal.map(Terminal::device).orElse(log.file()).toFile()));
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(sink().toFile()));
     builder.environment().putAll(environment);
     Secrets.remember(command, environment);
     OrphanSweep.mark(builder.environment());

@@ -17,6 +17,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.TempFolder;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
@@ -315,6 +316,11 @@ final class ProcessHost extends StartingHost {
   protected Optional<JvmThreads> threads(String node) {
     return Optional.ofNullable(processes.get(node))
         .flatMap(process -> ProcessThreads.among(process.pids(), parts().logFile(node)));
+  }
+
+  @Override
+  protected List<Redirection> redirections(Node node) {
+    return process(node).redirections();
   }
 
   @Override

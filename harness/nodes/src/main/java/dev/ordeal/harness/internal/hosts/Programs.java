@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -45,6 +46,7 @@ final class Programs {
 
   private final Set<String> passedChecks = ConcurrentHashMap.newKeySet();
   private @Nullable String java;
+  private volatile boolean hasOwn;
 
   Programs(HostConnection host, List<Path> uploads) {
     this.host = host;
@@ -58,6 +60,7 @@ final class Programs {
    * @throws SetupFailure if either fails
    */
   void install(List<String> scripts) {
+    hasOwn = !declared.isEmpty() || !scripts.isEmpty();
     var upload = new Upload();
     declared.forEach(
         (local, remote) -> {
@@ -118,6 +121,16 @@ final class Programs {
       }
       passedChecks.add(script);
     }
+  }
+
+  /** Describes a program of the host that a node now runs in place of an upload, if it does. */
+  Optional<String> shadowing(String node) {
+    if (!hasOwn || !host.responds()) {
+      return Optional.empty();
+    }
+    var result = host.shell().run("check_running " + Shell.quoteText(node));
+    return Optional.of("on " + host.name() + ", " + result.output())
+        .filter(any -> result.code() != 0);
   }
 
   /** Returns a text in which the absolute path of each declared upload is that on the host. */

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLog;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.time.RunClock;
@@ -133,6 +134,15 @@ final class RemoteProcess {
     return pids.strip().matches("[0-9 ]+")
         ? () -> host.shell().run("kill -STOP " + pids.strip())
         : () -> {};
+  }
+
+  /** Measures where the processes print. */
+  List<Redirection> redirections() {
+    if (!host.responds()) {
+      return Redirection.UNKNOWN;
+    }
+    var result = host.shell().run("redirections " + word + " " + Shell.quote(Redirection.script()));
+    return result.code() == 0 ? Redirection.parse(result.output()) : Redirection.UNKNOWN;
   }
 
   private void signal(String signals) {

@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.TempFolder;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
@@ -270,6 +271,17 @@ final class RemoteService extends StartingHost {
         .map(why -> why + " on " + host.name() + "; see SshHosts.upload and SshHosts.install");
   }
 
+  /**
+   * A run with the wrong program proves nothing. Called after the first start and the final heal.
+   */
+  @Override
+  protected Optional<String> broken() {
+    return spec().nodeNames().stream()
+        .filter(name -> nodes.containsKey(name) && node(name).process.alive())
+        .flatMap(name -> node(name).host.programs().shadowing(name).stream())
+        .findFirst();
+  }
+
   @Override
   protected Optional<Long> exitCode(Node node) {
     return process(node).exitCode();
@@ -278,6 +290,11 @@ final class RemoteService extends StartingHost {
   @Override
   public List<Death> deaths(Node node) {
     return process(node).unexpectedDeaths();
+  }
+
+  @Override
+  protected List<Redirection> redirections(Node node) {
+    return process(node).redirections();
   }
 
   @Override

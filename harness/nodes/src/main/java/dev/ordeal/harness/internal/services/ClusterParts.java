@@ -146,7 +146,7 @@ public final class ClusterParts {
     return packets;
   }
 
-  /** Returns how the proxies or the network of the cluster have failed, if they have. */
+  /** Returns how the proxies, the network or the setup of the cluster have failed, if they have. */
   Optional<String> broken() {
     return wiring
         .broken()

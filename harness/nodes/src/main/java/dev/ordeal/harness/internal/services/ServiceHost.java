@@ -137,7 +137,7 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     return false;
   }
 
-  /** Returns how the nodes' network has failed, if it has. */
+  /** Returns how the nodes' network or setup has failed, if it has. */
   protected Optional<String> broken() {
     return Optional.empty();
   }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.PrintedLine;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.packets.PacketLinks;
@@ -46,6 +47,7 @@ public abstract class StartingHost extends ServiceHost {
   private final Map<String, String> versions = new ConcurrentHashMap<>();
   private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
   private final Map<String, String> withoutTerminal = new ConcurrentHashMap<>();
+  private final Map<String, Redirection> redirected = new ConcurrentHashMap<>();
   private final Set<String> onTerminal = ConcurrentHashMap.newKeySet();
 
   protected StartingHost(ServiceSpec spec, ClusterParts parts) {
@@ -156,6 +158,28 @@ public abstract class StartingHost extends ServiceHost {
         node, isLogSearched(node) ? obstacle : "its cluster was opened without forbidLogLine");
   }
 
+  /** Measures which processes of a node, whose log is searched, do not print straight to it. */
+  protected abstract List<Redirection> redirections(Node node);
+
+  /** Runs whenever a node becomes ready, because a kill may follow, and when the search ends. */
+  private void observeOutput(Node node) {
+    String name = node.name();
+    if (isLogSearched(name)
+        && !withoutTerminal.containsKey(name)
+        && !redirected.containsKey(name)) {
+      Redirection.lasting(() -> measuredRedirections(node))
+          .ifPresent(found -> redirected.put(name, found));
+    }
+  }
+
+  private List<Redirection> measuredRedirections(Node node) {
+    try {
+      return alive(node) ? redirections(node) : List.of();
+    } catch (IllegalStateException unreachable) {
+      return Redirection.UNKNOWN;
+    }
+  }
+
   @Override
   final Optional<String> logDoubt(Node node, boolean hasColours) {
     String obstacle = withoutTerminal.get(node.name());
@@ -164,6 +188,14 @@ public abstract class StartingHost extends ServiceHost {
           "many programs buffer their output unless it is a terminal, and it had none, because "
               + obstacle
               + ". If it flushes each line, waive this finding");
+    }
+    observeOutput(node);
+    Redirection redirection = redirected.get(node.name());
+    if (redirection != null) {
+      return Optional.of(
+          redirection.description()
+              + ", so its lines may be buffered or missing. Let it print directly to the console,"
+              + " or waive this finding if all lines that matter arrive at once");
     }
     return hasColours && onTerminal.contains(node.name())
         ? Optional.of(
@@ -291,6 +323,7 @@ public abstract class StartingHost extends ServiceHost {
   public final void restarted(Node node, boolean isReady) {
     if (isReady) {
       parts().data().kept().started(node.name());
+      observeOutput(node);
     } else {
       parts().data().kept().startFailed(node.name(), () -> localData(node.name()));
     }

@@ -197,20 +197,94 @@ check_programs() {
     if [[ $variable == PATH=* ]]; then search=${variable#PATH=}; fi
   done
   while IFS= read -r -d '' file; do
+    [[ ${file%/*} == "$root/programs" || ${file##*/} == "$1" || ! -x $file ]] || continue
     own=$(PATH=$search type -P -- "${file##*/}") && [[ ! $own -ef $file ]] || continue
-    if [[ ${file%/*} != "$root/programs" ]]; then
+    if [[ ${file%/*} != "$root/programs" && ${file##*/} != "$1" ]]; then
+      is_program "$file" || continue
+      echo "$own would run instead of the upload ${file#"$root/programs/"}, $(why_not_executable "$file")"
+    elif [[ ${file%/*} != "$root/programs" ]]; then
       [[ ! -f $root/programs/$1 ]] || continue
       echo "$own would run instead of the upload ${file#"$root/programs/"}, whose folder is not on the PATH." \
         "Give the command the path of the one that you mean"
     elif [[ -x $file ]]; then
       end_search "${file##*/}" && continue
-    elif [[ $(stat -L -c %A -- "$file") == ???x* ]]; then
-      echo "$own would run instead of the upload, because ${root%/*} is mounted noexec. Choose another with SshHosts.folder"
     else
-      echo "$own would run instead of the upload ${file##*/}, which is not executable. Run chmod +x on it, or rename it"
+      echo "$own would run instead of the upload ${file##*/}, $(why_not_executable "$file")"
     fi
     return 1
-  done < <(cd -- "$root/programs" && find "$PWD" -maxdepth 1 ! -type d -print0 && find "$PWD" -mindepth 2 ! -type d -name "$1" -print0)
+  done < <(cd -- "$root/programs" && find "$PWD" -maxdepth 1 ! -type d -print0 &&
+    find "$PWD" -mindepth 2 ! -type d \( -name "$1" -o -path "$PWD/*bin/*" \) -print0)
+}
+
+# `check_running NODE` fails if a process of a node runs a program of the host that has the name of an uploaded one. This
+# finds what `check_programs` cannot foresee, because a script may reset the PATH, or extend it.
+check_running() {
+  local pid exe name own word search arguments command
+  source "$root/nodes/$1/launch" 2>/dev/null || return 0
+  # shellcheck disable=SC2154 # The file sets words.
+  command=" ${words[*]} ${variables[*]} "
+  of_node family "$1"
+  for pid in "${found[@]}"; do
+    arguments=() search=
+    while IFS= read -r -d '' word; do arguments+=("$word"); done <"/proc/$pid/cmdline"
+    while IFS= read -r -d '' word; do [[ $word != PATH=* ]] || search=${word#PATH=}; done <"/proc/$pid/environ"
+    IFS= read -r name <"/proc/$pid/comm" && ((${#arguments[@]})) || continue
+    # The executable of another user's process is hidden.
+    exe=$(readlink "/proc/$pid/exe") || exe=$(host_program "${arguments[0]%% *}") || exe=$(host_program "$name")
+    # It may have been started through a link with another name, or be the interpreter of a script.
+    for word in "$exe" "$name" "${arguments[0]}"; do
+      for own in "${exe%/*}/${word##*/}" "$(host_program "${word##*/}")"; do
+        if [[ $own -ef $exe ]]; then check_shadow "$own" || return; fi
+      done
+    done
+    for own in "${arguments[@]:1:2}"; do
+      if [[ $own == /* && -f $own && -x $own ]]; then check_shadow "$own" || return; fi
+    done
+    # A script of the host leaves no trace once it has executed another program.
+    for word in "$root/programs"/*; do
+      if [[ $search && $command != *"$word"* && $command == *[![:alnum:]_./-]"${word##*/}"[![:alnum:]_./-]* ]] &&
+        own=$(PATH=$search type -P -- "${word##*/}"); then check_shadow "$own" || return; fi
+    done
+  done 2>/dev/null
+}
+
+host_program() { PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin type -P -- "$1"; }
+
+is_script() { [[ $(dd "if=$1" bs=2 count=1 status=none | tr -d '\0') == '#!' ]]; }
+
+is_program() { [[ -f $1 ]] && { is_script "$1" || [[ $(dd "if=$1" bs=4 count=1 status=none | tr -d '\0') == $'\177ELF' ]]; }; }
+
+# `check_shadow FILE` fails if a program has the name of an upload, unless it is a copy, or the command has its path.
+# It uses the variables of `check_running`.
+check_shadow() {
+  local file name=${1##*/} shadowed=
+  [[ $1 != "$root"/* ]] || return 0
+  while IFS= read -r -d '' file; do
+    is_program "$file" || continue
+    [[ ! $file -ef $1 && $(md5sum <"$file") != "$(md5sum <"$1")" ]] || return 0
+    # An uploaded script that the PATH leads to is a wrapper of the host's program.
+    if [[ -x $file && $search && $(PATH=$search type -P -- "$name") == "$file" ]] && is_script "$file"; then return 0; fi
+    shadowed=$file
+  done < <(find "$root/programs" ! -type d -name "${name//[][*?\\]/?}" -print0)
+  [[ $shadowed ]] || return 0
+  while read -r file; do
+    if [[ $file == /* && $file -ef $1 && (${file##*/} == "$name" || $1 == "$exe") ]]; then return 0; fi
+  done < <(grep -oE '[[:alnum:]_./+-]+' <<<"$command")
+  printf %s "$node runs $1 instead of the upload ${shadowed#"$root/programs/"}"
+  if [[ -x $shadowed ]]; then
+    echo ", which is not first on its PATH; bash -l and sudo reset that. Give the command the path of the one that you mean"
+  else
+    echo ", $(why_not_executable "$shadowed")"
+  fi
+  return 1
+}
+
+why_not_executable() {
+  if [[ $(stat -L -c %A -- "$1") == ???x* ]]; then
+    echo "because ${root%/*} is mounted noexec. Choose another with SshHosts.folder"
+  else
+    echo "which is not executable. Run chmod +x on it, or rename it"
+  fi
 }
 
 # `launch NODE START SINK VARIABLES...` starts the command in the array `words`. It prints to SINK, which is `output` or
@@ -246,6 +320,13 @@ keep() {
 }
 
 event() { printf '\001%s %s\n' "$token" "$1"; }
+
+# `redirections NODE SCRIPT` runs redirections.sh for the processes of a node.
+redirections() {
+  source "$root/nodes/$1/launch" || return
+  of_node family "$1"
+  ((${#found[@]} == 0)) || "$BASH" --norc -c "$2" sh "$root/nodes/$1/$sink" "${found[@]}" 2>/dev/null
+}
 
 # `signal NODE SIGNAL...` fails if the node has no process.
 signal() {

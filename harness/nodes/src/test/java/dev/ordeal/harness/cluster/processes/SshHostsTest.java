@@ -126,7 +126,8 @@ class SshHostsTest {
   void a_search_of_a_log_ends_with_all_that_the_node_has_printed() throws IOException {
     try (var cluster =
         EchoNodes.openSearched(
-            EchoNodes.after(1, "printf panic; exec >/dev/null").on(only(H1)), folder)) {
+            EchoNodes.after(1, "printf panic; perl -pi -e 's/print .*//' server.pl").on(only(H1)),
+            folder)) {
       var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
       var lines = new CopyOnWriteArrayList<String>();
       var reading = logs.read(cluster.nodes().get(0), true, lines::add);
@@ -179,6 +180,19 @@ class SshHostsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"ordeal-h1, exec 2>errors, a file", "ordeal-h2, (sleep 600 | cat &), a pipe"})
+  void a_redirection_of_a_killed_node_makes_its_log_incomplete(
+      String host, String script, String target) throws IOException {
+    try (var cluster = EchoNodes.openSearched(EchoNodes.after(1, script).on(only(host)), folder)) {
+      cluster.capability(Processes.class).orElseThrow().kill(cluster.nodes().get(0));
+
+      var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
+      assertThat(logs.read(cluster.nodes().get(0), true, line -> {}).finish().orElseThrow())
+          .contains("goes to " + target);
+    }
+  }
+
   @Test
   void a_log_without_a_terminal_is_incomplete() throws IOException {
     try (var cluster = open(EchoNodes.of(1).on(only(H1)))) {
@@ -226,6 +240,82 @@ class SshHostsTest {
     assertThatThrownBy(() -> open(backend.on(hosts)).close())
         .isInstanceOf(SetupFailure.class)
         .hasMessageContainingAll("on ordeal-h1, /usr/bin/perl would run instead", fix);
+  }
+
+  /** Uploads the first part of a path, at which there is a script. */
+  private SshHosts uploading(String host, String file, String script) throws IOException {
+    Path program = folder.resolve(file);
+    Files.createDirectories(program.getParent());
+    assertThat(Files.writeString(program, "#!/bin/sh\n" + script).toFile().setExecutable(true))
+        .isTrue();
+    return only(host).upload(folder.resolve(Path.of(file).getName(0)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ordeal-h1, perl, exec bash -lc 'exec perl server.pl $0' $0",
+    "ordeal-h2, perl, exec bash -l start.sh $0",
+    "ordeal-h1, perl, exec env -i sh start.sh $0",
+    "ordeal-h1, dist/bin/perl, :",
+    "ordeal-h1, nice, exec bash -lc 'exec nice perl server.pl $0' $0"
+  })
+  void a_node_that_runs_the_hosts_program_after_all_is_a_setup_failure(
+      String host, String file, String script) throws IOException {
+    var backend =
+        EchoNodes.after(1, script)
+            .file("start.sh", "perl server.pl $1; exit")
+            .on(uploading(host, file, "exit 1"));
+
+    assertThatThrownBy(() -> open(backend).close())
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("n1 runs /", "instead of the upload " + file, "Give the command");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/run/noexec, :, is mounted noexec",
+    "/var/tmp, chmod -x dist/bin/perl, Run chmod +x"
+  })
+  void an_uploaded_bin_folder_must_be_executable(String remote, String install, String fix)
+      throws IOException {
+    var hosts = uploading(H1, "dist/bin/perl", "exit 1").folder(remote).install(install);
+    var backend = EchoNodes.after(1, "PATH=" + folder.resolve("dist/bin") + ":$PATH").on(hosts);
+
+    assertThatThrownBy(() -> open(backend).close())
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("instead of the upload dist/bin/perl", fix);
+  }
+
+  /**
+   * An uploaded wrapper, a copy, a choice by path, a data file, and a login shell that is harmless.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "perl, :, :",
+    "perl, cp /usr/bin/perl ., exec bash -lc 'exec perl server.pl $0' $0",
+    "dist/bin/perl, :, exec /usr/bin/perl server.pl $0",
+    "dist/doc/perl, echo text >dist/doc/perl, :",
+    "tool, :, tool -e 1 && exec bash -lc 'exec perl server.pl $0' $0"
+  })
+  void a_program_of_the_host_may_run_if_it_shadows_nothing(
+      String file, String install, String script) throws IOException {
+    var hosts = uploading(H2, file, "exec /usr/bin/perl \"$@\"").install(install);
+    try (var cluster = open(EchoNodes.after(1, script).on(hosts))) {
+      assertThat(cluster.capability(Deaths.class).orElseThrow().broken()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_program_of_the_host_is_also_found_after_a_restart() throws IOException {
+    var backend = EchoNodes.after(1, "[ -e started ] && PATH=/usr/bin; : >started");
+    try (var cluster = open(backend.on(uploading(H1, "perl", "exec /usr/bin/perl \"$@\"")))) {
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      processes.kill(cluster.nodes().get(0));
+      processes.start(cluster.nodes().get(0));
+
+      assertThat(cluster.capability(Deaths.class).orElseThrow().broken().orElseThrow())
+          .contains("n1 runs /usr/bin/perl instead of the upload perl");
+    }
   }
 
   @Test

@@ -22,6 +22,7 @@ import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
+import dev.ordeal.harness.internal.nodes.Redirection;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.PacketFilter;
 import dev.ordeal.harness.internal.platform.Proc;
@@ -326,6 +327,11 @@ final class ContainerHost extends StartingHost {
   protected Optional<JvmThreads> threads(String node) {
     return Optional.ofNullable(containers.get(node))
         .flatMap(container -> ContainerThreads.of(container, parts().logFile(node)));
+  }
+
+  @Override
+  protected List<Redirection> redirections(Node node) {
+    return ContainerRedirections.of(container(node));
   }
 
   @Override

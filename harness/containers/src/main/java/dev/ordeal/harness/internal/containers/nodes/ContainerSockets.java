@@ -1,8 +1,6 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.containers.engine.Engine;
@@ -12,7 +10,6 @@ import dev.ordeal.harness.internal.sockets.SideChannels;
 import dev.ordeal.harness.internal.sockets.TcpSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,30 +153,9 @@ public final class ContainerSockets {
 
   private static List<String> exec(Engine engine, String container)
       throws IOException, InterruptedException {
-    var exec =
-        engine
-            .client()
-            .execCreateCmd(container)
-            .withCmd(
-                "cat",
-                Proc.inContainer("net/tcp"),
-                Proc.inContainer("net/tcp6"),
-                Proc.inContainer("net/udp"),
-                Proc.inContainer("net/udp6"),
-                Proc.inContainer("net/arp"),
-                Proc.inContainer("net/unix"))
-            .withAttachStdout(true)
-            .exec();
-    var text = new StringBuilder();
-    try (var output =
-        new ResultCallback.Adapter<Frame>() {
-          @Override
-          public void onNext(Frame frame) {
-            text.append(new String(frame.getPayload(), StandardCharsets.ISO_8859_1));
-          }
-        }) {
-      engine.client().execStartCmd(exec.getId()).exec(output).awaitCompletion();
-    }
-    return text.toString().lines().toList();
+    var tables = Stream.of("tcp", "tcp6", "udp", "udp6", "arp", "unix");
+    var command =
+        Stream.concat(Stream.of("cat"), tables.map(one -> Proc.inContainer("net/" + one)));
+    return Exec.run(engine, container, "", command.toList()).output().lines().toList();
   }
 }

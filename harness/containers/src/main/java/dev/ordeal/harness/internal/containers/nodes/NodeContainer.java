@@ -322,16 +322,21 @@ final class NodeContainer {
 
   /** Runs a command in the container and returns its output, or empty if it fails. */
   Optional<String> tryExec(String... command) {
+    return tryExecAs("", List.of(command));
+  }
+
+  /** Like {@link #tryExec}, but as a user. An empty name selects that of the container. */
+  Optional<String> tryExecAs(String user, List<String> command) {
     if (!running()) {
       return Optional.empty();
     }
     return engine.call(
-        "running " + command[0] + " in " + name,
+        "running " + command.get(0) + " in " + name,
         () -> {
           try {
-            var result = container.execInContainer(command);
-            return result.getExitCode() == 0 ? Optional.of(result.getStdout()) : Optional.empty();
-          } catch (IOException | UnsupportedOperationException noSuchProgram) {
+            var result = Exec.run(engine, id(), user, command);
+            return result.isSuccess() ? Optional.of(result.output()) : Optional.empty();
+          } catch (IOException lost) {
             return Optional.empty();
           }
         });

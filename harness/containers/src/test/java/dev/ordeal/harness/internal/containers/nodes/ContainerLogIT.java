@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 @NeedsEngine
@@ -34,24 +36,46 @@ class ContainerLogIT {
 
   @TempDir private Path folder;
 
-  private static String perlImage() throws IOException {
-    var image = new ImageFromDockerfile("localhost/ordeal-test/perl:1", false);
-    for (Path file : SharedLibraries.with(Stream.of(Path.of("/usr/bin/perl")))) {
+  private static String image(String name, String... programs) throws IOException {
+    var image = new ImageFromDockerfile("localhost/ordeal-test/" + name + ":1", false);
+    for (Path file : SharedLibraries.with(Stream.of(programs).map(Path::of))) {
       image.withFileFromPath("root" + file, file.toRealPath());
     }
     return image.withFileFromString("Dockerfile", "FROM scratch\nCOPY root /\n").get();
   }
 
+  private Site searched() throws IOException {
+    return new Site(1, folder, Files.createDirectory(folder.resolve("data")))
+        .with(WholeLogs.Searched.class, new WholeLogs.Searched(List.of(List.of())));
+  }
+
+  /** The server runs as another user than the container, as it does in most official images. */
+  @ParameterizedTest
+  @CsvSource({"; :, ''", "| perl -pe 1, goes to a pipe", "> /log, goes to a file"})
+  void a_log_is_incomplete_if_a_process_prints_elsewhere(String redirection, String doubt)
+      throws IOException {
+    String asUser = "perl -e '($(, $)) = (7, 7); ($<, $>) = (7, 7); exec @ARGV' perl -e \"$0\" $1";
+    var backend =
+        ContainerBackend.of(1, image("perl-sh", "/usr/bin/perl", "/bin/sh"))
+            .command(
+                place ->
+                    List.of("sh", "-c", asUser + redirection, SERVER, "" + place.listen().port()));
+    try (var cluster = backend.open(searched())) {
+      var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
+      var found = logs.read(cluster.nodes().get(0), true, line -> {}).finish();
+
+      assertThat(found.isEmpty()).as("%s", found).isEqualTo(doubt.isEmpty());
+      assertThat(found.orElse("")).contains(doubt);
+    }
+  }
+
   @Test
   void a_searched_log_has_each_buffered_line_once_across_a_kill() throws IOException {
     var backend =
-        ContainerBackend.of(1, perlImage())
+        ContainerBackend.of(1, image("perl", "/usr/bin/perl"))
             .command(place -> List.of("/usr/bin/perl", "-e", SERVER, "" + place.listen().port()))
             .readyWhenLogged("^ready$");
-    var site =
-        new Site(1, folder, Files.createDirectory(folder.resolve("data")))
-            .with(WholeLogs.Searched.class, new WholeLogs.Searched(List.of(List.of())));
-    try (var cluster = backend.open(site)) {
+    try (var cluster = backend.open(searched())) {
       var node = cluster.nodes().get(0);
       var processes = cluster.capability(Processes.class).orElseThrow();
       processes.kill(node);
