@@ -121,7 +121,7 @@ public final class Handlers implements Client {
       // Any other exception would be taken for the outcome of an operation that has succeeded.
       var defect =
           new ClientContractException(
-              "the supplier of servedBy threw %s after a successful %s: it must return a node's name or null"
+              "the supplier of servedBy threw %s after a successful %s; it must not throw"
                   .formatted(thrown, completion.f()));
       defect.initCause(thrown);
       throw defect;
