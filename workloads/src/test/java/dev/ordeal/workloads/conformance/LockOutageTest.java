@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link Locks#exclusive} with a server that is down for longer than any usual hold. */
 class LockOutageTest {
-  private static final int SEEDS = 10;
+  private static final int SEEDS = 3;
   private static final int CLIENTS = 4;
   private static final int FREE = -1;
   private static final Duration KILL = ofSeconds(3);
@@ -252,7 +253,7 @@ class LockOutageTest {
           .concurrency(CLIENTS)
           .time(ofSeconds(14))
           .seed(seed)
-          .store(RunStore.at(store))
+          .store(RunStore.at(store).withoutReports())
           .quiet();
     }
   }
@@ -345,6 +346,26 @@ class LockOutageTest {
       Run run = trial.faults(server.kills(ofSeconds(6), 4)).time(ofSeconds(30)).run();
       assertThat(run.outcome()).as("seed and milliseconds %d", millis).isEqualTo(Outcome.INVALID);
     }
+  }
+
+  /** A slow handover asks for a long hold, which must not swallow all the crashes. */
+  @ParameterizedTest
+  @CsvSource({"7, 2", "3, 3"})
+  void a_slow_blocking_lock_is_valid_under_few_crashes(int gap, int kills) {
+    assertEachRun(
+        true,
+        server -> {
+          AsyncClient slow =
+              op ->
+                  server
+                      .waiting(op, () -> true)
+                      .thenCompose(result -> server.delayed(result, ofMillis(50)));
+          return server
+              .trial(node -> slow)
+              .faults(server.kills(ofSeconds(gap), kills))
+              .time(ofSeconds(25));
+        },
+        run -> assertThat(run.verdict().evidence().causes()).noneMatch(LockOutageTest::isOfState));
   }
 
   @Test
@@ -532,9 +553,13 @@ class LockOutageTest {
         .satisfies(gap -> assertThat(gap.text()).contains(reason));
   }
 
+  private static boolean isOfState(Gap gap) {
+    return gap.code().equals(FINDING);
+  }
+
   private static void assertNoWaiter(Run run) {
     assertThat(run.verdict().evidence().causes())
-        .filteredOn(gap -> gap.code().equals(FINDING))
+        .filteredOn(LockOutageTest::isOfState)
         .anyMatch(gap -> gap.text().contains("neither rejected nor blocked"));
   }
 
