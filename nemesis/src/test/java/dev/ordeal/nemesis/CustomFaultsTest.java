@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a custom fault is scheduled, confirmed, replayed and shrunk as a built-in one is. */
 class CustomFaultsTest {
@@ -197,30 +196,6 @@ class CustomFaultsTest {
               assertThat(gap.code()).isEqualTo("fault-unconfirmed:custom/unused");
               assertThat(gap.text()).contains("did not use the links", "n2->n1");
             });
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void it_records_what_it_does_to_the_links_of_the_clients(boolean isSteady) {
-    var grudge = Grudge.oneWay(List.of("n1"), List.of("clients"));
-    var steady = cutting("cut", grudge);
-    CustomFault.Injection flapping =
-        (node, cluster) -> {
-          steady.injection().inject(node, cluster).close();
-          return steady.injection().inject(node, cluster);
-        };
-    var fault = isSteady ? steady : CustomFault.of("cut", flapping, steady.probe());
-
-    var run = trial(fault, Plan.parse("custom/cut n1, once for 1 s")).run();
-
-    run.assertValid();
-    var values =
-        run.history().stream()
-            .filter(op -> op.isNemesis())
-            .map(op -> String.valueOf(op.value()))
-            .toList();
-    assertThat(values.toString()).contains("acts-as=partition", "client-links=");
-    assertThat(values.toString().contains("steady=until-heal")).isEqualTo(isSteady);
   }
 
   private static Backend ownBackend(Optional<Traffic> traffic) {

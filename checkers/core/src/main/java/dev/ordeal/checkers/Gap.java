@@ -235,8 +235,9 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
     /**
-     * Ordeal could not see all connections, as on macOS and Windows, and found no other proof that
-     * the sender uses the link's proxy. The network faults may have missed the traffic.
+     * Ordeal could not see all connections, as on macOS and Windows, or could not match the
+     * clients' requests with their operations. It found no other proof that the sender uses the
+     * link's proxy. The network faults may have missed the traffic.
      */
     LINK_UNMEASURED(
         Category.UNDECIDED,

@@ -3,12 +3,14 @@ package dev.ordeal.toxiproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the server records when each proxy last carried traffic, excluding probes. */
@@ -39,6 +41,30 @@ class LastUseTest {
           .post("/ordeal/probes", "[70000]")
           .refuses(400, "a probe port must be from 1 to 65535, but was 70000");
     }
+  }
+
+  @Test
+  void each_arrival_is_reported_once_by_the_monotonic_clock() throws Exception {
+    try (Rig rig = Rig.echo()) {
+      Socket socket = rig.connect();
+      assertThat(Rig.echo(socket, 1)).isEqualTo(1);
+      assertThat(arrivals(rig)).isEmpty();
+
+      long before = System.nanoTime();
+      assertThat(Rig.echo(socket, 2)).isEqualTo(2);
+      long after = System.nanoTime();
+
+      assertThat(arrivals(rig)).singleElement().matches(time -> before <= time && time <= after);
+      assertThat(arrivals(rig)).isEmpty();
+    }
+  }
+
+  private static List<Long> arrivals(Rig rig) throws IOException {
+    String body = rig.wire().post("/ordeal/arrivals", "{\"proxies\": [\"p\"]}").body();
+    var proxy = JsonParser.parseString(body).getAsJsonObject().getAsJsonArray("proxies").get(0);
+    return proxy.getAsJsonObject().getAsJsonArray("times").asList().stream()
+        .map(JsonElement::getAsLong)
+        .toList();
   }
 
   private static Instant lastUse(Rig rig, String direction) throws IOException {

@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -38,24 +37,18 @@ public final class CustomLinks {
 
   /** Returns a view of a cluster whose {@link Network} records here. */
   public Cluster watching(Cluster cluster) {
-    return watching(cluster, (links, disturbance) -> {}, () -> {});
+    return watching(cluster, (links, disturbance) -> {});
   }
 
-  /**
-   * Returns a view of a cluster whose {@link Network} records here, and calls two listeners.
-   *
-   * @param listener is called before links are disturbed
-   * @param onLift is called before any are restored
-   */
-  public Cluster watching(
-      Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener, Runnable onLift) {
+  /** Returns a view of a cluster whose {@link Network} records here, and first calls a listener. */
+  public Cluster watching(Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener) {
     return new ForwardingCluster(cluster) {
       @Override
       public <C> Optional<C> capability(Class<C> kind) {
         return kind == Network.class
             ? cluster
                 .capability(Network.class)
-                .map(inner -> kind.cast(new Watched(inner, listener, onLift)))
+                .map(inner -> kind.cast(new Watched(inner, listener)))
             : super.capability(kind);
       }
     };
@@ -64,10 +57,8 @@ public final class CustomLinks {
   private final class Watched implements Network {
     private final Network inner;
     private final BiConsumer<Set<Link>, Disturbance> listener;
-    private final Runnable onLift;
 
-    Watched(Network inner, BiConsumer<Set<Link>, Disturbance> listener, Runnable onLift) {
-      this.onLift = onLift;
+    Watched(Network inner, BiConsumer<Set<Link>, Disturbance> listener) {
       this.inner = inner;
       this.listener = listener;
     }
@@ -90,53 +81,24 @@ public final class CustomLinks {
     @Override
     public Imposed impose(Set<Link> links, Disturbance disturbance) {
       record(links, disturbance);
-      return new WatchedFault(inner.impose(links, disturbance), onLift);
+      return inner.impose(links, disturbance);
     }
 
     @Override
     public Imposed cut(Grudge grudge, Cut style) {
       record(grudge.links(), new Disturbance.Severed(style));
-      return new WatchedFault(inner.cut(grudge, style), onLift);
+      return inner.cut(grudge, style);
     }
 
     @Override
     public Imposed slow(Grudge grudge, Duration latency, Duration jitter) {
       record(grudge.links(), new Disturbance.Slowed(latency, jitter));
-      return new WatchedFault(inner.slow(grudge, latency, jitter), onLift);
+      return inner.slow(grudge, latency, jitter);
     }
 
     @Override
     public void heal() {
-      onLift.run();
       inner.heal();
-    }
-  }
-
-  private record WatchedFault(Network.Imposed inner, Runnable onLift) implements Network.Imposed {
-    @Override
-    public void lift() {
-      onLift.run();
-      inner.lift();
-    }
-
-    @Override
-    public Map<Link, Long> affected() {
-      return inner.affected();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-      return inner.obstacle();
-    }
-
-    @Override
-    public Optional<String> unreadable() {
-      return inner.unreadable();
-    }
-
-    @Override
-    public boolean hasPassedReads() {
-      return inner.hasPassedReads();
     }
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Implements Ordeal's extensions of the Toxiproxy API, all under {@code /ordeal/}.
@@ -44,6 +45,7 @@ import java.util.function.Supplier;
  *   <li>{@code GET /ordeal/obstacles} returns which proxies carried HTTP, and why faults missed it.
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
+ *   <li>{@code POST /ordeal/arrivals} returns each use of some proxies since the previous call.
  *   <li>{@code POST /ordeal/probes} sets the source ports from which Ordeal's own probes connect.
  *       Those connections do not count as use of a proxy.
  *   <li>{@code GET /ordeal/events?since=N} lists the events after event N.
@@ -79,6 +81,7 @@ final class ExtensionApi {
     api.on("POST", "/ordeal/tls", (request, names) -> terminateTls(request));
     api.on("GET", "/ordeal/obstacles", (request, names) -> obstacles());
     api.on("GET", "/ordeal/traffic", (request, names) -> traffic());
+    api.on("POST", "/ordeal/arrivals", (request, names) -> arrivals(request));
     api.on("POST", "/ordeal/probes", (request, names) -> probes(request));
     api.on("GET", "/ordeal/events", (request, names) -> events(request));
   }
@@ -211,6 +214,25 @@ final class ExtensionApi {
           object.add("proxies", uses);
           return Response.json(200, object);
         });
+  }
+
+  private Response arrivals(Request request) {
+    Fields fields = Fields.of("the query", Json.firstValue(request.body()));
+    fields.allowOnly("the query", List.of("proxies"));
+    JsonArray all = new JsonArray();
+    for (String name : fields.texts("proxies")) {
+      JsonArray times = new JsonArray();
+      LongStream.of(calls.call(() -> proxies.takeArrivals(name))).forEach(times::add);
+      JsonObject one = new JsonObject();
+      one.addProperty("proxy", name);
+      one.add("times", times);
+      one.addProperty("full", times.size() == Proxies.MOST_ARRIVALS);
+      all.add(one);
+    }
+    JsonObject object = new JsonObject();
+    object.addProperty("now", System.nanoTime());
+    object.add("proxies", all);
+    return Response.json(200, object);
   }
 
   private Response probes(Request request) {

@@ -312,6 +312,10 @@ final class Clients implements Connection.Owner {
         silent.stream().filter(SilentConnection::isUndetectable).count());
   }
 
+  long[] takeArrivals() {
+    return ofAll.upstream().takeTimes();
+  }
+
   private Optional<Instant> at(Moment moment) {
     OptionalLong last = moment.last();
     return last.isEmpty() ? Optional.empty() : Optional.of(resources.events().at(last.getAsLong()));

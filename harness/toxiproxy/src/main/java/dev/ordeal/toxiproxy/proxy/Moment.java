@@ -2,6 +2,8 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records when something, such as a read on a proxy, last happened, and how often. The time is
@@ -13,6 +15,8 @@ final class Moment {
   private final EventLoop loop;
   private long last = NEVER;
   private long count;
+  private LongStream.@Nullable Builder times;
+  private int kept;
 
   Moment(EventLoop loop) {
     this.loop = loop;
@@ -21,6 +25,18 @@ final class Moment {
   void isNow() {
     last = loop.now();
     count++;
+    if (times != null && kept < Proxies.MOST_ARRIVALS) {
+      times.add(System.nanoTime());
+      kept++;
+    }
+  }
+
+  /** Returns each {@link System#nanoTime} since the previous call, before which none is kept. */
+  long[] takeTimes() {
+    long[] taken = times == null ? new long[0] : times.build().toArray();
+    times = LongStream.builder();
+    kept = 0;
+    return taken;
   }
 
   long count() {

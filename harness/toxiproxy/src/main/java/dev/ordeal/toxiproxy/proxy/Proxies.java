@@ -35,6 +35,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Proxies {
+  /** The most times that {@link #takeArrivals} returns. Later ones are dropped. */
+  public static final int MOST_ARRIVALS = 100_000;
+
   private final Resources resources;
   private final Map<String, Proxy> proxies = new TreeMap<>();
 
@@ -345,6 +348,11 @@ public final class Proxies {
    */
   public List<LastUse> lastUses() {
     return proxies.values().stream().map(Proxy::lastUse).toList();
+  }
+
+  /** Returns when clients used a proxy since the previous call, by {@link System#nanoTime}. */
+  public long[] takeArrivals(String name) {
+    return proxy(name).takeArrivals();
   }
 
   /** Returns each proxy's open connections and the last ones that ended, except those of probes. */

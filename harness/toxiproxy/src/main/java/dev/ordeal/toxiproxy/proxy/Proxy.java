@@ -79,6 +79,10 @@ final class Proxy {
     return clients.recent();
   }
 
+  long[] takeArrivals() {
+    return clients.takeArrivals();
+  }
+
   LastUse lastUse() {
     return clients.lastUse();
   }

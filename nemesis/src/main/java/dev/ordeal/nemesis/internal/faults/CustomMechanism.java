@@ -2,13 +2,10 @@ package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.checkers.internal.events.Impact;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
-import dev.ordeal.checkers.internal.timeline.LinkDisturbance;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.harness.cluster.CustomFaults;
 import dev.ordeal.harness.cluster.CustomLinks;
-import dev.ordeal.harness.cluster.Grudge.Link;
-import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.internal.evidence.CustomTraffic;
@@ -19,10 +16,8 @@ import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.Map;
 
 /**
  * Runs a custom fault. A plan only names it, and the cluster has its code, so plan text, replays
@@ -66,13 +61,10 @@ public record CustomMechanism(String name) implements Mechanism {
       observed.add(new Observed(fault.probe(), node, cluster));
     }
     var traffic = new CustomTraffic(cluster, undo.links());
-    var ofClients = new CustomDisturbance();
-    BiConsumer<Set<Link>, Disturbance> listener = traffic::before;
     Cluster watched =
         cluster
             .capability(CustomLinks.class)
-            .map(
-                links -> links.watching(cluster, listener.andThen(ofClients::add), ofClients::lift))
+            .map(links -> links.watching(cluster, traffic::before))
             .orElse(cluster);
     for (Node node : nodes) {
       AutoCloseable heal = fault.injection().inject(node, watched);
@@ -87,15 +79,11 @@ public record CustomMechanism(String name) implements Mechanism {
       observed.forEach(one -> undo.add(one::look));
       undo.probeAtHeal(traffic::look, () -> traffic.afterHeal(result(observed)));
     }
-    var fields = new LinkedHashMap<>(ofClients.fields());
-    if (!fields.isEmpty()) {
-      undo.add(ofClients::beginHeal);
-      undo.note(LinkDisturbance.STEADY, () -> ofClients.wasSteady() ? "until-heal" : "");
-    }
-    if (!fault.traits().isEmpty()) {
-      fields.put(FaultTraits.KEY, FaultTraits.text(fault.traits()));
-    }
-    var done = Impact.onNodes(nodes.stream().map(Node::name).toList(), fields);
+    Map<String, String> traits =
+        fault.traits().isEmpty()
+            ? Map.of()
+            : Map.of(FaultTraits.KEY, FaultTraits.text(fault.traits()));
+    var done = Impact.onNodes(nodes.stream().map(Node::name).toList(), traits);
     return new Effect(done, isUsed || !probed.confirmed() ? probed : traffic.unused());
   }
 

@@ -66,7 +66,8 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
   }
 
   /**
-   * A check that has what it needs lists no obligation, whereas a function must have been invoked.
+   * A check that has what it needs lists no obligation, whereas a function must have been invoked,
+   * and a link tested.
    */
   private static boolean shows(Verdict session, Obligation wanted) {
     var own =
@@ -74,7 +75,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
             .filter(one -> one.name().equals(wanted.name()))
             .toList();
     return own.isEmpty()
-        ? wanted.kind() != Obligation.Kind.OPERATION
+        ? wanted.kind() != Obligation.Kind.OPERATION && wanted.kind() != Obligation.Kind.LINK
         : own.get(0).status() == Status.MET;
   }
 

@@ -14,7 +14,6 @@ import dev.ordeal.checkers.internal.facts.PacketUse;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientFailures;
-import dev.ordeal.checkers.internal.timeline.ClientLinkEffects;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.internal.timeline.RecordedStep;
@@ -33,9 +32,6 @@ public final class LinkRule {
   private static final String DIRECT_CLIENTS =
       "The delay of the clients' links may have missed their requests, because they may also"
           + " connect to the nodes directly.";
-  private static final String MAYBE_MISSED =
-      "No operation clearly showed %s on the clients' links. The clients may hide that, or send"
-          + " only other traffic to node.address(): add partition(CLIENTS) to find out.";
 
   private final FaultTimeline timeline;
   private final LinkFacts links;
@@ -64,10 +60,6 @@ public final class LinkRule {
             .map(Obligation::subject)
             .toList());
     rule.checkUnused(DisturbedProxies.in(facts.recorded()).unused());
-    var doubtful = ClientLinkEffects.doubtful(facts.timeline());
-    if (!doubtful.isEmpty()) {
-      rule.notes.add(MAYBE_MISSED.formatted(String.join(", ", doubtful)));
-    }
     return Evidence.missing(rule.gaps)
         .and(Evidence.noting(Evidence.NoteKind.UNTESTED, rule.notes))
         .and(Evidence.of(measured.isPresent() ? rule.settled : List.of()));
@@ -102,15 +94,20 @@ public final class LinkRule {
       }
       var doubts = wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses);
       boolean isUnconfirmed = subject.faults.stream().noneMatch(AppliedFault::isConfirmed);
-      if (subject.isOnlyDelayedByList() && (isUnconfirmed || !doubts.isEmpty())) {
-        if (isUnconfirmed) {
+      var unproven =
+          name.equals(LinkFacts.CLIENTS) && !subject.isIdle()
+              ? wiring.unprovenClients(subject.needingTraffic())
+              : Optional.<Gap>empty();
+      if (subject.isOnlyDelayedByList()
+          && (isUnconfirmed || unproven.isPresent() || !doubts.isEmpty())) {
+        if (isUnconfirmed || unproven.isPresent()) {
           leaveOutExperiments(subject);
         }
         notes.add(DIRECT_CLIENTS);
         notApplicable(subject, "the clients may bypass it");
         continue;
       }
-      gaps.addAll(doubts);
+      gaps.addAll(doubts.isEmpty() ? unproven.stream().toList() : doubts);
       if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {

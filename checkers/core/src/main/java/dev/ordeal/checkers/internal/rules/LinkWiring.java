@@ -6,6 +6,7 @@ import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.events.Impact.Caveat;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.BypassSigns;
+import dev.ordeal.checkers.internal.facts.ClientRequests;
 import dev.ordeal.checkers.internal.facts.DisturbedProxies;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
@@ -25,8 +26,14 @@ import java.util.stream.Stream;
  *
  * @param unnamed the disturbed links that no fault in the history names
  * @param successes the successful operations of the load
+ * @param requests empty if the clients cannot bypass their links, and for older runs
  */
-record LinkWiring(LinkFacts links, List<LinkProof> proofs, Set<Link> unnamed, long successes) {
+record LinkWiring(
+    LinkFacts links,
+    List<LinkProof> proofs,
+    Set<Link> unnamed,
+    long successes,
+    Optional<ClientRequests> requests) {
   static LinkWiring of(RunFacts facts) {
     LinkFacts links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
     History history = facts.timeline().history();
@@ -36,7 +43,12 @@ record LinkWiring(LinkFacts links, List<LinkProof> proofs, Set<Link> unnamed, lo
     }
     var unnamed = new HashSet<>(DisturbedProxies.in(facts.recorded()).links());
     facts.timeline().faults().forEach(fault -> unnamed.removeAll(fault.targets().links()));
-    return new LinkWiring(links, LinkProof.in(facts.recorded()), unnamed, successes);
+    return new LinkWiring(
+        links,
+        LinkProof.in(facts.recorded()),
+        unnamed,
+        successes,
+        ClientRequests.in(facts.recorded()));
   }
 
   /** Returns the subjects of the links that only custom faults have disturbed. */
@@ -85,6 +97,38 @@ record LinkWiring(LinkFacts links, List<LinkProof> proofs, Set<Link> unnamed, lo
                     blindness(subject, disturbing, callers)
                         .map(why -> BypassSigns.unverified(subject, why)));
     return Stream.concat(unverified.stream(), unmeasured(subject, callers).stream()).toList();
+  }
+
+  /**
+   * Returns a finding if the clients' links were disturbed, but neither their requests nor a cut
+   * show that the operations use them. A fault that names its requests cannot mistake a health
+   * check for them.
+   *
+   * @param disturbing the faults that selected these links and need their traffic
+   */
+  Optional<Gap> unprovenClients(List<AppliedFault> disturbing) {
+    String subject = LinkFacts.CLIENTS;
+    boolean isCustom = unnamedSubjects().contains(subject);
+    boolean isDisturbed =
+        isCustom
+            || disturbing.stream()
+                .anyMatch(
+                    one -> one.isConfirmed() && !one.impact().parameters().containsKey("request"));
+    if (!isDisturbed
+        || requests.map(ClientRequests::showUse).orElse(true)
+        || proof(subject).filter(one -> one.method() == LinkProof.Method.CUT).isPresent()) {
+      return Optional.empty();
+    }
+    String text =
+        "The faults on the links of the clients may have met only a health check or a handshake:"
+            + " %s. Send the operations to node.address(). If this is intended, %s.";
+    return Optional.of(
+        Gap.of(
+            Cause.LINK_UNMEASURED,
+            subject,
+            text.formatted(
+                undecidedCut(subject).orElse("the requests there did not match the operations"),
+                isCustom ? "waive this finding" : "use .withoutTraffic()")));
   }
 
   private List<LinkUse> selectable(List<AppliedFault> faults, List<LinkUse> uses) {

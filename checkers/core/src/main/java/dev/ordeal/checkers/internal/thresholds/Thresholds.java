@@ -193,6 +193,19 @@ public final class Thresholds {
   public static final double VISIBLE_SHARE = 0.25;
 
   /**
+   * The share of operations that are expected to match a request at the clients' proxies, if they
+   * use them. It affects how many operations show that, but not the chance of a false proof. Can
+   * cause a cut, and then {@code link-unmeasured}.
+   */
+  public static final double MATCHED_REQUESTS = 0.9;
+
+  /**
+   * The highest probability with which unrelated traffic may pass one test for the requests of a
+   * function. Can cause a cut, and then {@code link-unmeasured}.
+   */
+  public static final double CHANCE_OF_MATCHES = 1e-5;
+
+  /**
    * Before a link is cut, work must be done this often, or its absence would prove nothing. Can
    * cause {@code link-unmeasured}.
    */

@@ -11,9 +11,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.FaultResult;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.Op;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * One fault that the nemesis applied. It may be active from {@code began} to {@code healed}, and is
@@ -41,10 +39,6 @@ public record AppliedFault(
     FaultTargets targets,
     Probe probe,
     Op injection) {
-  private static final Pattern TIME = Pattern.compile("(\\d{1,9}) (s|ms|us|ns)");
-  private static final Map<String, Double> NANOS =
-      Map.of("s", 1e9, "ms", 1e6, "us", 1e3, "ns", 1.0);
-
   /** Returns the nemesis function that injected the fault, such as {@code partition}. */
   public String kind() {
     return request.f();
@@ -58,14 +52,6 @@ public record AppliedFault(
   /** Returns what the injection did. */
   public Impact impact() {
     return result.impact();
-  }
-
-  /** Returns a parameter that is a duration, in nanoseconds; 0 if the fault lacks it. */
-  long nanos(String parameter) {
-    var time = TIME.matcher(impact().parameters().getOrDefault(parameter, ""));
-    return time.matches()
-        ? (long) (Long.parseLong(time.group(1)) * NANOS.getOrDefault(time.group(2), 0.0))
-        : 0;
   }
 
   /** Returns whether the injection reported a caveat. */

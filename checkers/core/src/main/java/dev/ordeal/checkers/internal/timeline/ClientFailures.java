@@ -24,7 +24,7 @@ public final class ClientFailures {
   private final History history;
   private final Set<String> usual = new HashSet<>();
 
-  ClientFailures(History history, int firstFault) {
+  private ClientFailures(History history, int firstFault) {
     this.history = history;
     for (int at = 0; at < firstFault; at++) {
       failure(at).ifPresent(usual::add);
@@ -92,13 +92,8 @@ public final class ClientFailures {
   /** Returns the positions of the new failures that overlap a fault. */
   private IntStream during(AppliedFault fault) {
     return IntStream.range(fault.began().position(), history.size())
-        .filter(this::isNew)
+        .filter(at -> failure(at).filter(one -> !usual.contains(one)).isPresent())
         .filter(at -> fault.overlaps(history.time(history.partner(at)), history.time(at)));
-  }
-
-  /** Returns whether an op is a failure with an error that did not occur before the first fault. */
-  boolean isNew(int at) {
-    return failure(at).filter(one -> !usual.contains(one)).isPresent();
   }
 
   private static Probe unconfirmed(AppliedFault fault) {

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.History;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The faults that let a message arrive long after it was sent. Such a message can come from a node
@@ -12,6 +13,10 @@ import java.util.Map;
 public record LateMessages(List<AppliedFault> faults) {
   /** For each parameter of such a fault, the most delay that it causes, as a multiple of it. */
   private static final Map<String, Integer> DELAYS = Map.of("latency", 1, "jitter", 1, "mean", 20);
+
+  private static final Pattern TIME = Pattern.compile("(\\d{1,9}) (s|ms|us|ns)");
+  private static final Map<String, Double> NANOS =
+      Map.of("s", 1e9, "ms", 1e6, "us", 1e3, "ns", 1.0);
 
   /** Returns those of the faults of a history. */
   public static LateMessages in(History history) {
@@ -43,8 +48,16 @@ public record LateMessages(List<AppliedFault> faults) {
   }
 
   private static double delay(AppliedFault fault) {
-    return DELAYS.entrySet().stream()
-        .mapToDouble(parameter -> (double) parameter.getValue() * fault.nanos(parameter.getKey()))
-        .sum();
+    double delay = 0;
+    for (var parameter : DELAYS.entrySet()) {
+      var time = TIME.matcher(fault.impact().parameters().getOrDefault(parameter.getKey(), ""));
+      if (time.matches()) {
+        delay +=
+            parameter.getValue()
+                * Long.parseLong(time.group(1))
+                * NANOS.getOrDefault(time.group(2), 0.0);
+      }
+    }
+    return delay;
   }
 }

@@ -52,7 +52,7 @@ final class TimelineReader {
     return new FaultTimeline(
         history,
         kinds,
-        ClientLinkEffects.require(history, ClientFailures.confirm(history, reader.faults)),
+        ClientFailures.confirm(history, reader.faults),
         reader.failures,
         reader.skips,
         FinalHeal.isTentative(history, last) ? last : reader.finalHeal);

@@ -383,6 +383,15 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void a_session_without_faults_on_a_link_does_not_show_that_it_is_used() {
+    var unproven = Evidence.missing(Cause.LINK_UNMEASURED, "clients", "Only health checks.");
+    session(Verdict.valid().withEvidence(unproven), "a");
+    session(Verdict.valid(), "b");
+
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
   void a_session_that_never_invoked_a_function_does_not_show_that_it_works() {
     session(
         Verdict.valid().withEvidence(Evidence.missing(Cause.NO_SUCCESS, "refund", "Never.")), "a");

@@ -7,6 +7,8 @@ import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.events.FaultTargets.Link;
+import dev.ordeal.checkers.internal.facts.ClientRequests;
+import dev.ordeal.checkers.internal.facts.DisturbedProxies;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
 import dev.ordeal.checkers.internal.facts.LinkUse;
@@ -20,13 +22,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the findings for the measurements of the link from an application to its queue. */
 class LinkRuleTest {
+  private static final String CLIENT_LINK = "\"clients->queue\" {queue [clients]}";
   private static final List<LinkFacts.Service> SERVICES =
       List.of(
           new LinkFacts.Service("app", List.of("app"), List.of("db", "queue")),
@@ -61,6 +67,14 @@ class LinkRuleTest {
 
   private static Evidence check(
       String faults, Map<String, String> http, LinkUse use, LinkProof... proofs) {
+    return check(faults, http, use, recorded -> LinkProof.addedTo(recorded, List.of(proofs)));
+  }
+
+  private static Evidence check(
+      String faults, Map<String, String> http, LinkUse use, UnaryOperator<RecordedFacts> more) {
+    var kinds =
+        Stream.of("partition", "slow", "narrow", "lose-responses", "silence", "hold", "lag")
+            .collect(Collectors.toMap(kind -> kind, kind -> "heal-" + kind));
     var history = History.parse(faults + "p0 invoke add\np0 ok add\n".repeat(100));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
     var recorded =
@@ -68,11 +82,11 @@ class LinkRuleTest {
             .addedTo(new RecordedFacts(declared, List.of(), List.of(), Map.of(), Optional.empty()));
     var facts =
         new RunFacts(
-            FaultTimeline.of(history, Map.of("partition", "heal-partition", "slow", "heal-slow")),
+            FaultTimeline.of(history, kinds),
             Expectations.standard(),
             List.of(),
             Duration.ZERO,
-            LinkProof.addedTo(recorded, List.of(proofs)));
+            more.apply(recorded));
     return LinkRule.check(facts);
   }
 
@@ -99,20 +113,57 @@ class LinkRuleTest {
     assertThat(evidence.notes()).hasSize(notes);
   }
 
-  @ParameterizedTest
-  @CsvSource({"experiment.1, '', 1", "1, fault-unconfirmed:slow, 0"})
-  void so_do_clients_whose_operations_it_did_not_delay(String position, String code, int notes) {
+  /** Checks one confirmed fault of the clients' link, on which 100 operations succeeded. */
+  private static Evidence ofClients(
+      String kind, String id, String fields, int matched, UnaryOperator<RecordedFacts> more) {
     String fault =
         """
-        nemesis invoke slow {id "slow #%s"}
-        nemesis info slow {"clients->queue" {queue [clients]}, latency "1 s", bit true}
-        """;
+        nemesis invoke %1$s {id "%1$s #%2$s"}
+        nemesis info %1$s {%3$s, bit true}
+        """
+            .formatted(kind, id, fields);
     var use = new LinkUse("clients", "queue", 500, List.of(), StrayTraffic.NONE, false, "");
+    var requests =
+        new ClientRequests(List.of(new ClientRequests.Tally("add", matched, 0, 0, 100 - matched)));
+    return check(fault, Map.of(), use, recorded -> more.apply(requests.addedTo(recorded)));
+  }
 
-    Evidence evidence = check(fault.formatted(position), Map.of(), use);
+  @ParameterizedTest
+  @ValueSource(strings = {"slow", "narrow", "lose-responses", "silence", "partition", "hold"})
+  void a_fault_of_the_clients_needs_operations_that_use_their_links(String kind) {
+    assertThat(codes(ofClients(kind, "1", CLIENT_LINK, 95, same -> same))).isEmpty();
+    assertThat(codes(ofClients(kind, "1", CLIENT_LINK, 50, same -> same)))
+        .isEqualTo("link-unmeasured:clients");
+    assertThat(codes(ofClients(kind, "1", CLIENT_LINK + ", traffic none", 0, same -> same)))
+        .isEmpty();
+  }
 
-    assertThat(codes(evidence)).isEqualTo(code);
-    assertThat(evidence.notes()).hasSize(notes);
+  @ParameterizedTest
+  @CsvSource({"CUT, ''", "NONE, link-unmeasured:clients", "SAMPLES, link-unmeasured:clients"})
+  void only_a_cut_can_stand_in_for_matching_requests(LinkProof.Method method, String expected) {
+    var proofs = List.of(new LinkProof("clients", method, ""));
+
+    Evidence evidence =
+        ofClients("slow", "1", CLIENT_LINK, 0, recorded -> LinkProof.addedTo(recorded, proofs));
+
+    assertThat(codes(evidence)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"95, ''", "0, link-unmeasured:clients"})
+  void a_fault_that_names_no_link_needs_the_same(int matched, String expected) {
+    var disturbed = new DisturbedProxies(List.of(new Link("clients", "queue")), List.of());
+
+    assertThat(codes(ofClients("lag", "1", "nodes [queue]", matched, disturbed::addedTo)))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void the_delay_of_a_list_is_untested_if_no_operation_matches_a_request() {
+    Evidence evidence = ofClients("slow", "experiment.1", CLIENT_LINK, 0, same -> same);
+
+    assertThat(codes(evidence)).isEmpty();
+    assertThat(evidence.notes()).hasSize(1);
     assertThat(evidence.obligations()).noneMatch(one -> one.status() == Obligation.Status.MET);
   }
 

@@ -38,6 +38,11 @@ public interface LinkMonitor extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns when the clients used their proxies since the measurement began, if that is known. */
+  default Optional<RequestTimes> clientRequests() {
+    return Optional.empty();
+  }
+
   /** Returns whether incomplete but usable samples showed no direct use of a node. */
   default boolean sawNoDirectUse(String receiver) {
     return false;

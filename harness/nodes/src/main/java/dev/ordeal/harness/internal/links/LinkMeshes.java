@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.supervision.RequestTimes;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -81,6 +82,16 @@ public final class LinkMeshes implements Network, AutoCloseable {
     return servers.isEmpty() || servers.size() < meshes.size()
         ? Optional.empty()
         : Optional.of(new ProxyRequests(servers));
+  }
+
+  /** Returns when the clients used their proxies since the previous call, if they have any. */
+  public Optional<RequestTimes> takeClientRequests() {
+    var parts =
+        meshes.stream()
+            .flatMap(mesh -> mesh.known(Set::of).stream())
+            .flatMap(traffic -> traffic.takeClientRequests().stream())
+            .toList();
+    return parts.isEmpty() ? Optional.empty() : Optional.of(RequestTimes.merged(parts));
   }
 
   /** Returns the bytes that each link's recent connections have sent, by their source ports. */

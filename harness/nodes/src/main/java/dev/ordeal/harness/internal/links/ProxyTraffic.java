@@ -4,11 +4,14 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.supervision.RequestTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProxyTraffic implements Traffic {
   private static final String WHAT = "querying the traffic on the links";
+
+  /** The fastest of these queries of the server's clock gives the best estimate. */
+  private static final int CLOCK_QUERIES = 3;
 
   private final ControlApi control;
   private final OrdealApi api;
@@ -168,6 +175,54 @@ final class ProxyTraffic implements Traffic {
       }
     }
     return sent;
+  }
+
+  /** Returns when the clients used each of their proxies since the previous call. */
+  List<RequestTimes> takeClientRequests() {
+    var names = new JsonArray();
+    for (JsonElement one : query().getAsJsonArray("proxies")) {
+      String name = one.getAsJsonObject().get("proxy").getAsString();
+      var link = links.apply(name);
+      if (link != null && link.from().equals(Network.CLIENTS)) {
+        names.add(name);
+      }
+    }
+    if (names.isEmpty()) {
+      return List.of();
+    }
+    Offset offset =
+        Stream.generate(this::offset)
+            .limit(CLOCK_QUERIES)
+            .min(Comparator.comparingLong(Offset::error))
+            .orElseThrow();
+    var all = new ArrayList<RequestTimes>();
+    for (JsonElement one : arrivals(names).getAsJsonArray("proxies")) {
+      var proxy = one.getAsJsonObject();
+      var times = new ArrayList<Long>();
+      proxy.getAsJsonArray("times").forEach(time -> times.add(time.getAsLong() + offset.nanos));
+      long until = proxy.get("full").getAsBoolean() ? times.get(times.size() - 1) : Long.MAX_VALUE;
+      all.add(new RequestTimes(times, until, offset.error));
+    }
+    return all;
+  }
+
+  /** What to add to a time of the server, and by how much that may be too large. */
+  private record Offset(long nanos, long error) {}
+
+  /** A server in this JVM has the same clock, and so has one in a container on this kernel. */
+  private Offset offset() {
+    long before = System.nanoTime();
+    long server = arrivals(new JsonArray()).get("now").getAsLong();
+    long after = System.nanoTime();
+    return before <= server && server <= after
+        ? new Offset(0, 0)
+        : new Offset(after - server, after - before);
+  }
+
+  private JsonObject arrivals(JsonArray proxies) {
+    var body = new JsonObject();
+    body.add("proxies", proxies);
+    return control.one(WHAT, () -> api.post("/ordeal/arrivals", body)).getAsJsonObject();
   }
 
   /** Tells the server that connections from exactly these source ports are probes. */

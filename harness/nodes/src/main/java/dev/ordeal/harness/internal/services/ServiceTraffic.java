@@ -11,12 +11,14 @@ import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketSample;
 import dev.ordeal.harness.internal.supervision.Addressing;
+import dev.ordeal.harness.internal.supervision.RequestTimes;
 import dev.ordeal.toxiproxy.proxy.internal.ports.ListenPorts;
 import dev.ordeal.toxiproxy.proxy.internal.ports.UpstreamPorts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -52,6 +54,11 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   @Override
   public Map<Link, Long> requests() {
     return proxied.requests();
+  }
+
+  @Override
+  public Optional<RequestTimes> takeClientRequests() {
+    return parts.wiring().mesh().takeClientRequests();
   }
 
   @Override

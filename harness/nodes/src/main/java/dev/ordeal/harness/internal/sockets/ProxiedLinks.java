@@ -2,8 +2,10 @@ package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
+import dev.ordeal.harness.internal.supervision.RequestTimes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The capability of a cluster whose links are proxies, which its nodes could bypass. */
@@ -18,6 +20,14 @@ public interface ProxiedLinks extends LinkMonitor.Source {
 
   /** Returns how often the sender of each proxied link has connected or sent data so far. */
   Map<Link, Long> requests();
+
+  /**
+   * Returns when the clients used their proxies since the previous call, if that is known. The
+   * first call starts the recording.
+   */
+  default Optional<RequestTimes> takeClientRequests() {
+    return Optional.empty();
+  }
 
   /**
    * Returns whether a proxy in this JVM opened the connection between two ports. A server port of 0

@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.sockets.NodeSockets.View;
 import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
+import dev.ordeal.harness.internal.supervision.RequestTimes;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
@@ -120,6 +121,7 @@ public final class SocketWatch implements LinkMonitor {
   public static SocketWatch start(ProxiedLinks links, Set<String> linkFaults) {
     var watch = new SocketWatch(links, linkFaults);
     links.takeDisturbed();
+    links.takeClientRequests();
     watch.sample();
     watch.thread.start();
     return watch;
@@ -228,6 +230,11 @@ public final class SocketWatch implements LinkMonitor {
   @Override
   public List<Link> disturbed() {
     return links.takeDisturbed();
+  }
+
+  @Override
+  public Optional<RequestTimes> clientRequests() {
+    return links.takeClientRequests();
   }
 
   /** Takes a last sample, and returns how each link was used since the start. */

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
+import dev.ordeal.checkers.internal.facts.LinkUse;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.harness.cluster.Cluster;
@@ -45,7 +46,7 @@ public final class LinkCuts {
       Verdict verdict,
       List<String> problems) {
     RecordedFacts facts = execution.facts();
-    var subjects = doubted(facts, verdict);
+    var subjects = doubted(facts, verdict, cluster);
     if (subjects.isEmpty() || verdict.validity() == Validity.INVALID) {
       return Optional.empty();
     } else if (VerdictPolicy.isStuck(verdict)) {
@@ -78,22 +79,43 @@ public final class LinkCuts {
   }
 
   /** Returns the links of each subject that has no evidence either way, unless that is waived. */
-  private static Map<String, Set<Link>> doubted(RecordedFacts facts, Verdict verdict) {
-    var callers = LinkFacts.in(facts).orElse(LinkFacts.NONE).callers();
+  private static Map<String, Set<Link>> doubted(
+      RecordedFacts facts, Verdict verdict, Cluster cluster) {
+    var links = LinkFacts.in(facts).orElse(LinkFacts.NONE);
+    var callers = links.callers();
     var subjects = new TreeMap<String, Set<Link>>();
     for (LinkProof proof : LinkProof.in(facts)) {
       if (!proof.holds()
           && proof.observation().isEmpty()
-          && verdict.evidence().causes().stream()
-              .anyMatch(
-                  gap -> DOUBTS.contains(gap.cause()) && gap.subject().equals(proof.subject()))) {
-        subjects.put(
-            proof.subject(),
-            callers.getOrDefault(proof.subject(), List.of()).stream()
-                .map(use -> new Link(use.from(), use.to()))
-                .collect(Collectors.toSet()));
+          && has(verdict, DOUBTS, proof.subject())) {
+        subjects.put(proof.subject(), of(callers.getOrDefault(proof.subject(), List.of())));
       }
     }
+    if (has(verdict, Set.of(Gap.Cause.LINK_UNMEASURED), LinkFacts.CLIENTS)
+        && LinkProof.in(facts).stream()
+            .noneMatch(
+                one -> one.subject().equals(LinkFacts.CLIENTS) && !one.observation().isEmpty())) {
+      subjects.put(LinkFacts.CLIENTS, ofClients(links, cluster));
+    }
     return subjects;
+  }
+
+  private static boolean has(Verdict verdict, Set<Gap.Cause> causes, String subject) {
+    return verdict.evidence().causes().stream()
+        .anyMatch(gap -> causes.contains(gap.cause()) && gap.subject().equals(subject));
+  }
+
+  private static Set<Link> of(List<LinkUse> uses) {
+    return uses.stream().map(use -> new Link(use.from(), use.to())).collect(Collectors.toSet());
+  }
+
+  /** Includes the unused links, to which a client could fail over. A backend may list none. */
+  private static Set<Link> ofClients(LinkFacts links, Cluster cluster) {
+    var uses = links.uses().stream().filter(use -> use.from().equals(LinkFacts.CLIENTS)).toList();
+    return uses.isEmpty()
+        ? cluster.nodes().stream()
+            .map(node -> new Link(LinkFacts.CLIENTS, node.name()))
+            .collect(Collectors.toSet())
+        : of(uses);
   }
 }

@@ -65,7 +65,7 @@ public final class Executor {
             links.record(event);
             queue.ifPresent(one -> one.record(event));
           });
-      facts = measured(facts, links);
+      facts = measured(facts, links, driver.history());
       if (queue.isPresent()) {
         facts = queue.get().addedTo(driver.withQueries(facts));
       } else if (nemesis instanceof ExperimentQueue.Source plan) {
@@ -115,10 +115,10 @@ public final class Executor {
   }
 
   /** If the measurement fails, the obligations of the links stay open. */
-  private RecordedFacts measured(RecordedFacts facts, LinkAudit links) {
+  private RecordedFacts measured(RecordedFacts facts, LinkAudit links, History history) {
     try {
       return Bounded.interruptibly(
-          "the check of the links", settings.stepTimeout(), () -> links.addedTo(facts));
+          "the check of the links", settings.stepTimeout(), () -> links.addedTo(facts, history));
     } catch (Throwable failure) {
       problems.add("could not check the links at the end of the run: " + failure);
       return facts;

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.events.FaultTargets;
+import dev.ordeal.checkers.internal.facts.ClientRequests;
 import dev.ordeal.checkers.internal.facts.DisturbedProxies;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.LinkProof;
@@ -20,10 +21,12 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.Addressing;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +57,9 @@ final class LinkAudit implements AutoCloseable {
 
   /** The proxied links that each function of a hand-written nemesis has disturbed. */
   private final Map<String, Set<Link>> byFunction = new LinkedHashMap<>();
+
+  /** The {@link System#nanoTime} of the history's time 0. No op is recorded before its time. */
+  private long origin = Long.MAX_VALUE;
 
   /**
    * Begins the audit, before the setup hooks and the first operation.
@@ -137,6 +143,7 @@ final class LinkAudit implements AutoCloseable {
 
   /** Takes note of an event of the run. */
   void record(Op event) {
+    origin = Math.min(origin, System.nanoTime() - event.time());
     monitor.record(event);
     if (isHandWritten && event.isNemesis() && event.type().completes()) {
       byFunction
@@ -158,7 +165,7 @@ final class LinkAudit implements AutoCloseable {
   }
 
   /** Returns the facts with the measurements of a run that has reached its end. */
-  RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
+  RecordedFacts addedTo(RecordedFacts facts, History history) throws InterruptedException {
     var traffic = cluster.capability(Traffic.class);
     List<Link> custom = customLinks();
     if (!isNeeded && !isSampled && custom.isEmpty()) {
@@ -178,9 +185,24 @@ final class LinkAudit implements AutoCloseable {
                 Stream.concat(Stream.of(monitor.disturbed(), custom), byFunction.values().stream())
                     .flatMap(Collection::stream)),
             named(unused(custom, traffic)));
+    var measured = withClientRequests(withPackets(facts, traffic), history);
     return LinkProof.addedTo(
-        links.addedTo(undetectable.addedTo(disturbed.addedTo(withPackets(facts, traffic)))),
-        proofs(links));
+        links.addedTo(undetectable.addedTo(disturbed.addedTo(measured))), proofs(links));
+  }
+
+  /** Simulated clients have no other way to a node than their links. */
+  private RecordedFacts withClientRequests(RecordedFacts facts, History history) {
+    boolean isAvoidable =
+        cluster.capability(VirtualTime.class).isEmpty()
+            && (isSampled
+                || cluster.capability(Traffic.class).filter(Traffic::isAvoidable).isPresent());
+    return isAvoidable
+        ? monitor
+            .clientRequests()
+            .map(times -> RequestMatching.of(history, origin, times))
+            .orElse(new ClientRequests(List.of()))
+            .addedTo(facts)
+        : facts;
   }
 
   /** The traffic of real nodes is unavoidable only if their packets are counted. */
