@@ -26,11 +26,6 @@ public record FaultTargets(List<String> nodes, Set<Link> links) {
           : Optional.of(new Link(name.substring(0, arrow), name.substring(arrow + ARROW.length())));
     }
 
-    /** Returns whether one of its ends is the clients. */
-    public boolean isOfClients() {
-      return from.equals(CLIENTS) || to.equals(CLIENTS);
-    }
-
     /** Returns the link as in plan text, such as {@code app->db}. */
     public String name() {
       return from + ARROW + to;

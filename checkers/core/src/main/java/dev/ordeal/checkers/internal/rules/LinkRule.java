@@ -107,7 +107,10 @@ public final class LinkRule {
         notApplicable(subject, "the clients may bypass it");
         continue;
       }
-      gaps.addAll(doubts.isEmpty() ? unproven.stream().toList() : doubts);
+      gaps.addAll(doubts);
+      unproven
+          .filter(gap -> doubts.stream().noneMatch(other -> other.cause() == gap.cause()))
+          .ifPresent(gaps::add);
       if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {

@@ -159,6 +159,17 @@ class LinkRuleTest {
   }
 
   @Test
+  void direct_connections_do_not_hide_that_no_operation_matched() {
+    String fault = "nemesis invoke slow\nnemesis info slow {%s, bit true}\n".formatted(CLIENT_LINK);
+    var strays = new StrayTraffic(9, "port 9092", "");
+    var use = new LinkUse("clients", "queue", 500, List.of(), strays, false, "");
+    UnaryOperator<RecordedFacts> unmatched = new ClientRequests(List.of())::addedTo;
+
+    assertThat(codes(check(fault, Map.of(), use, unmatched)))
+        .isEqualTo("link-unverified:clients link-unmeasured:clients");
+  }
+
+  @Test
   void the_delay_of_a_list_is_untested_if_no_operation_matches_a_request() {
     Evidence evidence = ofClients("slow", "experiment.1", CLIENT_LINK, 0, same -> same);
 
