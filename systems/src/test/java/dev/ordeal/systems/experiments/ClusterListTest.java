@@ -105,7 +105,7 @@ class ClusterListTest {
   void the_list_finds_the_bugs_of_the_core_systems(String system) {
     Run run = ExampleCluster.simulated(system, trial).failFast().run();
 
-    assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INVALID);
+    KnownBugs.assertFound(system, run);
     assertThat(with(Status.FAILED, run)).hasSize(1).doesNotContain("baseline");
   }
 

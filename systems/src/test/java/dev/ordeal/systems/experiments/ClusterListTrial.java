@@ -1,11 +1,9 @@
 package dev.ordeal.systems.experiments;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.ViolationError;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Simulations;
 import java.util.stream.Stream;
@@ -40,7 +38,7 @@ class ClusterListTrial {
     for (long seed : Simulations.seeds().list()) {
       Run run = ExampleCluster.simulated(system, loaded).seed(seed).failFast().run();
 
-      assertThatThrownBy(run::assertValid).as("seed %d", seed).isInstanceOf(ViolationError.class);
+      KnownBugs.assertFound(system, run);
     }
   }
 }

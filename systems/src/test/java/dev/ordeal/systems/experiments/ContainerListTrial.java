@@ -1,10 +1,8 @@
 package dev.ordeal.systems.experiments;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.ViolationError;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +20,7 @@ class ContainerListTrial {
   void a_buggy_version_is_invalid(String system, Trial trial) {
     Run run = ExampleCluster.inContainers(system, trial).failFast().run();
 
-    assertThatThrownBy(run::assertValid).isInstanceOf(ViolationError.class);
+    KnownBugs.assertFound(system, run);
   }
 
   @ParameterizedTest
