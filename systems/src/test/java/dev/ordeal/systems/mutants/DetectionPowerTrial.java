@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,30 +50,36 @@ class DetectionPowerTrial {
 
   @Test
   void mutants() throws IOException {
-    assertDetected(explore(Mutant.all(), Duration.ZERO), 0.8);
+    assertDetected(explore(Mutant.all(), Duration.ZERO));
   }
 
   @Test
   void held_out() throws IOException {
-    assertDetected(explore(Mutant.heldOut(), Duration.ZERO), 0.85);
+    assertDetected(explore(Mutant.heldOut(), Duration.ZERO));
   }
 
-  private static void assertDetected(List<Detection> detections, double ofPublished) {
+  private static void assertDetected(List<Detection> detections) throws IOException {
     detections.stream()
         .collect(
             Collectors.groupingBy(one -> one.mutant().system(), TreeMap::new, Collectors.toList()))
         .forEach(DetectionPowerTrial::summarise);
+    detections.stream()
+        .collect(Collectors.groupingBy(one -> one.mutant().isPublished() ? "published" : "own"))
+        .forEach(DetectionPowerTrial::summarise);
     summarise("all", detections);
-    var byOrigin =
-        detections.stream().collect(Collectors.partitioningBy(one -> one.mutant().isPublished()));
-    byOrigin.forEach((isPublished, some) -> assertShare(some, isPublished ? ofPublished : 0.98));
+    assertThat(detections.stream().filter(one -> !one.isFound()).map(one -> one.mutant().name()))
+        .as("mutants that were missed; the manual lists those that may be")
+        .isSubsetOf(recordedMisses());
   }
 
-  private static void assertShare(List<Detection> detections, double share) {
-    var missed = detections.stream().filter(one -> !one.isFound()).map(Detection::mutant).toList();
-    assertThat(missed)
-        .as("mutants that were missed")
-        .hasSizeLessThanOrEqualTo((int) (detections.size() * (1 - share)));
+  /** Returns the names in the manual's table of missed mutants. */
+  private static List<String> recordedMisses() throws IOException {
+    return Files.readAllLines(Path.of("../docs/project/detection-power.md")).stream()
+        .dropWhile(line -> !line.equals("| system | missed mutants |"))
+        .takeWhile(line -> line.startsWith("|"))
+        .flatMap(line -> Pattern.compile("`(.+?)`").matcher(line).results().skip(1))
+        .map(name -> name.group(1))
+        .toList();
   }
 
   /** Prints a row of the summary. A miss counts with its whole budget. */
