@@ -20,7 +20,7 @@
     <curator.version>5.7.0</curator.version>
     <hazelcast.version>3.8.3</hazelcast.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jgroups.version>5.2.3.Final</jgroups.version>
+    <jgroups.version>5.2.4.Final</jgroups.version>
     <jgroups-raft.version>1.0.10.Final</jgroups-raft.version>
     <kafka.version>3.8.0</kafka.version>
 
