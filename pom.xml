@@ -93,8 +93,9 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
-    <!-- Tests end before the optimising JIT pays: without it they take half the CPU. -->
-    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</testJvm>
+    <!-- Tests end before the optimising JIT pays: without it they take half the CPU.
+         Without nodelay, the JDK's HTTP server holds back each response body for 40 ms. -->
+    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</testJvm>
     <!-- Further options of the test JVMs that only some machines support. -->
     <machineJvm/>
     <!-- The order of a module's test classes: those that mostly wait should start first. -->
@@ -120,7 +121,7 @@
     <ordeal.seed>1</ordeal.seed>
     <ordeal.seeds.first/>
 
-    <!-- The profiles trials, real, measurement and benchmark each select long tests with a tag expression. -->
+    <!-- The profiles long, trials, real, measurement and benchmark each select long tests with a tag expression. -->
     <trials.groups/>
     <trials.excludedGroups>long</trials.excludedGroups>
     <tests.excludedGroups>long</tests.excludedGroups>
@@ -423,8 +424,9 @@
           <version>3.5.0</version>
           <executions>
             <execution>
+              <!-- This early, it also gives a module without main code the folder that the compiler looks for. -->
               <id>licence</id>
-              <phase>prepare-package</phase>
+              <phase>process-resources</phase>
               <goals>
                 <goal>copy-resources</goal>
               </goals>
@@ -813,7 +815,58 @@
       </modules>
     </profile>
     <profile>
-      <!-- Selected long tests: mvn verify -Ptrials -Dit.test=LockSeedsTrial. The script .ci/long runs them all. -->
+      <!-- The long tests, with the pinned seed. .ci/long installs and starts what they need. -->
+      <id>long</id>
+      <properties>
+        <tests.groups>all</tests.groups>
+        <tests.maySkip/>
+        <tests.excludedGroups>real | measurement</tests.excludedGroups>
+        <trials.groups>long &amp; !alone</trials.groups>
+        <trials.excludedGroups>real | measurement</trials.excludedGroups>
+        <ordeal.again>mvn verify -Ptrials -Dit.test=</ordeal.again>
+      </properties>
+      <modules>
+        <module>testing/projects</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>long | property</groups>
+              <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+              <systemPropertyVariables>
+                <tests.depth>5</tests.depth>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <forkCount>3</forkCount>
+              <!-- Servers and clients may leave threads behind. -->
+              <reuseForks>false</reuseForks>
+              <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            </configuration>
+            <executions>
+              <execution>
+                <!-- The trials whose outcome depends on timing. -->
+                <id>alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>long &amp; alone</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Selected long tests, with fresh seeds: mvn verify -Ptrials -Dit.test=LockSeedsTrial -->
       <id>trials</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>

@@ -9,12 +9,17 @@ permissions:
   contents: read
 
 jobs:
-  # Every long test once, with fresh seeds. FUSE, network namespaces and the swarm need root.
+  # FUSE, network namespaces and the swarm need root.
   long:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4]
+        command:
+          - .ci/long
+          - .ci/survey --shard 1/4
+          - .ci/survey --shard 2/4
+          - .ci/survey --shard 3/4
+          - .ci/survey --shard 4/4
     runs-on: ubuntu-latest
     timeout-minutes: 300
     steps:
@@ -23,15 +28,17 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
-      # Installs the Windows JDK.
+      # Installs the Windows JDK and some servers.
       - uses: mamba-org/setup-micromamba@v2
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/long --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ${{ matrix.command }}
       - if: ${{ !success() }}
         run: sudo chown -R "$USER" .
       - if: ${{ !success() }}
         uses: actions/upload-artifact@v4
         with:
-          name: long-${{ matrix.shard }}
+          name: long-${{ strategy.job-index }}
           path: |
-            target/long
+            target/tests
+            target/setups
+            target/survey
             results/runs

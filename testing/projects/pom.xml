@@ -87,5 +87,11 @@
         <projects.tests>*IT</projects.tests>
       </properties>
     </profile>
+    <profile>
+      <id>long</id>
+      <properties>
+        <projects.tests>*IT</projects.tests>
+      </properties>
+    </profile>
   </profiles>
 </project>

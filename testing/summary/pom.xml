@@ -97,5 +97,16 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>long</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>ordeal-projects</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

@@ -1,8 +1,8 @@
 package dev.ordeal.harness;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -11,10 +11,8 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.testing.FirstAttempts;
-import java.io.ByteArrayOutputStream;
+import dev.ordeal.testing.Inconclusive;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,32 +163,19 @@ class SeedsTest {
   }
 
   @Test
-  void the_long_tests_count_each_inconclusive_first_attempt_once() {
+  void the_survey_tells_an_inconclusive_trial_from_a_wrong_verdict() {
     var undecided = trial().workload(Registers.judgedBy(history -> Verdict.unknown("gave up")));
-    var missed = inconclusiveOnce(Verdict.valid(), UNCONFIRMED);
-    Seeds repeated = Seeds.of("1").attempts(3);
+    var mixed = inconclusiveOnce(Verdict.valid(), UNCONFIRMED);
 
-    assertThat(inconclusive(() -> undecided.run().assertValid())).isOne();
-    assertThat(inconclusive(() -> undecided.run().assertAnomaly("stale-read"))).isOne();
-    assertThat(inconclusive(() -> Seeds.of("2").assertValid(undecided))).isEqualTo(2);
-    assertThat(inconclusive(() -> repeated.assertAnomaly(undecided, "stale-read"))).isOne();
-    assertThat(inconclusive(() -> repeated.assertValid(missed))).isOne();
-    assertThat(inconclusive(() -> repeated.assertAnomaly(trial(), "stale-read"))).isZero();
-    assertThat(inconclusive(undecided::run)).isZero();
+    assertThat(isInconclusive(() -> undecided.run().assertValid())).isTrue();
+    assertThat(isInconclusive(() -> undecided.run().assertAnomaly("stale-read"))).isTrue();
+    assertThat(isInconclusive(() -> Seeds.of("2").assertValid(undecided))).isTrue();
+    assertThat(isInconclusive(() -> trial().run().assertAnomaly("stale-read"))).isFalse();
+    assertThat(isInconclusive(() -> Seeds.of("2").assertAnomaly(mixed, "stale-read"))).isFalse();
   }
 
-  private static int inconclusive(Runnable test) {
-    var log = new ByteArrayOutputStream();
-    PrintStream console = System.out;
-    System.setOut(new PrintStream(log, true, UTF_8));
-    try {
-      test.run();
-    } catch (AssertionError failure) {
-      failure.printStackTrace(System.out);
-    } finally {
-      System.setOut(console);
-    }
-    return FirstAttempts.inconclusive(log.toString(UTF_8));
+  private static boolean isInconclusive(ThrowingCallable test) {
+    return Inconclusive.explains(catchThrowable(test));
   }
 
   @Test

@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the trial of the booking service, from its jar. It runs alone: on a share of two cores, its
  * two Spring applications do not restart within their start timeout.
  */
-@Isolated
+@Tag("alone")
 @Tag("long")
 class BookingIT {
   @Test

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the shop's trials: as processes, with Compose, with Testcontainers and in a Spring Boot
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Debian's {@code postgresql} and {@code redis-server}. They run alone: on a share of two cores,
  * the whole list takes longer than the limit of a build.
  */
-@Isolated
+@Tag("alone")
 @Tag("long")
 class ShopIT {
   @Test

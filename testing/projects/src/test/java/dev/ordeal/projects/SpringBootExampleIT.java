@@ -6,10 +6,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the trials of the Spring Boot guide. They run alone, because one has two Spring stacks. */
-@Isolated
+@Tag("alone")
 @Tag("long")
 class SpringBootExampleIT {
   @Test

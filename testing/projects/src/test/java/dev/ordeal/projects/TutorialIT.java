@@ -7,14 +7,13 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Builds the tutorial with Maven in each set-up of {@code .ci/on}, as a user's project. Wine needs
  * the cores, because it starts the processes of PostgreSQL slowly.
  */
 @Tag("long")
-@Isolated
+@Tag("alone")
 class TutorialIT {
   @Test
   void windows() throws Exception {

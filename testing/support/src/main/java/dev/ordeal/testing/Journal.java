@@ -10,32 +10,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.engine.FilterResult;
-import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Records the results of the test methods of one unit, and excludes those that passed earlier.
+ * Records the results of the test methods of one JVM.
  *
  * <p>Each line has four fields, separated by tabs: the result, the seconds, the method, and the
- * reason. The result is {@code pass}, {@code skip} or {@code fail}. A parameterized method has the
- * worst result of its invocations. The class has a line of its own only if it fails or is skipped
- * as a whole. Methods must run one at a time.
+ * reason. The result is {@code pass}, {@code skip}, {@code inconclusive} or {@code fail}. A
+ * parameterized method has the worst result of its invocations. The class has a line of its own
+ * only if it fails or is skipped as a whole. Methods must run one at a time.
  */
-final class Journal implements TestExecutionListener, PostDiscoveryFilter {
+final class Journal implements TestExecutionListener {
   private static final int REASON_MAX = 300;
 
   /** The results, from best to worst. */
   private enum Result {
     PASS("pass"),
     SKIP("skip"),
+    INCONCLUSIVE("inconclusive"),
     FAIL("fail");
 
     private final String word;
@@ -46,33 +43,18 @@ final class Journal implements TestExecutionListener, PostDiscoveryFilter {
   }
 
   private final Path file;
-  private final Set<String> passed;
   private long began = System.nanoTime();
   private Result worst = Result.PASS;
   private String reason = "";
   private boolean hasFailure;
 
-  private Journal(Path file, Set<String> passed) {
-    this.file = file;
-    this.passed = passed;
-  }
-
-  /** Opens or creates a journal, and removes every line that is not a pass. */
-  static Journal resume(Path file) throws IOException {
-    List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-    var passes = lines.stream().filter(line -> line.startsWith(Result.PASS.word)).toList();
-    Files.write(file, passes);
-    return new Journal(
-        file, passes.stream().map(line -> line.split("\t", -1)[2]).collect(Collectors.toSet()));
+  /** Creates an empty journal. */
+  Journal(Path file) throws IOException {
+    this.file = Files.write(file, List.of());
   }
 
   boolean hasFailure() {
     return hasFailure;
-  }
-
-  @Override
-  public FilterResult apply(TestDescriptor test) {
-    return FilterResult.includedIf(!passed.contains(name(test.getUniqueId())));
   }
 
   @Override
@@ -93,7 +75,8 @@ final class Journal implements TestExecutionListener, PostDiscoveryFilter {
         switch (outcome.getStatus()) {
           case SUCCESSFUL -> Result.PASS;
           case ABORTED -> Result.SKIP;
-          case FAILED -> Result.FAIL;
+          case FAILED ->
+              thrown.filter(Inconclusive::explains).isPresent() ? Result.INCONCLUSIVE : Result.FAIL;
         };
     record(test, result, thrown.map(Throwable::toString).orElse(""));
   }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the runner of the long tests records each result, and repeats only what it must. */
+/**
+ * Tests that the runner of the long tests records each result, and keeps none of an earlier run.
+ */
 class LongTestsTest {
   @TempDir private Path folder;
 
@@ -36,7 +38,7 @@ class LongTestsTest {
   }
 
   @Test
-  void a_rerun_repeats_only_the_failed_and_the_skipped_methods() throws IOException {
+  void a_rerun_repeats_every_long_method() throws IOException {
     assertThat(results(Samples.Mixed.class, false))
         .containsExactlyInAnyOrder(
             "pass passes()", "skip skips() needs a program", "fail fails_once(int) broken");
@@ -45,7 +47,15 @@ class LongTestsTest {
     Samples.isBroken = false;
     assertThat(results(Samples.Mixed.class, true))
         .containsExactlyInAnyOrder("pass passes()", "pass skips()", "pass fails_once(int)");
-    assertThat(Samples.CALLS).containsExactlyInAnyOrder("skips", "fails 1", "fails 2");
+    assertThat(Samples.CALLS).containsExactlyInAnyOrder("passes", "skips", "fails 1", "fails 2");
+  }
+
+  @Test
+  void an_inconclusive_trial_is_recorded_but_is_no_failure() throws IOException {
+    assertThat(results(Samples.Undecided.class, true))
+        .singleElement()
+        .asString()
+        .startsWith("inconclusive ");
   }
 
   @Test
@@ -92,6 +102,14 @@ class LongTestsTest {
       void fails_once(int invocation) {
         CALLS.add("fails " + invocation);
         failIf(isBroken && invocation == 1);
+      }
+    }
+
+    static class Undecided {
+      @Test
+      @Tag("long")
+      void misses() {
+        throw new AssertionError("expected the anomaly x, but found none\nt is INCONCLUSIVE");
       }
     }
 

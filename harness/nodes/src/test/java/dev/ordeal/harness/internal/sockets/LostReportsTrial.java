@@ -11,12 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Overflows the buffers for reports on closed sockets, which would disturb any parallel test. */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-@Isolated
+@Tag("alone")
 class LostReportsTrial {
   /** More reports than the reader's 32 MiB hold, at about 100 bytes each. */
   private static final int SOCKETS = 500_000;
