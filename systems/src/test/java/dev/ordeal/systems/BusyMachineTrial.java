@@ -32,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -43,7 +42,7 @@ import redis.clients.jedis.Jedis;
 @Tag("long")
 @RequiresRedis
 @ExtendWith(WholeMachine.class)
-@Isolated
+@Tag("alone")
 class BusyMachineTrial {
   private static final int SEEDS = Integer.getInteger("ordeal.busy.seeds", 2);
   private static final int PROCESSES =

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.backup;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 
 /**
  * Tests that Ordeal detects the bugs of {@code backup-later}: its primary replicates
  * asynchronously, so it loses writes, and it keeps serving after it has been replaced.
  */
-class LateBackupTrial extends InvalidOnEveryBackend {
+class LateBackupTrial extends BuggySystemTests {
   LateBackupTrial() {
     super("backup-later", "lost-write", "divergent-replicas");
   }

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.blocks;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 
 /**
  * Tests that Ordeal detects the bug of {@code blocks-retried}: it runs the alternative routine
  * without rolling back the first attempt, so changes are applied twice. No fault is needed.
  */
-class RetriedTrial extends InvalidOnEveryBackend {
+class RetriedTrial extends BuggySystemTests {
 
   RetriedTrial() {
     super("blocks-retried", "wrong-total");

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.blocks;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.ValidOnEveryBackend;
+import dev.ordeal.systems.CorrectSystemTests;
 
 /**
  * Tests that {@code blocks-rolled-back} detects, rolls back and corrects errors of its fast routine
  * before a client can observe them.
  */
-class RolledBackTrial extends ValidOnEveryBackend {
+class RolledBackTrial extends CorrectSystemTests {
   RolledBackTrial() {
     super("blocks-rolled-back");
   }

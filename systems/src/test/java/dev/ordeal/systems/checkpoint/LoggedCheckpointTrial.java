@@ -1,13 +1,13 @@
 package dev.ordeal.systems.checkpoint;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.ValidOnEveryBackend;
+import dev.ordeal.systems.CorrectSystemTests;
 
 /**
  * Tests that {@code checkpoint-log}, which combines checkpoints with a log, loses no data when its
  * node is killed.
  */
-class LoggedCheckpointTrial extends ValidOnEveryBackend {
+class LoggedCheckpointTrial extends CorrectSystemTests {
   LoggedCheckpointTrial() {
     super("checkpoint-log");
   }

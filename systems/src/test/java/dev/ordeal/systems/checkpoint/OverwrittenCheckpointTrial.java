@@ -1,8 +1,8 @@
 package dev.ordeal.systems.checkpoint;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.InvalidOnEveryBackend;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the bugs of {@code checkpoint-overwritten}: it loses changes made since
  * the last checkpoint, and a crash can tear the checkpoint that it overwrites in place.
  */
-class OverwrittenCheckpointTrial extends InvalidOnEveryBackend {
+class OverwrittenCheckpointTrial extends BuggySystemTests {
   private static final String SYSTEM = "checkpoint-overwritten";
 
   OverwrittenCheckpointTrial() {

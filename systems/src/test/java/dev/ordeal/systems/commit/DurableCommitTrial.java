@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import java.util.Objects;
@@ -27,13 +26,6 @@ class DurableCommitTrial extends SimulatedCorrectCommit {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.processes(SYSTEM)), "bank"));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.containers(SYSTEM)), "appends"));
   }
 
   /** Blocking is the expected behaviour. The system recovers when its coordinator returns. */

@@ -1,14 +1,14 @@
 package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.RealNodes;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-forgetful}: its coordinator has no log, so a
  * crash between the two phases leaves a transaction partly committed.
  */
-class ForgetfulCommitTrial extends InvalidOnEveryBackend {
+class ForgetfulCommitTrial extends BuggySystemTests {
   ForgetfulCommitTrial() {
     super("2pc-forgetful", "fractured-commit");
   }

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-impatient}: a participant aborts on its own after
  * voting yes, while the others commit.
  */
-class ImpatientCommitTrial extends InvalidOnEveryBackend {
+class ImpatientCommitTrial extends BuggySystemTests {
   ImpatientCommitTrial() {
     super("2pc-impatient", "fractured-commit");
   }

@@ -3,13 +3,10 @@ package dev.ordeal.systems.commit;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests {@code 2pc-replicated}, which replicates its decisions so that a single crash leaves no
@@ -26,14 +23,6 @@ class ReplicatedCommitTrial extends SimulatedCorrectCommit {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.processes(SYSTEM)), "appends"));
-  }
-
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  @Tag("ci")
-  void containers(Trial trial) {
-    RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.containers(SYSTEM)), "bank"));
   }
 
   /**

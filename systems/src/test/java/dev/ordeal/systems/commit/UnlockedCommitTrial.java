@@ -1,14 +1,14 @@
 package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.RealNodes;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-unlocked}: it releases locks before the decision,
  * so two transactions can read the same value and one update is lost.
  */
-class UnlockedCommitTrial extends InvalidOnEveryBackend {
+class UnlockedCommitTrial extends BuggySystemTests {
   private static final String SYSTEM = "2pc-unlocked";
 
   UnlockedCommitTrial() {

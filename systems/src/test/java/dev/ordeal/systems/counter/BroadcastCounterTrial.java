@@ -1,8 +1,8 @@
 package dev.ordeal.systems.counter;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.InvalidOnEveryBackend;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the bugs of {@code counter-broadcast}: unreachable replicas miss
  * increments, and retransmitted increments are counted twice.
  */
-class BroadcastCounterTrial extends InvalidOnEveryBackend {
+class BroadcastCounterTrial extends BuggySystemTests {
   private static final String SYSTEM = "counter-broadcast";
 
   BroadcastCounterTrial() {

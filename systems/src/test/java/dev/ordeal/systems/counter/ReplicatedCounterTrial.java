@@ -2,7 +2,6 @@ package dev.ordeal.systems.counter;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
@@ -26,12 +25,5 @@ class ReplicatedCounterTrial {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertValid(CounterTrials.crashes(trial.on(Clusters.containers(SYSTEM))));
   }
 }

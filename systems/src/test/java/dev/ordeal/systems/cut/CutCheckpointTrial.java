@@ -1,13 +1,13 @@
 package dev.ordeal.systems.cut;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.ValidOnEveryBackend;
+import dev.ordeal.systems.CorrectSystemTests;
 
 /**
  * Tests that the consistent cuts of {@code checkpoint-cut} count all money exactly once, despite
  * transfers in flight and crashes.
  */
-class CutCheckpointTrial extends ValidOnEveryBackend {
+class CutCheckpointTrial extends CorrectSystemTests {
   CutCheckpointTrial() {
     super("checkpoint-cut");
   }

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.cut;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 
 /**
  * Tests that Ordeal detects the bug of {@code checkpoint-parts}: each branch takes its snapshot
  * independently, so money is missed or counted twice.
  */
-class PartsCheckpointTrial extends InvalidOnEveryBackend {
+class PartsCheckpointTrial extends BuggySystemTests {
   PartsCheckpointTrial() {
     super("checkpoint-parts", "read-skew");
   }

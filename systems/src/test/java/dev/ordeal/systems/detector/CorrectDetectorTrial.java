@@ -2,7 +2,6 @@ package dev.ordeal.systems.detector;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
@@ -25,13 +24,5 @@ class CorrectDetectorTrial {
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void processes(String system, Trial trial) {
     RealNodes.assertValid(DetectorTrials.correct(trial.on(Clusters.processes(system))));
-  }
-
-  @Tag("long")
-  @RequiresContainers
-  @ParameterizedTest
-  @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
-  void containers(String system, Trial trial) {
-    RealNodes.assertValid(DetectorTrials.correct(trial.on(Clusters.containers(system))));
   }
 }

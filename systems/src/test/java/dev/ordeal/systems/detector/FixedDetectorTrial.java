@@ -1,8 +1,8 @@
 package dev.ordeal.systems.detector;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.InvalidOnEveryBackend;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the bugs of {@code detector-fixed}: with a short timeout it suspects a
  * paused node for ever, and with a long timeout it misses crashes.
  */
-class FixedDetectorTrial extends InvalidOnEveryBackend {
+class FixedDetectorTrial extends BuggySystemTests {
   private static final String SYSTEM = "detector-fixed";
 
   FixedDetectorTrial() {

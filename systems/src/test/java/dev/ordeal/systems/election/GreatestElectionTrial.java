@@ -1,7 +1,7 @@
 package dev.ordeal.systems.election;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the split brain of {@code election-greatest}: each side of a partition
  * elects its own greatest node.
  */
-class GreatestElectionTrial extends InvalidOnEveryBackend {
+class GreatestElectionTrial extends BuggySystemTests {
   private static final String SYSTEM = "election-greatest";
 
   GreatestElectionTrial() {

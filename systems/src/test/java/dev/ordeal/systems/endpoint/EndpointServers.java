@@ -1,13 +1,9 @@
 package dev.ordeal.systems.endpoint;
 
-import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.NodePlace;
-import dev.ordeal.harness.cluster.containers.ContainerBackend;
-import dev.ordeal.harness.cluster.containers.JavaImage;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Creates backends that run an HTTP service as its users would: as a main class that takes the
@@ -19,13 +15,6 @@ final class EndpointServers {
   /** Runs the service in a child JVM on the loopback interface. */
   static ProcessBackend process(Class<?> server) {
     return ProcessBackend.of(1, JavaCommand.of(server).arguments(EndpointServers::listen));
-  }
-
-  /** Runs the service in a container whose image is built on demand. */
-  static Backend container(Class<?> server) {
-    return ContainerBackend.of(1, JavaImage.holding(server).modules("jdk.httpserver"))
-        .command(
-            place -> Stream.concat(Stream.of(server.getName()), listen(place).stream()).toList());
   }
 
   private static List<String> listen(NodePlace place) {

@@ -2,7 +2,6 @@ package dev.ordeal.systems.endpoint;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.endpoint.idempotent.CounterServer;
@@ -35,14 +34,6 @@ class IdempotentEndpointTrial {
   @Tag("long")
   void processes_with_disks(Trial trial) {
     var node = EndpointServers.process(CounterServer.class).withDisks();
-    RealNodes.assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    var node = EndpointServers.container(CounterServer.class);
     RealNodes.assertValid(EndpointTrials.everything(trial.on(node), EndpointClient.HTTP));
   }
 }

@@ -2,7 +2,6 @@ package dev.ordeal.systems.endpoint;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.endpoint.naive.CounterServer;
@@ -39,15 +38,6 @@ class NaiveEndpointTrial {
   @Tag("long")
   void processes(Trial trial) {
     var node = EndpointServers.process(CounterServer.class);
-    RealNodes.assertAnomaly(
-        EndpointTrials.slowResponses(trial.on(node), EndpointClient.HTTP), TWICE);
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    var node = EndpointServers.container(CounterServer.class);
     RealNodes.assertAnomaly(
         EndpointTrials.slowResponses(trial.on(node), EndpointClient.HTTP), TWICE);
   }

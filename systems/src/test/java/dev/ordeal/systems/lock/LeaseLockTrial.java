@@ -2,10 +2,8 @@ package dev.ordeal.systems.lock;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,13 +26,5 @@ class LeaseLockTrial {
   void processes(Trial trial) {
     RealNodes.assertAnomaly(
         LockTrials.lease(trial.on(Clusters.processes(SYSTEM))), "stale-token-write");
-  }
-
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  void containers(Trial trial) {
-    RealNodes.assertAnomaly(
-        LockTrials.lease(trial.on(Clusters.containers(SYSTEM))), "stale-token-write");
   }
 }

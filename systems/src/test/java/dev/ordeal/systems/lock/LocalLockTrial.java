@@ -1,14 +1,14 @@
 package dev.ordeal.systems.lock;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that Ordeal detects, without any fault, that {@code lock-local} violates mutual exclusion:
  * each node has its own mutex.
  */
-class LocalLockTrial extends InvalidOnEveryBackend {
+class LocalLockTrial extends BuggySystemTests {
   private static final String SYSTEM = "lock-local";
 
   LocalLockTrial() {

@@ -2,15 +2,15 @@ package dev.ordeal.systems.network;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.CorrectSystemTests;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.ValidOnEveryBackend;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that link-state routing soon routes around any failed link or node. */
-@Isolated("real nodes must reroute within two seconds, between faults that follow a timetable")
-class LinkStateRoutingTrial extends ValidOnEveryBackend {
+// Real nodes must reroute within two seconds, between faults that follow a timetable.
+@Tag("alone")
+class LinkStateRoutingTrial extends CorrectSystemTests {
   LinkStateRoutingTrial() {
     super("route-link-state");
   }

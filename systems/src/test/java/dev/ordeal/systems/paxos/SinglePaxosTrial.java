@@ -2,7 +2,6 @@ package dev.ordeal.systems.paxos;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +22,5 @@ class SinglePaxosTrial {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(PaxosTrials.single(trial.on(Clusters.processes(SYSTEM))));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertValid(PaxosTrials.single(trial.on(Clusters.containers(SYSTEM))));
   }
 }

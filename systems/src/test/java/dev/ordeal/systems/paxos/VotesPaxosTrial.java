@@ -1,13 +1,13 @@
 package dev.ordeal.systems.paxos;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.InvalidOnEveryBackend;
+import dev.ordeal.systems.BuggySystemTests;
 
 /**
  * Tests that Ordeal detects the bug of {@code paxos-votes}: it relies on majority votes alone, so
  * it can decide two values for one slot.
  */
-class VotesPaxosTrial extends InvalidOnEveryBackend {
+class VotesPaxosTrial extends BuggySystemTests {
   VotesPaxosTrial() {
     super("paxos-votes", "changed-decision");
   }

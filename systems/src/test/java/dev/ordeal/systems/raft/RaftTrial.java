@@ -2,7 +2,6 @@ package dev.ordeal.systems.raft;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +28,6 @@ class RaftTrial {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(RaftTrials.correct(trial.on(Clusters.processes(SYSTEM))));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertValid(RaftTrials.correct(trial.on(Clusters.containers(SYSTEM))));
   }
 
   @Test

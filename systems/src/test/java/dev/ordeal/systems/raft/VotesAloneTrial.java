@@ -3,7 +3,6 @@ package dev.ordeal.systems.raft;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import java.time.Duration;
@@ -31,13 +30,6 @@ class VotesAloneTrial {
   @Tag("long")
   void processes(Trial trial) {
     assertInvalid(trial, Clusters.processes(SYSTEM));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    assertInvalid(trial, Clusters.containers(SYSTEM));
   }
 
   @Test

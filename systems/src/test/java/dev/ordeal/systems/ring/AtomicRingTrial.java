@@ -14,7 +14,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * faults and membership changes.
  */
 @ExtendWith(OrdealExtension.class)
-@Isolated("on real nodes, a contended cas must succeed in the two seconds between faults")
+// On real nodes, a contended cas must succeed in the two seconds between faults.
+@Tag("alone")
 class AtomicRingTrial {
   private static final String SYSTEM = "ring-atomic";
 

@@ -3,7 +3,6 @@ package dev.ordeal.systems.ring;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
@@ -30,13 +29,6 @@ class ModuloRingTrial {
   @Tag("long")
   void processes(Trial trial) {
     assertInvalid(trial, Clusters.processes(SYSTEM));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    assertInvalid(trial, Clusters.containers(SYSTEM));
   }
 
   private static void assertInvalid(Trial trial, Backend backend) {

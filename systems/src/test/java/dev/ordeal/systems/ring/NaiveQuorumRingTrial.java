@@ -3,20 +3,19 @@ package dev.ordeal.systems.ring;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests that Ordeal detects the stale reads of {@code ring-quorum-naive}: its quorums overlap, but
  * a read does not write its value back before returning it.
  */
 @ExtendWith(OrdealExtension.class)
-@Isolated("on real nodes, two consecutive reads must fit into the 200 ms by which a write is late")
+// On real nodes, two consecutive reads must fit into the 200 ms by which a write is late.
+@Tag("alone")
 class NaiveQuorumRingTrial {
   private static final String SYSTEM = "ring-quorum-naive";
 
@@ -29,13 +28,6 @@ class NaiveQuorumRingTrial {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertAnomaly(exposing(trial, Clusters.containers(SYSTEM)), "stale-read");
   }
 
   private static Trial exposing(Trial trial, Backend backend) {

@@ -3,12 +3,12 @@ package dev.ordeal.systems.storage;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.ValidOnEveryBackend;
+import dev.ordeal.systems.CorrectSystemTests;
 
 /**
  * Tests that {@code storage-mirrored} survives the loss of a disk and never returns corrupted data.
  */
-class MirroredDisksTrial extends ValidOnEveryBackend {
+class MirroredDisksTrial extends CorrectSystemTests {
   MirroredDisksTrial() {
     super("storage-mirrored");
   }

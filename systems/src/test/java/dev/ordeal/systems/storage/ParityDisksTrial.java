@@ -3,13 +3,13 @@ package dev.ordeal.systems.storage;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.systems.ValidOnEveryBackend;
+import dev.ordeal.systems.CorrectSystemTests;
 
 /**
  * Tests that the erasure-coded {@code storage-parity} survives the loss of a disk and never returns
  * corrupted data.
  */
-class ParityDisksTrial extends ValidOnEveryBackend {
+class ParityDisksTrial extends CorrectSystemTests {
   ParityDisksTrial() {
     super("storage-parity");
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.systems.storage;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.InvalidOnEveryBackend;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the bugs of {@code storage-striped}: without redundancy it loses data
  * with a single disk, and it returns corrupted data.
  */
-class StripedDisksTrial extends InvalidOnEveryBackend {
+class StripedDisksTrial extends BuggySystemTests {
   private static final String SYSTEM = "storage-striped";
 
   StripedDisksTrial() {

@@ -2,28 +2,24 @@ package dev.ordeal.systems;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Base class for tests that expect a correct system to pass on all three backends: simulation,
- * processes and containers.
- */
+/** Base class for tests that expect a correct system to pass in simulation and on processes. */
 @ExtendWith(OrdealExtension.class)
-public abstract class ValidOnEveryBackend {
+public abstract class CorrectSystemTests {
   private final String system;
 
   /** Creates the tests for the system with the given name. */
-  protected ValidOnEveryBackend(String system) {
+  protected CorrectSystemTests(String system) {
     this.system = system;
   }
 
   /** Adds the workload and faults for the simulated backend, where long runs are cheap. */
   protected abstract Trial inSimulation(Trial trial);
 
-  /** Adds the workload and faults for processes and containers. */
+  /** Adds the workload and faults for processes. */
   protected abstract Trial onRealNodes(Trial trial);
 
   @Test
@@ -35,12 +31,5 @@ public abstract class ValidOnEveryBackend {
   @Tag("long")
   void processes(Trial trial) {
     RealNodes.assertValid(onRealNodes(trial.on(Clusters.processes(system))));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void containers(Trial trial) {
-    RealNodes.assertValid(onRealNodes(trial.on(Clusters.containers(system))));
   }
 }

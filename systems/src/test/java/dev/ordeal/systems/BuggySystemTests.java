@@ -2,7 +2,6 @@ package dev.ordeal.systems;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -10,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Base class for tests that expect the same trial to detect a system's bug on all three backends:
- * simulation, processes and containers.
+ * Base class for tests that expect the same trial to detect a system's bug in simulation and on
+ * processes. The conformance suite shows that containers behave like processes.
  */
 @ExtendWith(OrdealExtension.class)
-public abstract class InvalidOnEveryBackend {
+public abstract class BuggySystemTests {
   // A system that has lost data is polled until the recovery time is over, so keep that short.
   private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(5);
   private static final Duration REAL_RECOVERY = Duration.ofSeconds(10);
@@ -23,7 +22,7 @@ public abstract class InvalidOnEveryBackend {
   private final String[] anomalies;
 
   /** Creates the tests for the named system, whose bug must show as one of the anomalies. */
-  protected InvalidOnEveryBackend(String system, String... anomalies) {
+  protected BuggySystemTests(String system, String... anomalies) {
     this.system = system;
     this.anomalies = anomalies.clone();
   }
@@ -42,13 +41,6 @@ public abstract class InvalidOnEveryBackend {
   @Tag("long")
   protected void processes(Trial trial) {
     assertDetected(trial.on(Clusters.processes(system)).recovery(REAL_RECOVERY));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  protected void containers(Trial trial) {
-    assertDetected(trial.on(Clusters.containers(system)).recovery(REAL_RECOVERY));
   }
 
   /** Asserts that the trial, whose backend has real nodes, detects the bug. */
