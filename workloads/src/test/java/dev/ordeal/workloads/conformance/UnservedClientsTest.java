@@ -8,19 +8,23 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
+import dev.ordeal.results.run.Outcome;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Locks;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +77,37 @@ class UnservedClientsTest {
   void a_standby_does_not_excuse_a_stuck_lock() {
     run(Locks.exclusive(withStandby(stuckAfterTheHeal(), FailureCause.REJECTED)), 6)
         .assertAnomaly("no-progress");
+  }
+
+  /** One call gets the lock without a response, after the clients ahead of it in the queue. */
+  @Test
+  void a_client_that_waits_behind_an_orphan_shows_no_violation() {
+    var queue = new ArrayDeque<Runnable>();
+    int[] acquires = {0};
+    AsyncClient fifo =
+        op -> {
+          var response = new CompletableFuture<Op>();
+          Runnable respond = () -> testbed.after(1_000_000, () -> response.complete(op.ok()));
+          if (op.f().equals("acquire")) {
+            boolean isLost = op.process() == 1 && !queue.isEmpty() && ++acquires[0] == 3;
+            queue.add(
+                () -> {
+                  holder = isLost ? Integer.MAX_VALUE : op.process();
+                  if (!isLost) {
+                    respond.run();
+                  }
+                });
+          } else {
+            holder = holder == op.process() ? -1 : holder;
+            respond.run();
+          }
+          if (holder < 0 && !queue.isEmpty()) {
+            queue.remove().run();
+          }
+          return response;
+        };
+    Run run = run(Locks.exclusive(node -> fifo), 3);
+    assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INCONCLUSIVE);
   }
 
   private Client stuckAfterTheHeal() {

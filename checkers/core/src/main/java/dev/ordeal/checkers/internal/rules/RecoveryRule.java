@@ -138,13 +138,16 @@ public final class RecoveryRule {
   /**
    * Returns whether requests may have timed out because a lease was never returned. A service that
    * makes its clients wait, instead of rejecting them, then looks like one that hangs. Only the
-   * workload's checker knows whether the lease had to expire.
+   * workload's checker knows whether the lease had to expire. A grant to a client that was further
+   * ahead in the queue does not show that the lease still changes hands.
    */
   private boolean mayWaitFor(Lease held, Requests failing) {
     Op last = history.get(failing.end(failing.last()));
+    int since = Math.max(failing.first(), window.heal());
     return last.f().equals(held.gained())
         && last.cause() == FailureCause.NO_RESPONSE
-        && history.last(Op.Type.OK, last.f()).filter(op -> op.index() < failing.first()).isPresent()
+        && history.last(Op.Type.OK, last.f()).isPresent()
+        && history.oks(last.f()).allMatch(op -> history.partner(op.index()) < since)
         && history
             .clientOps()
             .noneMatch(op -> op.f().equals(last.f()) && op.cause() == FailureCause.REJECTED);
