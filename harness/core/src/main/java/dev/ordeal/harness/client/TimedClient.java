@@ -6,6 +6,7 @@ import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a blocking client with a timeout for connecting, for each operation, and for closing. */
@@ -15,6 +16,9 @@ final class TimedClient implements Client {
   private @Nullable Client client;
   private boolean closed;
   private volatile boolean hangs;
+
+  /** Whether an operation has timed out in the queue, behind one that ignored its interrupt. */
+  private volatile boolean isStuck;
 
   private TimedClient(Duration limit) {
     this.limit = limit;
@@ -61,9 +65,19 @@ final class TimedClient implements Client {
     if (open == null) {
       throw new IllegalStateException("the client was closed");
     }
+    if (isStuck) {
+      throw new TimeoutException("an earlier operation of the client has not returned");
+    }
+    var hasBegun = new AtomicBoolean();
     try {
-      return thread.call(() -> open.invoke(op), limit);
+      return thread.call(
+          () -> {
+            hasBegun.set(true);
+            return open.invoke(op);
+          },
+          limit);
     } catch (TimeoutException late) {
+      isStuck = hangs && !hasBegun.get();
       hangs = true;
       throw late;
     }

@@ -58,6 +58,21 @@ class TimedClientTest {
     assertThat(events.take()).isEqualTo("closed");
   }
 
+  /** A read from a socket ignores interrupts, and a lock's client is kept for its releases. */
+  @Test
+  void releases_do_not_each_wait_behind_a_call_that_ignores_its_interrupt() throws Exception {
+    var response = new CompletableFuture<Op>();
+    var client = SHORT.connector(node -> op -> response.join()).connect(new Somewhere());
+    Op release = Op.invoke("release");
+    try {
+      client.invoke(Op.invoke("acquire"));
+      client.invoke(release);
+      assertThat(client.invoke(release).error()).asString().contains("an earlier operation");
+    } finally {
+      response.complete(release.ok());
+    }
+  }
+
   @Test
   void a_connector_that_hangs_is_given_up_and_what_it_opens_later_closed() throws Exception {
     var late = new CountDownLatch(1);
