@@ -1,6 +1,5 @@
 package dev.ordeal.systems.experiments;
 
-
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
