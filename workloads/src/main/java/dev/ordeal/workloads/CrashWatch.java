@@ -11,6 +11,7 @@ import dev.ordeal.history.Op;
  * @param granted when the lock was last granted
  * @param released when its holder last invoked a release since then
  * @param unavailable when an acquire last failed at once for lack of a service
+ * @param challenges how many releases non-holders have invoked since the last crash or restart
  * @param rejected the process whose acquire was rejected last
  * @param isDisturbed whether the nemesis has acted
  */
@@ -20,10 +21,11 @@ record CrashWatch(
     long granted,
     long released,
     long unavailable,
+    int challenges,
     int rejected,
     boolean isDisturbed) {
   static final CrashWatch START =
-      new CrashWatch(Outages.NONE, CrashHold.FIRST, -1, -1, -1, -1, false);
+      new CrashWatch(Outages.NONE, CrashHold.FIRST, -1, -1, -1, 0, -1, false);
 
   /** Returns whether a crash has met the latest grant. */
   boolean hasMetHolder() {
@@ -43,12 +45,19 @@ record CrashWatch(
         Outages.isCrash(event) && !event.type().completes()
             ? hold.afterCrash(event.time() - outages.changed())
             : hold;
-    return new CrashWatch(
-        outages.after(event), next, granted, released, unavailable, rejected, true);
+    Outages now = outages.after(event);
+    int since = now.changed() == outages.changed() ? challenges : 0;
+    return new CrashWatch(now, next, granted, released, unavailable, since, rejected, true);
   }
 
   CrashWatch afterRelease(long invoked) {
-    return new CrashWatch(outages, hold, granted, invoked, unavailable, rejected, isDisturbed);
+    return new CrashWatch(
+        outages, hold, granted, invoked, unavailable, challenges, rejected, isDisturbed);
+  }
+
+  CrashWatch afterChallenge() {
+    return new CrashWatch(
+        outages, hold, granted, released, unavailable, challenges + 1, rejected, isDisturbed);
   }
 
   /** Returns the state after the completion of an acquire. */
@@ -56,7 +65,14 @@ record CrashWatch(
     long now = completion.time();
     if (completion.type() == Op.Type.OK) {
       return new CrashWatch(
-          outages, holdAfterGrant(invoked, now), now, -1, unavailable, rejected, isDisturbed);
+          outages,
+          holdAfterGrant(invoked, now),
+          now,
+          -1,
+          unavailable,
+          challenges,
+          rejected,
+          isDisturbed);
     }
     // A slow error may be the timeout of a client that waited for the lock.
     boolean isUnavailable =
@@ -64,7 +80,14 @@ record CrashWatch(
             || (completion.cause() == FailureCause.ERROR && now - invoked < DelayedRelease.MARGIN);
     int waiter = completion.cause() == FailureCause.REJECTED ? completion.process() : rejected;
     return new CrashWatch(
-        outages, hold, granted, released, isUnavailable ? now : unavailable, waiter, isDisturbed);
+        outages,
+        hold,
+        granted,
+        released,
+        isUnavailable ? now : unavailable,
+        challenges,
+        waiter,
+        isDisturbed);
   }
 
   private CrashHold holdAfterGrant(long invoked, long now) {

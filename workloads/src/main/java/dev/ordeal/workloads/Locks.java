@@ -157,7 +157,9 @@ public final class Locks {
         "lock",
         connector,
         new WatchesFaults(eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat())))),
-        new LivenessProbe(eachPhase.apply(finalPhase(release, acquire().whenOk(release)))),
+        new LivenessProbe(
+            eachPhase.apply(finalPhase(release, acquire().whenOk(release))),
+            ReleaseGate.during(WindDown.afterLoad())),
         checkerName,
         checker);
   }
@@ -248,7 +250,7 @@ public final class Locks {
             "lock",
             onOwnThreads(connector),
             eachProcess(sequence(sleep(RETRY), any(work, readUntilGranted()).repeat())),
-            new LivenessProbe(finalPhase(Locks::releaseOrLose, turn)),
+            new LivenessProbe(finalPhase(Locks::releaseOrLose, turn), WindDown.afterLoad()),
             "lock-fenced",
             LockCheckers.fenced())
         .expects(HELD);

@@ -9,6 +9,7 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,11 @@ record ReleaseGate(
 
   @Override
   public Next next(Context context) {
+    OptionalInt challenger = challenger(context);
+    if (challenger.isPresent()) {
+      Op release = LockClient.nonHolderRelease(challenger.getAsInt(), null);
+      return new Emit(release.withProcess(challenger.getAsInt()).withTime(context.time()), this);
+    }
     if (delayed != null && context.time() < opensAt(delayed, context)) {
       Next next = turns.next(without(delayed.process(), context)).withRest(this::with);
       return next instanceof Pending pending
@@ -70,6 +76,28 @@ record ReleaseGate(
       return new Emit(emit.op(), with(handover));
     }
     return next.withRest(this::with);
+  }
+
+  /**
+   * A restarted service may keep clients out without knowing the holder, until anyone releases the
+   * lock. So another client tries that: one at the restart, before it blocks, and one that the
+   * service has rejected. It cannot if a release needs data from a grant.
+   */
+  private OptionalInt challenger(Context context) {
+    if (grant == null
+        || grant.value() != null
+        || !crashes.hasMetHolder()
+        || crashes.released() >= 0
+        || !crashes.outages().active().isEmpty()) {
+      return OptionalInt.empty();
+    }
+    boolean isServing = lastRejection > crashes.outages().changed();
+    return context.free().without(grant.process()).stream()
+        .filter(
+            process ->
+                crashes.challenges() == 0
+                    || (crashes.challenges() == 1 && isServing && process == crashes.rejected()))
+        .findFirst();
   }
 
   private boolean endsHoldAcrossCrash(int process) {
@@ -128,6 +156,7 @@ record ReleaseGate(
     } else if (event.f().equals("acquire")) {
       return afterAcquire(event);
     } else if (!event.type().completes()) {
+      CrashWatch next = LockClient.isMarked(event) ? crashes.afterChallenge() : crashes;
       boolean isDelayed = delayed != null && delayed.process() == event.process();
       boolean isOfHolder = grant != null && grant.process() == event.process();
       return new ReleaseGate(
@@ -136,7 +165,7 @@ record ReleaseGate(
           lastRejection,
           acquires,
           isDelayed ? null : delayed,
-          isOfHolder ? crashes.afterRelease(event.time()) : crashes);
+          isOfHolder ? next.afterRelease(event.time()) : next);
     } else if (grant == null
         || event.process() != grant.process()
         || event.type() == Op.Type.FAIL) {

@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
@@ -246,10 +245,13 @@ class LockOutageTest {
     }
 
     Trial trial(Client.Connector connector) {
+      return withoutFaults(connector).faults(new Outage(testbed, testbed.nodes(), KILL, DOWNTIME));
+    }
+
+    Trial withoutFaults(Client.Connector connector) {
       return Trial.named("lock")
           .on(testbed.cluster)
           .workload(Locks.exclusive(connector))
-          .faults(new Outage(testbed, testbed.nodes(), KILL, DOWNTIME))
           .concurrency(CLIENTS)
           .time(ofSeconds(14))
           .seed(seed)
@@ -318,9 +320,9 @@ class LockOutageTest {
     for (int millis = 3840; millis < 4000; millis += 20) {
       var server = new Server(millis, false);
       Run run = server.trial(server.starting(grace, ofMillis(millis))).run();
-      assertThat(run.verdict().evidence().gaps())
+      assertThatCode(() -> assertUndecided(run, "after the kill of n1"))
           .as("seed and milliseconds %d", millis)
-          .anyMatch(text -> text.contains("Inject this crash at least twice"));
+          .doesNotThrowAnyException();
     }
   }
 
@@ -365,7 +367,43 @@ class LockOutageTest {
               .faults(server.kills(ofSeconds(gap), kills))
               .time(ofSeconds(25));
         },
-        run -> assertThat(run.verdict().evidence().causes()).noneMatch(LockOutageTest::isOfState));
+        Run::assertValid);
+  }
+
+  /** The server would grant the lock to a call that Ordeal has abandoned. */
+  @Test
+  void clients_that_are_blocked_when_the_load_ends_get_their_turn() {
+    assertEachRun(
+        true,
+        server -> {
+          AsyncClient blocking = op -> server.waiting(op, () -> true);
+          return server.withoutFaults(node -> blocking);
+        },
+        run ->
+            assertThat(run.assertValid().history().clientOps())
+                .noneMatch(op -> op.type() == Op.Type.INFO));
+  }
+
+  @Test
+  void a_server_that_takes_any_release_for_that_of_its_unknown_holder_is_invalid() {
+    assertEachRun(
+        false,
+        server -> {
+          int[] known = {0};
+          AsyncClient client =
+              op -> {
+                if (!server.testbed.isUp("n1")) {
+                  return server.delayed(op.fail(FailureCause.NOT_SENT, "refused"), POLL);
+                } else if (known[0] == server.crashes) {
+                  return server.delayed(server.serve(op), POLL);
+                }
+                boolean releases = op.f().equals("release");
+                known[0] = releases ? server.crashes : known[0];
+                return server.delayed(releases ? op.ok() : op.fail("held"), POLL);
+              };
+          return server.trial(node -> client);
+        },
+        run -> run.assertAnomaly("mutual-exclusion"));
   }
 
   @Test
@@ -553,13 +591,9 @@ class LockOutageTest {
         .satisfies(gap -> assertThat(gap.text()).contains(reason));
   }
 
-  private static boolean isOfState(Gap gap) {
-    return gap.code().equals(FINDING);
-  }
-
   private static void assertNoWaiter(Run run) {
     assertThat(run.verdict().evidence().causes())
-        .filteredOn(LockOutageTest::isOfState)
+        .filteredOn(gap -> gap.code().equals(FINDING))
         .anyMatch(gap -> gap.text().contains("neither rejected nor blocked"));
   }
 

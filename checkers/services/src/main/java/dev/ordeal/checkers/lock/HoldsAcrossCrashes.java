@@ -1,8 +1,5 @@
 package dev.ordeal.checkers.lock;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -18,6 +15,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +45,15 @@ final class HoldsAcrossCrashes {
   private final ClientNodes nodes;
   private final boolean isFenced;
 
-  private HoldsAcrossCrashes(History history, List<AppliedFault> crashes, boolean isFenced) {
-    this.history = history;
+  /** The longest time from a release to the next grant without a fault, or -1. */
+  private final long usual;
+
+  private HoldsAcrossCrashes(FaultTimeline timeline, List<AppliedFault> crashes, boolean isFenced) {
+    this.history = timeline.history();
     this.crashes = crashes;
     this.nodes = ClientNodes.in(history);
     this.isFenced = isFenced;
+    this.usual = isFenced ? -1 : UsualHandovers.slowest(timeline);
   }
 
   /**
@@ -66,55 +68,58 @@ final class HoldsAcrossCrashes {
         timeline.faults().stream().filter(one -> one.isCrash() && one.isConfirmed()).toList();
     return crashes.isEmpty()
         ? Evidence.none()
-        : new HoldsAcrossCrashes(timeline.history(), crashes, isFenced).evidence();
+        : new HoldsAcrossCrashes(timeline, crashes, isFenced).evidence();
+  }
+
+  /** How closely a grant has followed the release that ended a hold across a crash. */
+  private enum Speed {
+    /** It was late, or its client had not been kept out. */
+    NO_HANDOVER,
+    /** It took a negligible part of the hold. */
+    PROMPT,
+    /** It was also no slower than the lock changes hands without faults. */
+    USUAL,
+    /** Nothing else can have ended in between. */
+    EXACT
   }
 
   /**
    * The end of a hold across a crash.
    *
-   * @param doubt why it is no handover, and what to change
    * @param held the time from the last crash or restart to the release
-   * @param isExact whether the next grant is tied to the release so closely that one is enough
+   * @param doubt why it may be no evidence, and what to change
    */
-  private record Ending(Optional<String> doubt, long held, boolean isExact) {
+  private record Ending(Speed speed, long held, String doubt) {
     static Ending doubtful(String why) {
-      return new Ending(Optional.of(why), 0, false);
+      return new Ending(Speed.NO_HANDOVER, 0, why);
+    }
+
+    /** Returns whether it is a handover whose hold has clearly outlasted a time. */
+    boolean outlasts(long time) {
+      return speed != Speed.NO_HANDOVER && !isNegligible(held - time, held);
     }
   }
 
   private Evidence evidence() {
     var seen = new TreeSet<String>();
     var unseen = new TreeMap<String, String>();
-    var bySize =
-        crashes.stream()
-            .collect(groupingBy(crash -> crash.targets().nodes().size(), TreeMap::new, toList()));
-    // A cluster may be slow only after the loss of many nodes, so a smaller crash shows nothing
-    // about a larger one.
-    boolean isConclusive = false;
-    for (var alike : bySize.descendingMap().values()) {
-      var endings = new LinkedHashMap<AppliedFault, Ending>();
-      for (AppliedFault crash : alike) {
-        holdAt(crash.applied().position()).ifPresent(grant -> endings.put(crash, ending(grant)));
-      }
-      long soonest = alike.stream().mapToLong(this::timeToGrant).min().orElseThrow();
-      isConclusive |=
-          endings.values().stream()
-              .filter(one -> one.doubt.isEmpty())
-              .anyMatch(one -> one.isExact || !isNegligible(one.held - soonest, one.held));
-      for (var entry : endings.entrySet()) {
-        AppliedFault crash = entry.getKey();
-        Ending ending = entry.getValue();
-        var names = new TreeSet<>(crash.targets().nodes());
-        String victims = names.isEmpty() ? "a node" : String.join(", ", names);
-        if (ending.doubt.isEmpty() && isConclusive) {
-          seen.add(victims);
-        } else {
-          String time = Notation.moment(crash.applied().time());
-          String why = ending.doubt.orElse(ONE_LENGTH.formatted(Notation.moment(ending.held)));
-          unseen.put(victims, UNSEEN.formatted(crash.kind(), victims, time, why));
-        }
-      }
+    var endings = new LinkedHashMap<AppliedFault, Ending>();
+    for (AppliedFault crash : crashes) {
+      holdAt(crash.applied().position()).ifPresent(grant -> endings.put(crash, ending(grant)));
     }
+    int calibrated = largestCalibratedCrash(endings);
+    endings.forEach(
+        (crash, ending) -> {
+          if (ending.speed == Speed.EXACT
+              || (ending.speed == Speed.USUAL && size(crash) <= calibrated)
+              || isRepeated(crash, ending, endings)) {
+            seen.add(victims(crash));
+          } else {
+            String time = Notation.moment(crash.applied().time());
+            unseen.put(
+                victims(crash), UNSEEN.formatted(crash.kind(), victims(crash), time, ending.doubt));
+          }
+        });
     var skipped = List.copyOf(unseen.values());
     unseen.keySet().removeAll(seen);
     if (!unseen.isEmpty()) {
@@ -131,6 +136,41 @@ final class HoldsAcrossCrashes {
                         : obligation.met(
                             "it was still held after a crash of " + String.join("; ", seen))))
             .and(Evidence.noting(Evidence.NoteKind.UNTESTED, skipped));
+  }
+
+  /** Returns whether the same nodes have also crashed during a shorter hold with a handover. */
+  private static boolean isRepeated(
+      AppliedFault crash, Ending ending, Map<AppliedFault, Ending> endings) {
+    Budget.spend(endings.size());
+    return endings.entrySet().stream()
+        .filter(other -> victims(other.getKey()).equals(victims(crash)))
+        .map(Map.Entry::getValue)
+        .anyMatch(other -> other.speed != Speed.NO_HANDOVER && ending.outlasts(other.held));
+  }
+
+  /**
+   * Returns the most nodes after whose crash a handover cannot be the end of a fixed outage. A
+   * cluster may be slow only after the loss of many, so a smaller crash shows nothing about that.
+   */
+  private int largestCalibratedCrash(Map<AppliedFault, Ending> endings) {
+    var soonest = new HashMap<Integer, Long>();
+    crashes.forEach(crash -> soonest.merge(size(crash), timeToGrant(crash), Math::min));
+    return endings.entrySet().stream()
+        .filter(
+            one ->
+                one.getValue().speed == Speed.EXACT
+                    || one.getValue().outlasts(soonest.getOrDefault(size(one.getKey()), 0L)))
+        .mapToInt(one -> size(one.getKey()))
+        .max()
+        .orElse(-1);
+  }
+
+  private static int size(AppliedFault crash) {
+    return crash.targets().nodes().size();
+  }
+
+  private static String victims(AppliedFault crash) {
+    return size(crash) == 0 ? "a node" : String.join(", ", new TreeSet<>(crash.targets().nodes()));
   }
 
   /** Returns the grant whose holder has neither begun to release nor crashed at a position. */
@@ -159,7 +199,7 @@ final class HoldsAcrossCrashes {
     if (next == null) {
       return Ending.doubtful("no grant followed. If the restart is slow, raise .recovery(...).");
     } else if (isFenced) {
-      return new Ending(Optional.empty(), 0, true);
+      return new Ending(Speed.EXACT, 0, "");
     }
     Op own = release(grant).filter(op -> op.index() < next.index()).orElse(null);
     if (own == null) {
@@ -196,7 +236,9 @@ final class HoldsAcrossCrashes {
                   .filter(op -> isRejection(op) && isNegligible(tried - op.time(), held))
                   .anyMatch(op -> isNegligible(latency(op), held));
       boolean isInstant = isNegligible(handover * Thresholds.HANDOVER_DIVISOR, held);
-      return new Ending(Optional.empty(), held, rejectsAtOnce || isInstant);
+      Speed speed =
+          rejectsAtOnce || isInstant ? Speed.EXACT : handover <= usual ? Speed.USUAL : Speed.PROMPT;
+      return new Ending(speed, held, ONE_LENGTH.formatted(Notation.moment(held)));
     }
     return Ending.doubtful(
         isLate && (waited || wasKeptOut)

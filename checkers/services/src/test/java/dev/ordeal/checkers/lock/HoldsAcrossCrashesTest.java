@@ -109,11 +109,16 @@ class HoldsAcrossCrashesTest {
     "one one, check-undecided:lock-state",
     "one two, MET",
     "two one, MET",
-    "kill-n1 heal next next-release one, MET",
+    "kill-n1 heal next next-release one, check-undecided:lock-state",
+    "usual kill-n1 heal next next-release one, MET",
+    "usual one, check-undecided:lock-state",
+    // Another node may only forward the requests.
+    "one-of-n2 two, check-undecided:lock-state",
+    "usual one-of-n2 two, MET",
     // A response that was in flight at the crash does not show that the service was ready.
-    "request kill-n1 granted heal wait wait next-release one, check-undecided:lock-state",
-    "one two one-of-all, check-undecided:lock-state",
-    "one one-of-all two-of-all, MET",
+    "usual request kill-n1 granted heal wait wait next-release one, check-undecided:lock-state",
+    "usual one two one-of-all, check-undecided:lock-state",
+    "usual one one-of-all two-of-all, MET",
     "grant kill-n1 heal wait rejection release moment next, MET",
     "grant kill-n1 heal request wait rejection release moment granted, check-undecided:lock-state"
   })
@@ -122,6 +127,8 @@ class HoldsAcrossCrashesTest {
     String hold = "grant kill-%s heal request %s release moment granted next-release";
     assertExclusive(
         holds
+            .replace("usual", "grant request release moment moment granted next-release")
+            .replace("one-of-n2", hold.formatted("n2", "wait"))
             .replace("one-of-all", hold.formatted("all", "wait"))
             .replace("two-of-all", hold.formatted("all", "wait wait"))
             .replace("one", hold.formatted("n1", "wait"))

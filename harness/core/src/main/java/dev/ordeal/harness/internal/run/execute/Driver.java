@@ -184,11 +184,12 @@ final class Driver {
         new StepGate(new MainPhase(settings, cluster, history).generator(), checks, releases);
     // Heal before waiting for operations in flight: no fault may outlast the trial's time.
     Generator healing = Healing.awaited(new HealAll(Optional.of(heal)));
+    Generator ending = Generators.sequence(healing, AfterLoad.of(settings, history));
     interpreter.run(
         Generators.sequence(
             main,
             context ->
-                (main.finalPhase().isPresent() ? Generators.nothing() : healing).next(context)));
+                (main.finalPhase().isPresent() ? Generators.nothing() : ending).next(context)));
     if (main.finalPhase().isPresent()) {
       nodes.beginFinalHeal(settings.recovery());
       isSettled = true;
