@@ -190,26 +190,31 @@ end_search() {
   }
 }
 
+# Prints the folders of the uploads that come first on a node's PATH, each followed by a colon.
+upload_path() {
+  printf %s: "$root/programs"
+  (cd -- "$root/programs" && find . -maxdepth 3 -type d \( -name bin -o -name sbin \) ! -path '*:*' -print0 | sort -z) |
+    while IFS= read -r -d '' folder; do printf %s: "$root/programs/${folder#./}"; done
+}
+
 # `check_programs PROGRAM VARIABLES...` fails if a search of the PATH would pass over an upload, and find a program of the host.
 check_programs() {
-  local file own variable search=$PATH
+  local file own variable search=$PATH uploads
+  uploads=:$(upload_path)
   for variable in "${@:2}"; do
     if [[ $variable == PATH=* ]]; then search=${variable#PATH=}; fi
   done
   while IFS= read -r -d '' file; do
-    [[ ${file%/*} == "$root/programs" || ${file##*/} == "$1" || ! -x $file ]] || continue
     own=$(PATH=$search type -P -- "${file##*/}") && [[ ! $own -ef $file ]] || continue
-    if [[ ${file%/*} != "$root/programs" && ${file##*/} != "$1" ]]; then
-      is_program "$file" || continue
-      echo "$own would run instead of the upload ${file#"$root/programs/"}, $(why_not_executable "$file")"
-    elif [[ ${file%/*} != "$root/programs" ]]; then
-      [[ ! -f $root/programs/$1 ]] || continue
+    [[ ${file%/*} == "$root/programs" ]] || is_program "$file" || continue
+    if [[ -x $file && $uploads != *":${file%/*}:"* ]]; then
+      [[ ${file##*/} == "$1" && -z $(PATH=${uploads:1:-1} type -P -- "$1") ]] || continue
       echo "$own would run instead of the upload ${file#"$root/programs/"}, whose folder is not on the PATH." \
-        "Give the command the path of the one that you mean"
+        "Give the command the path of the one that you mean, or link to the upload in SshHosts.install"
     elif [[ -x $file ]]; then
       end_search "${file##*/}" && continue
     else
-      echo "$own would run instead of the upload ${file##*/}, $(why_not_executable "$file")"
+      echo "$own would run instead of the upload ${file#"$root/programs/"}, $(why_not_executable "$file")"
     fi
     return 1
   done < <(cd -- "$root/programs" && find "$PWD" -maxdepth 1 ! -type d -print0 &&
@@ -219,10 +224,11 @@ check_programs() {
 # `check_running NODE` fails if a process of a node runs a program of the host that has the name of an uploaded one. This
 # finds what `check_programs` cannot foresee, because a script may reset the PATH, or extend it.
 check_running() {
-  local pid exe name own word search arguments command
+  local pid exe name own word search arguments command folders folder
   source "$root/nodes/$1/launch" 2>/dev/null || return 0
   # shellcheck disable=SC2154 # The file sets words.
   command=" ${words[*]} ${variables[*]} "
+  IFS=: read -ra folders <<<"$(upload_path)"
   of_node family "$1"
   for pid in "${found[@]}"; do
     arguments=() search=
@@ -241,9 +247,11 @@ check_running() {
       if [[ $own == /* && -f $own && -x $own ]]; then check_shadow "$own" || return; fi
     done
     # A script of the host leaves no trace once it has executed another program.
-    for word in "$root/programs"/*; do
-      if [[ $search && $command != *"$word"* && $command == *[![:alnum:]_./-]"${word##*/}"[![:alnum:]_./-]* ]] &&
-        own=$(PATH=$search type -P -- "${word##*/}"); then check_shadow "$own" || return; fi
+    for folder in "${folders[@]}"; do
+      for word in "$folder"/*; do
+        if [[ $search && $command != *"$word"* && $command == *[![:alnum:]_./-]"${word##*/}"[![:alnum:]_./-]* ]] &&
+          own=$(PATH=$search type -P -- "${word##*/}"); then check_shadow "$own" || return; fi
+      done
     done
   done 2>/dev/null
 }
@@ -254,14 +262,15 @@ is_script() { [[ $(dd "if=$1" bs=2 count=1 status=none | tr -d '\0') == '#!' ]];
 
 is_program() { [[ -f $1 ]] && { is_script "$1" || [[ $(dd "if=$1" bs=4 count=1 status=none | tr -d '\0') == $'\177ELF' ]]; }; }
 
-# `check_shadow FILE` fails if a program has the name of an upload, unless it is a copy, or the command has its path.
+# `check_shadow FILE` fails if a program has the name of an upload, unless it is the same binary, or the command has its path.
 # It uses the variables of `check_running`.
 check_shadow() {
   local file name=${1##*/} shadowed=
   [[ $1 != "$root"/* ]] || return 0
   while IFS= read -r -d '' file; do
     is_program "$file" || continue
-    [[ ! $file -ef $1 && $(md5sum <"$file") != "$(md5sum <"$1")" ]] || return 0
+    # Two releases may have the same launcher script.
+    if [[ $file -ef $1 ]] || { ! is_script "$file" && [[ $(md5sum <"$file") == "$(md5sum <"$1")" ]]; }; then return 0; fi
     # An uploaded script that the PATH leads to is a wrapper of the host's program.
     if [[ -x $file && $search && $(PATH=$search type -P -- "$name") == "$file" ]] && is_script "$file"; then return 0; fi
     shadowed=$file
@@ -272,7 +281,7 @@ check_shadow() {
   done < <(grep -oE '[[:alnum:]_./+-]+' <<<"$command")
   printf %s "$node runs $1 instead of the upload ${shadowed#"$root/programs/"}"
   if [[ -x $shadowed ]]; then
-    echo ", which is not first on its PATH; bash -l and sudo reset that. Give the command the path of the one that you mean"
+    echo ", which is not first on its PATH, for example after bash -l or sudo. Give the command the path of the one that you mean"
   else
     echo ", $(why_not_executable "$shadowed")"
   fi
@@ -313,7 +322,7 @@ keep() {
     # What the new shell prints as it starts is not the node's.
     # shellcheck disable=SC2016 # The new shell expands it.
     exec env -- "${variables[@]}" "$BASH" --norc -c 'export PATH=$1:$PATH; exec -- "${@:2}" >&3 2>&3 3>&-' ordeal \
-      "$root/programs:$root/stubs" "${words[@]}"
+      "$(upload_path)$root/stubs" "${words[@]}"
   ) 0<>"$home/input" 3>"$home/$sink"
   event "exited $start $?" >"$home/$sink"
   read -r 0<>"$home/input"

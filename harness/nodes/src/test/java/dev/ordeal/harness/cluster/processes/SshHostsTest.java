@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import static dev.ordeal.testing.TestHosts.H1;
 import static dev.ordeal.testing.TestHosts.H2;
 import static dev.ordeal.testing.TestHosts.H3;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -221,7 +222,7 @@ class SshHostsTest {
     "/run/noexec, perl, true, sh, is mounted noexec",
     "/var/tmp, perl, false, perl, Run chmod +x",
     "/var/tmp, perl, false, sh, Run chmod +x",
-    "/var/tmp, dist/bin/perl, true, perl, is not on the PATH"
+    "/var/tmp, dist/tools/perl, true, perl, is not on the PATH"
   })
   void a_program_of_the_host_never_takes_the_place_of_an_upload(
       String remote, String file, boolean isExecutable, String command, String fix)
@@ -256,7 +257,8 @@ class SshHostsTest {
     "ordeal-h1, perl, exec bash -lc 'exec perl server.pl $0' $0",
     "ordeal-h2, perl, exec bash -l start.sh $0",
     "ordeal-h1, perl, exec env -i sh start.sh $0",
-    "ordeal-h1, dist/bin/perl, :",
+    "ordeal-h1, dist/tools/perl, :",
+    "ordeal-h1, dist/bin/nice, exec bash -lc 'exec nice perl server.pl $0' $0",
     "ordeal-h1, nice, exec bash -lc 'exec nice perl server.pl $0' $0"
   })
   void a_node_that_runs_the_hosts_program_after_all_is_a_setup_failure(
@@ -318,15 +320,32 @@ class SshHostsTest {
     }
   }
 
-  @Test
-  void an_upload_precedes_the_path_that_a_node_is_given() throws IOException {
-    Path program = Files.writeString(folder.resolve("uname"), "#!/bin/sh\necho uploaded\n");
-    assertThat(program.toFile().setExecutable(true)).isTrue();
+  @ParameterizedTest
+  @ValueSource(strings = {"uname", "bin/uname", "release 2/bin/uname"})
+  void an_upload_precedes_the_path_that_a_node_is_given(String file) throws IOException {
     var backend =
         EchoNodes.after(1, "uname >proof").environment(place -> Map.of("PATH", "/usr/bin:/bin"));
-    try (var cluster = open(backend.on(only(H1).upload(program)))) {
+    try (var cluster = open(backend.on(uploading(H1, file, "echo uploaded")))) {
       assertThat(content(cluster, "proof")).isEqualTo("uploaded\n");
     }
+  }
+
+  @Test
+  void a_data_file_may_have_the_name_of_the_command() throws IOException {
+    Files.writeString(Files.createDirectory(folder.resolve("conf")).resolve("sh"), "text");
+    try (var cluster = open(EchoNodes.of(1).on(only(H1).upload(folder.resolve("conf"))))) {
+      assertThat(cluster.capability(Deaths.class).orElseThrow().broken()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_launcher_of_the_host_is_no_copy_of_an_equal_upload() throws IOException {
+    // Like a launcher, this script of Debian ends by executing another program.
+    Path copy = Files.copy(Path.of("/usr/bin/egrep"), folder.resolve("egrep"), COPY_ATTRIBUTES);
+    var backend = EchoNodes.after(1, "PATH=/usr/bin; egrep -q x /dev/null");
+
+    assertThatThrownBy(() -> open(backend.on(only(H1).upload(copy))).close())
+        .hasMessageContaining("instead of the upload egrep");
   }
 
   @Test
