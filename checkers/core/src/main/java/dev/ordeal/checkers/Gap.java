@@ -242,8 +242,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     LINK_UNMEASURED(
         Category.UNDECIDED,
         Kind.LINK,
-        "if the receiver is optional, observe its calls with Effect.atMostOnce, or waive this"
-            + " finding for that link; otherwise, give the sender only the link's address"),
+        "give the sender only the link's address; if the receiver is optional, observe its calls"
+            + " with Effect.atMostOnce, or waive this finding for that link"),
     /**
      * The plan should have tested a link, but no fault took effect on it, for example because it
      * carried no traffic.
@@ -301,7 +301,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     LOG_INCOMPLETE(
         Category.UNDECIDED,
         Kind.CHECK,
-        "let the node only append to its output, or name the other nodes in Trial.forbidLogLine");
+        "remove the cause that the message gives, or name the other nodes in Trial.forbidLogLine");
 
     private final Category category;
     private final Kind obligation;

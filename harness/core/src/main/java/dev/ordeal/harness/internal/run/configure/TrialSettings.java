@@ -9,7 +9,9 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.WatchesFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.results.RunFolder;
@@ -117,7 +119,7 @@ public record TrialSettings(
     return new TrialSettings(
         name,
         seed,
-        withGenerator(pacing.apply(workload.generator())),
+        withGenerators(pacing.apply(workload.generator()), workload.finalGenerator()),
         plan,
         backend,
         cluster,
@@ -177,10 +179,13 @@ public record TrialSettings(
    * @param pace multiplies the rate of the load
    */
   public TrialSettings followUp(FaultPlan plan, Duration limit, double pace) {
+    // Final reads would wait for data that only a fresh cluster has, and change nothing.
+    boolean onlyReads = workload.finalGenerator() instanceof Rereadable reads && !reads.consumes();
+    Generator last = onlyReads ? Generators.nothing() : workload.finalGenerator();
     return new TrialSettings(
         name,
         ~seed,
-        withGenerator(workload.generator().repeat()),
+        withGenerators(workload.generator().repeat(), last),
         plan,
         backend,
         cluster,
@@ -204,12 +209,12 @@ public record TrialSettings(
         onStart);
   }
 
-  private Workload withGenerator(Generator generator) {
+  private Workload withGenerators(Generator generator, Generator last) {
     return new Workload(
         workload.name(),
         workload.connector(),
         WatchesFaults.like(workload.generator(), generator),
-        workload.finalGenerator(),
+        last,
         workload.checkerName(),
         workload.checker());
   }
