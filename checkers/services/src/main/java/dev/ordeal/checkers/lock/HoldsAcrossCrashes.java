@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * evidence is a <em>handover</em>: another client, rejected or blocked, is kept out long after the
  * crash, and gets the lock at the holder's release. A slow restart, a pool or a grace period could
  * have kept it out too, but would have had to end just then. Where that moment is not known
- * exactly, another crash must show that the service is ready sooner.
+ * exactly, another crash must rule that out.
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = "lock-state";
@@ -57,8 +57,8 @@ final class HoldsAcrossCrashes {
   }
 
   /**
-   * Returns a gap if some nodes crashed during a hold, and none of their crashes has evidence.
-   * Whether a crash meets a holder at all is random, so that is only reported as untested.
+   * Returns a gap if some nodes crashed during a hold, and none of their crashes has evidence. A
+   * crash that meets no holder, as when a trigger aims it, is only reported as untested.
    *
    * @param isFenced whether the lock may forget its holder, but not its token. Any later grant is
    *     then evidence, because it shows a token.
