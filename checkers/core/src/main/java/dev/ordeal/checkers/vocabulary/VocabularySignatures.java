@@ -32,6 +32,11 @@ public final class VocabularySignatures implements Signatures {
     return vocabulary.renamed().getOrDefault(f, f);
   }
 
+  @Override
+  public boolean requireKeys() {
+    return vocabulary.isKeyed();
+  }
+
   /** Returns whether the result of a function only acknowledges it, so that no checker reads it. */
   public boolean isAcknowledged(String f) {
     List<Word> words = of(f).map(one -> vocabulary.words(one.name())).orElse(List.of());

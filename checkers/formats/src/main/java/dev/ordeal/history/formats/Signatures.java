@@ -68,6 +68,11 @@ public interface Signatures {
     return f;
   }
 
+  /** Returns whether every operation must have a key. */
+  default boolean requireKeys() {
+    return false;
+  }
+
   /** Returns the role of a function that a history has under this name. */
   default Role role(String f) {
     return of(f).map(Signature::role).orElseGet(() -> Role.of(f.toLowerCase(Locale.ROOT)));

@@ -262,7 +262,7 @@ public final class Importer {
       assumptions.add(
           Assumption.ofNoKey(all, field.name, () -> field.byInvocation(all, positions)));
     }
-    if (!hasKeys) {
+    if (!hasKeys && !mapping.signatures().requireKeys()) {
       var keyed = EchoedPairs.in(all, mapping.signatures(), hasInvocations && !hasSpans);
       keyed.ifPresent(doubts::add);
       keyed.ifPresent(assumptions::add);
