@@ -42,8 +42,7 @@ import java.util.Set;
  * <p>Ordeal counts the other uses, and extrapolates that count to the whole load. If the test's
  * calls take more than three quarters of the time, it also checks whether they have more uses per
  * call under load than after it. A count above two makes the receiver's links {@code
- * link-unverified}. The links of the clients are exempt if their proxies carried a request for each
- * successful operation.
+ * link-unverified}.
  *
  * <p>{@code sock_diag} needs Linux 4.6, its module {@code tcp_diag}, and JNA 5. JDK 24 and later
  * warn once about JNA's native access, unless the test's JVM has {@code
@@ -52,7 +51,9 @@ import java.util.Set;
  * macOS with {@code netstat}. It then counts only those that the test cannot have opened, and does
  * not extrapolate.
  *
- * <p>The measurement is incomplete in these cases, which can make a link {@code link-unmeasured}:
+ * <p>The measurement is incomplete in these cases, which can make a link {@code link-unmeasured}.
+ * The links of the clients are exempt if their proxies carried a request for each successful
+ * operation.
  *
  * <ul>
  *   <li>{@code sock_diag} is unavailable. The TCP table misses resets, short-lived UDP sockets,
@@ -71,7 +72,8 @@ import java.util.Set;
  *       send. A port from 32768 on counts only if the sender is connected to it or has the same
  *       one, or while the receiver is a process and the machine receives datagrams.
  *   <li>For most of the run, the receiver is a process with a client on a Unix socket, or the
- *       sender is a container that mounts a Unix socket of the receiver.
+ *       sender is a container that mounts a Unix socket of the receiver. For the links of the
+ *       clients, only a connection of the test's JVM counts.
  *   <li>Without {@code sock_diag}, the sender is in the test's JVM or the owners of sockets are
  *       unknown, and more direct connections stay open under load than the test had before the
  *       first action.

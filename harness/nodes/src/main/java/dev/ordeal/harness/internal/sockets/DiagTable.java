@@ -5,6 +5,7 @@ import dev.ordeal.harness.internal.platform.Proc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,15 @@ final class DiagTable {
     } catch (IOException unavailable) {
       hasFailed = true;
       return Optional.empty();
+    }
+  }
+
+  /** Returns the known {@linkplain UnixPeers peers of Unix sockets}. Call {@link #read} first. */
+  static synchronized Map<Long, Long> unixPeers() {
+    try {
+      return queries == null || hasFailed ? Map.of() : UnixPeers.read(queries);
+    } catch (IOException unavailable) {
+      return Map.of();
     }
   }
 }

@@ -123,6 +123,21 @@ public final class LocalSockets {
     return thisJvm;
   }
 
+  /** Returns a Unix socket of a node to which this JVM is connected, or whose client is unknown. */
+  Optional<String> unixSocketInUse(NodeSockets node) {
+    var served = node.others().unix().accepted();
+    if (served.isEmpty()) {
+      return Optional.empty();
+    }
+    var own = new HashSet<Long>();
+    addKeys(THIS_JVM, own);
+    var peers = DiagTable.unixPeers();
+    return UnixSockets.accepted(unix, key -> peers.isEmpty() || own.contains(peers.get(key)))
+        .filter(served::contains)
+        .sorted()
+        .findFirst();
+  }
+
   /** Returns the sockets that some processes have open. */
   public NodeSockets of(List<Long> pids) {
     var keys = new HashSet<Long>();

@@ -22,7 +22,7 @@ final class SockDiag implements ClosedSockets {
   private static final short DUMP_REQUEST = 0x301;
   private static final byte IPPROTO_TCP = 6;
   private static final byte WITH_TCP_INFO = 2;
-  private static final int ONLY_ESTABLISHED = 2;
+  static final int ONLY_ESTABLISHED = 2;
 
   /** The kernel's buffer may hold only a few hundred reports, so it is emptied between polls. */
   private static final long DRAIN_PAUSE = Duration.ofMillis(5).toNanos();
@@ -119,12 +119,7 @@ final class SockDiag implements ClosedSockets {
       throws IOException {
     boolean isWhole = true;
     for (byte family : new byte[] {SocketReport.AF_INET, SocketReport.AF_INET6}) {
-      var request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
-      request
-          .putInt(REQUEST_BYTES)
-          .putShort(SocketReport.SOCK_DIAG_BY_FAMILY)
-          .putShort(DUMP_REQUEST)
-          .putLong(0);
+      var request = dumpRequest(REQUEST_BYTES);
       request.put(new byte[] {family, IPPROTO_TCP, withInfo ? WITH_TCP_INFO : 0, 0}).putInt(states);
       queries.send(request.array());
       // Each read makes the kernel queue the next part.
@@ -133,6 +128,16 @@ final class SockDiag implements ClosedSockets {
       response.writeTo(messages);
     }
     return isWhole;
+  }
+
+  /** Returns a request of the given total length, positioned after its header. */
+  static ByteBuffer dumpRequest(int bytes) {
+    return ByteBuffer.allocate(bytes)
+        .order(ByteOrder.nativeOrder())
+        .putInt(bytes)
+        .putShort(SocketReport.SOCK_DIAG_BY_FAMILY)
+        .putShort(DUMP_REQUEST)
+        .putLong(0);
   }
 
   @Override

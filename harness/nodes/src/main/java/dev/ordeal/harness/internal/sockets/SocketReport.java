@@ -74,7 +74,7 @@ record SocketReport(
     return rows;
   }
 
-  private static List<ByteBuffer> split(byte[] messages) {
+  static List<ByteBuffer> split(byte[] messages) {
     var all = ByteBuffer.wrap(messages).order(ByteOrder.nativeOrder());
     var sockets = new ArrayList<ByteBuffer>();
     for (int at = 0; at < messages.length; at += aligned(all.getInt(at))) {
@@ -88,12 +88,12 @@ record SocketReport(
   private static Optional<SocketReport> of(ByteBuffer message, Interval time) throws IOException {
     var local = end(message, 0);
     var remote = end(message, 1);
-    if (attribute(message, INET_DIAG_PROTOCOL)
+    if (attribute(message, ATTRIBUTES, INET_DIAG_PROTOCOL)
         .filter(one -> one.get(0) == IPPROTO_UDP)
         .isPresent()) {
       return Optional.of(new SocketReport(false, true, local, remote, 0, time, time));
     }
-    return attribute(message, INET_DIAG_INFO)
+    return attribute(message, ATTRIBUTES, INET_DIAG_INFO)
         .filter(info -> info.limit() > DATA_SEGS_OUT)
         .map(
             info ->
@@ -115,8 +115,8 @@ record SocketReport(
   }
 
   /** An attribute begins with its length and its type, of two bytes each. */
-  private static Optional<ByteBuffer> attribute(ByteBuffer message, int type) {
-    for (int at = ATTRIBUTES; at < message.limit(); at += aligned(message.getChar(at))) {
+  static Optional<ByteBuffer> attribute(ByteBuffer message, int first, int type) {
+    for (int at = first; at < message.limit(); at += aligned(message.getChar(at))) {
       if (message.getChar(at + 2) == type) {
         return Optional.of(message.slice(at + 4, message.getChar(at) - 4).order(message.order()));
       }
@@ -128,7 +128,7 @@ record SocketReport(
     return (length + 3) & ~3;
   }
 
-  private static long unsigned(ByteBuffer info, int offset) {
+  static long unsigned(ByteBuffer info, int offset) {
     return Integer.toUnsignedLong(info.getInt(offset));
   }
 }

@@ -99,8 +99,10 @@ public record SocketSample(
   Optional<String> sideChannel(Link link, boolean hasDatagrams) {
     NodeSockets from = nodes.get(link.from());
     NodeSockets to = nodes.get(link.to());
-    if (from == null || to == null) {
+    if (to == null) {
       return Optional.empty();
+    } else if (from == null) {
+      return local.unixSocketInUse(to).map(path -> "Unix socket " + path);
     }
     var sender = from.view() == NodeSockets.View.TEST_JVM ? local.ofThisJvm() : from;
     return sender

@@ -41,11 +41,16 @@ record UnixSockets(List<String> accepted, List<String> listening, List<String> m
   /** Returns the sockets in lines of proc(5) whose keys pass a test. */
   static UnixSockets ofProcess(List<String> table, LongPredicate isOwn, Path workingDirectory) {
     return new UnixSockets(
-        paths(table, ACCEPTED, isOwn).toList(),
+        accepted(table, isOwn).toList(),
         paths(table, LISTENING, isOwn)
             .map(path -> isLocal(path) ? path : workingDirectory + "/" + path)
             .toList(),
         List.of());
+  }
+
+  /** Returns the paths of the server's ends, in lines of proc(5), whose keys pass a test. */
+  static Stream<String> accepted(List<String> table, LongPredicate isWanted) {
+    return paths(table, ACCEPTED, isWanted);
   }
 
   /**

@@ -2,15 +2,20 @@ package dev.ordeal.harness.internal.sockets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -83,6 +88,48 @@ class SideChannelsTest {
         assertThat(ownPaths()).containsOnlyOnce(address.toString());
       }
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void the_clients_may_use_a_unix_socket_only_if_this_jvm_is_connected(@TempDir Path folder)
+      throws IOException {
+    var address = UnixDomainSocketAddress.of(folder.resolve("db"));
+    try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address)) {
+      Process other =
+          HelperJvm.alone(OtherClient.class)
+              .process(List.of(), List.of(address.toString()))
+              .start();
+      try (var ofOther = server.accept()) {
+        assertThat(ofOther.isConnected()).isTrue();
+        assertThat(sideChannelOfClients()).isEmpty();
+
+        try (var client = SocketChannel.open(address);
+            var accepted = server.accept()) {
+          assertThat(client.isConnected() && accepted.isConnected()).isTrue();
+          assertThat(sideChannelOfClients()).contains("Unix socket " + address);
+        }
+      } finally {
+        other.destroyForcibly();
+      }
+    }
+  }
+
+  /** Stays connected to a Unix socket until the server closes it. */
+  static final class OtherClient {
+    private OtherClient() {}
+
+    public static void main(String[] arguments) throws IOException {
+      try (var client = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
+        client.read(ByteBuffer.allocate(1));
+      }
+    }
+  }
+
+  private static Optional<String> sideChannelOfClients() {
+    var local = new LocalSockets(Platform.current());
+    return new SocketSample(local, Map.of("db", local.ofThisJvm()), port -> false)
+        .sideChannel(new Link(Network.CLIENTS, "db"), false);
   }
 
   private static List<String> ownPaths() {

@@ -1,0 +1,38 @@
+package dev.ordeal.harness.internal.sockets;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Asks sock_diag(7) for the other end of each connected Unix socket, which proc(5) omits. */
+final class UnixPeers {
+  private static final int REQUEST_BYTES = 40;
+  private static final byte AF_UNIX = 1;
+  private static final int UDIAG_SHOW_PEER = 4;
+  private static final int UNIX_DIAG_PEER = 2;
+
+  // Offsets in nlmsghdr and the unix_diag_msg that follows it.
+  private static final int INODE = 20;
+  private static final int ATTRIBUTES = 32;
+
+  private UnixPeers() {}
+
+  /** Returns the key of each socket's peer, by its own key. It may be incomplete. */
+  static Map<Long, Long> read(Netlink queries) throws IOException {
+    var request = SockDiag.dumpRequest(REQUEST_BYTES);
+    request.put(new byte[] {AF_UNIX, 0, 0, 0}).putInt(SockDiag.ONLY_ESTABLISHED);
+    queries.send(request.putInt(0).putInt(UDIAG_SHOW_PEER).array());
+    var response = new ByteArrayOutputStream();
+    queries.drainTo(response);
+    var peers = new HashMap<Long, Long>();
+    for (ByteBuffer message : SocketReport.split(response.toByteArray())) {
+      SocketReport.attribute(message, ATTRIBUTES, UNIX_DIAG_PEER)
+          .ifPresent(
+              peer ->
+                  peers.put(SocketReport.unsigned(message, INODE), SocketReport.unsigned(peer, 0)));
+    }
+    return peers;
+  }
+}
