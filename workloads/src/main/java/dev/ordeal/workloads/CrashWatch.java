@@ -1,6 +1,7 @@
 package dev.ordeal.workloads;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 
@@ -42,7 +43,7 @@ record CrashWatch(
       return this;
     }
     CrashHold next =
-        Outages.isCrash(event) && !event.type().completes()
+        FaultTraits.isCrash(event) && !event.type().completes()
             ? hold.afterCrash(event.time() - outages.changed())
             : hold;
     Outages now = outages.after(event);

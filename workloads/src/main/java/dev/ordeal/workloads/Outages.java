@@ -4,7 +4,6 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
-import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,16 +27,11 @@ record Outages(
     long changed) {
   static final Outages NONE = new Outages(Set.of(), Map.of(), InjectionId.NONE, -1, -1);
 
-  /** Returns whether an event is the invocation or the completion of a crash. */
-  static boolean isCrash(Op event) {
-    return event.isNemesis() && FaultTraits.has(event.f(), event.value(), FaultTrait.ENDS_PROCESS);
-  }
-
   /** Returns the state after an event of the nemesis that is no mark. */
   Outages after(Op event) {
     boolean completes = event.type().completes();
     InjectionId id = completes && EventCodec.id(event).isEmpty() ? invoked : EventCodec.id(event);
-    boolean isCrash = isCrash(event);
+    boolean isCrash = FaultTraits.isCrash(event);
     boolean healsAll = EventCodec.mayHold(event.f(), HealAll.class);
     var now = new HashSet<>(active);
     if (isCrash && EventCodec.failure(event).isEmpty()) {

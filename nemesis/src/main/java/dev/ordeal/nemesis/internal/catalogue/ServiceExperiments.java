@@ -163,7 +163,7 @@ record ServiceExperiments(
     var changes = changes(Fault::kill);
     if (changes.isEmpty() || !keepsWrites()) {
       return nodes.size() == 1
-          ? eachNode("kill", Fault::kill).map(this::ofAll)
+          ? eachNode("kill", Fault::kill).map(this::quickKill)
           : eachNode("kill", Fault::kill);
     }
     var after =
@@ -191,12 +191,12 @@ record ServiceExperiments(
     boolean isNew = nodes.size() > 1 || (keepsWrites() && !changes(Fault::kill).isEmpty());
     return victims(Fault::kill).size() == nodes.size() && isNew
         ? Stream.of(
-            ofAll(ending(nodes.size() > 1 ? "kill all replicas" : "kill", Fault.kill(all()))))
+            quickKill(ending(nodes.size() > 1 ? "kill all replicas" : "kill", Fault.kill(all()))))
         : Stream.of();
   }
 
   /** Clients that wait for a lock can tell its holder from a slow restart only by two kills. */
-  private Procedure ofAll(Procedure kill) {
+  private Procedure quickKill(Procedure kill) {
     if (seen.lease().isEmpty() || !keepsWrites()) {
       return kill.quick();
     }

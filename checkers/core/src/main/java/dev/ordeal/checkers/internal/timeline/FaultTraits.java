@@ -18,6 +18,7 @@ import static dev.ordeal.checkers.timeline.FaultTrait.SILENCES_CONNECTIONS;
 import static dev.ordeal.checkers.timeline.FaultTrait.SUSPENDS_PROCESS;
 
 import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.history.Op;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -113,6 +114,11 @@ public final class FaultTraits {
         && ((values.get(KEY) instanceof String listed
                 && List.of(listed.split("\\+")).contains(word(trait)))
             || (trait == SILENCES_CONNECTIONS && "silence".equals(values.get("then"))));
+  }
+
+  /** Returns whether an event is the invocation or the completion of a crash. */
+  public static boolean isCrash(Op event) {
+    return event.isNemesis() && has(event.f(), event.value(), FaultTrait.ENDS_PROCESS);
   }
 
   /** Returns traits as the value of {@link #KEY}. */

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
-import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.internal.phases.LeaseHolder;
@@ -57,13 +56,16 @@ record CrashesDuringHolds(
   }
 
   private boolean mustWait(Op op) {
-    return holder.process().isEmpty() && !isTriggered && isCrash(op) && !met.contains(identity(op));
+    return holder.process().isEmpty()
+        && !isTriggered
+        && FaultTraits.isCrash(op)
+        && !met.contains(identity(op));
   }
 
   @Override
   public Generator update(Context context, Op event) {
     Set<List<Object>> all = met;
-    if (isCrash(event) && !event.type().completes() && holder.process().isPresent()) {
+    if (FaultTraits.isCrash(event) && !event.type().completes() && holder.process().isPresent()) {
       all = new HashSet<>(met);
       all.add(identity(event));
     }
@@ -79,10 +81,6 @@ record CrashesDuringHolds(
     return EventCodec.mayHold(f, Hit.class)
         || f.equals(HOLD_REQUESTS)
         || (isTriggered && EventCodec.isMark(f));
-  }
-
-  private static boolean isCrash(Op op) {
-    return op.isNemesis() && FaultTraits.has(op.f(), op.value(), FaultTrait.ENDS_PROCESS);
   }
 
   private static List<Object> identity(Op crash) {
