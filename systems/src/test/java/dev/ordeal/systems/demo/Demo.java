@@ -6,6 +6,8 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.systems.reference.ReferenceSystem;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /** The demo that {@code mvn -q -Pdemo} runs: each {@link Scenario} once, as processes. */
@@ -30,9 +32,26 @@ public final class Demo {
 
   /** Runs the scenarios, and returns whether every verdict was the expected one. */
   boolean run(List<Scenario> scenarios) {
+    // A trial mostly waits, so both versions of a system run at the same time.
+    var threads = Executors.newFixedThreadPool(2);
+    try {
+      return report(
+          scenarios.stream()
+              .map(scenario -> CompletableFuture.supplyAsync(() -> run(scenario), threads))
+              .toList());
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private Result run(Scenario scenario) {
+    return scenario.run(Trial.named("demo-" + scenario.system()).quiet(), backend);
+  }
+
+  private boolean report(List<CompletableFuture<Result>> results) {
     int unexpected = 0;
-    for (Scenario scenario : scenarios) {
-      Result result = scenario.run(Trial.named("demo-" + scenario.system()).quiet(), backend);
+    for (var pending : results) {
+      Result result = pending.join();
       print(result);
       try {
         result.assertExpected();

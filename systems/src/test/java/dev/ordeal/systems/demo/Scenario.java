@@ -101,6 +101,7 @@ enum Scenario {
    * partly executed. The coordinator crashes in that state. Many keys avoid waits for locks.
    *
    * <p>The crash can mask a slow probe of that partition, so a short one precedes it on its own.
+   * The buggy version is polled for its lost writes until the recovery time is over.
    */
   private static Trial commit(Trial trial, Client.Connector client) {
     Fault withoutVotes = partition(Shape.link("n2+n3", "n1"));
@@ -112,6 +113,7 @@ enum Scenario {
         .workload(Appends.of(client).keys(600, 0).pace(300).doubts().strictlySerializable())
         .concurrency(150)
         .faults(withoutVotes.once(ofMillis(300)).after(ofMillis(300)).then(crash))
-        .time(ofMillis(6500));
+        .time(ofMillis(6500))
+        .recovery(ofSeconds(6));
   }
 }
