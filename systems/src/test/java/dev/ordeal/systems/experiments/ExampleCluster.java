@@ -118,14 +118,10 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
     return kind.list(Clusters.simulated(kind.nodes, Systems.named(system, Map.of())), trial);
   }
 
-  /**
-   * Returns the whole list of experiments on one version in containers. The five JVMs of a ring get
-   * less load.
-   */
+  /** Returns the whole list of experiments on one version in containers. */
   static Trial inContainers(String system, Trial trial) {
     ExampleCluster kind = named(system);
-    return kind.list(
-        Backends.containers(kind.nodes, system), kind.equals(RING) ? trial.pace(0.05) : trial);
+    return kind.list(Backends.containers(kind.nodes, system), trial);
   }
 
   private static ExampleCluster named(String system) {
