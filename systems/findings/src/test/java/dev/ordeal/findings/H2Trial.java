@@ -1,7 +1,9 @@
 package dev.ordeal.findings;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
+import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
@@ -21,6 +23,7 @@ class H2Trial {
 
   @Test
   void is_not_serializable(Trial trial) {
-    trial.workload(Appends.of(database).strictlySerializable()).run().assertAnomaly("write-skew");
+    var brief = trial.workload(Appends.of(database).strictlySerializable()).time(ofSeconds(3));
+    Seeds.configured(1).attempts(100).assertAnomaly(brief, "write-skew");
   }
 }

@@ -5,12 +5,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Operation;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.jdbc.Database;
 import java.time.Duration;
@@ -23,6 +27,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
 class JdbcTimeoutTrial {
+  /** The default of {@link Database#timeout}. */
+  private static final Duration TIMEOUT = ofSeconds(2);
 
   @Test
   @Requires(program = "mariadbd", debian = "mariadb-server-core")
@@ -55,23 +61,24 @@ class JdbcTimeoutTrial {
         trial
             .workload(Appends.of(database).promising(Isolation.SNAPSHOT))
             .faults(
-                partition(Shape.CLIENTS)
-                    .every(ofSeconds(30))
-                    .lasting(ofSeconds(11))
-                    .after(ofSeconds(3)))
-            .time(ofSeconds(16))
+                Plan.when(
+                    Trigger.ok(100, "txn"),
+                    partition(Shape.CLIENTS).once(TIMEOUT.multipliedBy(10))))
+            .time(ofSeconds(30))
             .run()
             .assertValid()
             .history();
 
-    long longest =
-        history
-            .operations()
-            .filter(one -> one.f().equals("txn"))
-            .mapToLong(one -> one.completion().orElseThrow().time() - one.invoke().time())
-            .max()
-            .orElseThrow();
-    System.out.println("longest operation: " + Duration.ofNanos(longest).toMillis() + " ms");
-    assertThat(Duration.ofNanos(longest)).isBetween(ofSeconds(2), ofSeconds(6));
+    var cut = FaultTimeline.inferred(history).faults().get(0);
+    long middle = (cut.applied().time() + cut.healing().time()) / 2;
+    var early =
+        history.operations().filter(one -> one.f().equals("txn") && one.invoke().time() < middle);
+    assertThat(early)
+        .allMatch(one -> end(one) < cut.healing().time(), "ends before the heal")
+        .anyMatch(one -> end(one) - one.invoke().time() >= TIMEOUT.toNanos(), "times out");
+  }
+
+  private static long end(Operation one) {
+    return one.completion().orElseThrow().time();
   }
 }

@@ -33,8 +33,13 @@ final class RedisLock {
     if (holder.isEmpty()) {
       return false;
     }
-    redis.query(to -> to.eval(DELETE_MINE, List.of("lock"), List.of(holder)));
+    revoke(holder);
     holder = "";
     return true;
+  }
+
+  /** Deletes the lock if this owner holds it. */
+  void revoke(String owner) {
+    redis.query(to -> to.eval(DELETE_MINE, List.of("lock"), List.of(owner)));
   }
 }

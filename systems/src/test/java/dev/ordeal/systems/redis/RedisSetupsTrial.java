@@ -2,6 +2,7 @@ package dev.ordeal.systems.redis;
 
 import static dev.ordeal.nemesis.Fault.kill;
 import static dev.ordeal.nemesis.Targets.leader;
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -18,10 +19,13 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Runs the lock of {@link RedisLockTrial} in containers. Also tests that the lock is correct on a
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RedisSetupsTrial {
   private final RedisLockTrial two = new RedisLockTrial();
   private final Failover redis = two.redis;
+  private final Set<String> crashed = ConcurrentHashMap.newKeySet();
 
   private Backend containers(String image) {
     return ContainerBackend.of(2, image)
@@ -62,7 +67,7 @@ class RedisSetupsTrial {
                 .readyWhen(redis::enrol)
                 .leader(redis::primary)
                 .probe(Question.redis()))
-        .workload(Locks.exclusive(this::longTimeoutClient))
+        .workload(Locks.exclusive(this::withoutExpiry))
         .faults(kill(leader()).every(ofSeconds(2)).lasting(ofMillis(300)))
         .time(ofSeconds(6));
   }
@@ -73,10 +78,26 @@ class RedisSetupsTrial {
   }
 
   /**
-   * Returns a client whose lock outlasts a hold across all the kills. If it is abandoned after a
-   * kill, it expires within the recovery time.
+   * Returns a client whose lock does not expire, because a hold may last any time on a slow
+   * machine. Instead, the other clients revoke the lock of a process that has crashed.
    */
-  private Client longTimeoutClient(Node node) {
-    return RedisLockTrial.client(new RedisLock(redis, ofSeconds(16)));
+  private Client withoutExpiry(Node node) {
+    var lock = new RedisLock(redis, ofDays(1));
+    Client plain = RedisLockTrial.client(lock);
+    return op -> {
+      try {
+        if (op.f().equals("acquire")) {
+          crashed.forEach(lock::revoke);
+        }
+      } catch (JedisException unreachable) {
+        return op.fail("unreachable");
+      }
+      try {
+        return plain.invoke(op);
+      } catch (JedisException indeterminate) {
+        crashed.add("p" + op.process());
+        return op.info(indeterminate.toString());
+      }
+    };
   }
 }

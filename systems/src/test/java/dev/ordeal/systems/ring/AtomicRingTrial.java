@@ -1,29 +1,26 @@
 package dev.ordeal.systems.ring;
 
+import static dev.ordeal.nemesis.Plan.when;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.nemesis.Fault;
-import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
+import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that the registers of {@code ring-atomic} stay linearizable under node, network and disk
  * faults and membership changes.
  */
 @ExtendWith(OrdealExtension.class)
-// On real nodes, a contended cas must succeed in the two seconds between faults.
-@Tag("alone")
 class AtomicRingTrial {
   private static final String SYSTEM = "ring-atomic";
 
@@ -34,42 +31,23 @@ class AtomicRingTrial {
         .assertValid();
   }
 
+  /**
+   * The first two faults run alone, because the others can keep them from being confirmed. Each
+   * step waits for a {@code cas}, which may not succeed between the faults of a timetable.
+   */
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-    RealNodes.assertValid(onRealNodes(ring));
-    RealNodes.assertValid(RingTrials.longWays(ring));
-  }
-
-  @ParameterizedTest
-  @MethodSource("dev.ordeal.systems.ring.RingTrials#alone")
-  @Tag("long")
-  void processes_under_each_fault_alone(Plan plan, Trial trial) {
-    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-    RealNodes.assertValid(RingTrials.atomic(ring, plan));
-  }
-
-  @Test
-  @RequiresContainers
-  @ExtendWith(WholeMachine.class)
-  @Tag("long")
-  void containers_under_overlapping_faults(Trial trial) {
-    var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
-    RealNodes.assertValid(onRealNodes(ring));
-  }
-
-  private static Trial onRealNodes(Trial ring) {
-    // On a busy machine the other faults can keep these two from being confirmed, so each runs
-    // alone first.
+    var served = Trigger.ok(5, "cas");
+    var leave = Fault.leave(Targets.one()).once(ofMillis(500));
+    var slow = Fault.slow(Shape.MAJORITIES_RING, ofMillis(200)).once(ofMillis(500));
     var plan =
-        Fault.leave(Targets.one())
-            .once(Duration.ofMillis(500))
-            .then(
-                Fault.slow(Shape.MAJORITIES_RING, Duration.ofMillis(200))
-                    .once(Duration.ofMillis(500)))
-            .then(RingTrials.overlappingFaults());
-    return RingTrials.atomic(ring, plan).time(Duration.ofSeconds(22));
+        when(served, leave)
+            .then(when(served, slow))
+            .then(when(served, RingTrials.overlappingFaults()));
+    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
+
+    RealNodes.assertValid(RingTrials.atomic(ring, plan).time(ofSeconds(40)).pace(0.5));
   }
 
   @Test

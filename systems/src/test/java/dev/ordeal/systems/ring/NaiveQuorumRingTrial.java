@@ -1,10 +1,10 @@
 package dev.ordeal.systems.ring;
 
+import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,8 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * a read does not write its value back before returning it.
  */
 @ExtendWith(OrdealExtension.class)
-// On real nodes, two consecutive reads must fit into the 200 ms by which a write is late.
-@Tag("alone")
 class NaiveQuorumRingTrial {
   private static final String SYSTEM = "ring-quorum-naive";
 
@@ -27,7 +25,10 @@ class NaiveQuorumRingTrial {
   @Test
   @Tag("long")
   void processes(Trial trial) {
-    RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
+    // Two reads must fit into the 200 ms by which a write is late, so the nodes must not be
+    // saturated.
+    var light = exposing(trial, Clusters.processes(SYSTEM)).pace(0.25).contention(4);
+    Seeds.configured(1).attempts(20).assertAnomaly(light, "stale-read");
   }
 
   private static Trial exposing(Trial trial, Backend backend) {

@@ -42,7 +42,7 @@ class RingSeedsTrial {
 
   @Test
   void the_simulated_correct_ring_is_valid_under_each_fault_alone(Trial trial) {
-    for (Plan plan : RingTrials.aloneWhereAllCanBe()) {
+    for (Plan plan : RingTrials.alone()) {
       var ring = RingTrials.changing(Clusters.simulated("ring-atomic"));
       Simulations.assertValid(RingTrials.atomic(trial.on(ring), plan));
     }

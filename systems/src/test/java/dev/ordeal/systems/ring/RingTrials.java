@@ -201,7 +201,7 @@ public final class RingTrials {
                 in(powerLoss(all()), 4_000, 300)));
   }
 
-  /** Returns the single-fault plans that the correct ring must tolerate on every backend. */
+  /** Returns the single-fault plans that the correct ring must tolerate. */
   public static List<Plan> alone() {
     var plans = new ArrayList<Plan>();
     for (Shape shape : SHAPES) {
@@ -212,14 +212,6 @@ public final class RingTrials {
     plans.add(often(kill(all())));
     plans.add(often(pause(minority())));
     plans.add(often(leave(one())));
-    return plans;
-  }
-
-  /**
-   * Returns {@link #alone} plus the plans that need clock faults, power loss or node replacement.
-   */
-  public static List<Plan> aloneWhereAllCanBe() {
-    var plans = new ArrayList<>(alone());
     plans.add(often(powerLoss(all())));
     plans.add(often(bumpClock(minority(), ofSeconds(5))));
     plans.add(often(skewClock(all(), 1.5)));
