@@ -5,6 +5,7 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Simulations;
+import dev.ordeal.testing.Survey;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,7 +27,8 @@ class ClusterListTrial {
   @ParameterizedTest
   @MethodSource("correct")
   void a_correct_version_is_valid(String system, Trial trial) {
-    Seeds.configured(1).assertValid(ExampleCluster.simulated(system, trial));
+    Seeds.configured(1)
+        .assertValid(ExampleCluster.simulated(system, trial.pace(Survey.size(0.2, 1.0))));
   }
 
   @ParameterizedTest

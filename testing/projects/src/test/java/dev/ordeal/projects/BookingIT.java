@@ -15,6 +15,6 @@ class BookingIT {
   @Test
   void the_booking_service_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    Example.copy("booking").assertIntegrationTestsPass(Map.of());
+    Example.copy("booking").assertIntegrationTestsPass(Example.quick(Map.of()));
   }
 }

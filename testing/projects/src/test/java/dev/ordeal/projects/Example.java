@@ -2,6 +2,7 @@ package dev.ordeal.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.testing.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,13 @@ record Example(Path folder, BuildTool tool) {
     return results.values().stream().filter(failure -> !failure.isEmpty()).toList();
   }
 
+  /** Adds the setting with which a long test runs the quick list, and the survey the whole one. */
+  static Map<String, String> quick(Map<String, String> environment) {
+    var all = new HashMap<>(environment);
+    all.put("ORDEAL_QUICK", Survey.size("true", ""));
+    return all;
+  }
+
   /** Asserts that every test in the classes named {@code *Test} passes. */
   void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
     assertPass("Test", tool.test(), tool.reports(folder), environment);
@@ -112,7 +120,7 @@ record Example(Path folder, BuildTool tool) {
             // Wine starts processes too slowly for several stacks at once.
             "-Dordeal.copies=1",
             "test");
-    assertPass("Test", command, tool.reports(folder), Map.of());
+    assertPass("Test", command, tool.reports(folder), quick(Map.of()));
     return Files.readString(folder.resolve("build.log"));
   }
 

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * BookingIT} and {@link SpringBootExampleIT}.
  */
 class ExamplesIT {
-  private static final List<String> APPLICATIONS = List.of("booking", "shop", "spring-boot");
+  private static final List<String> WITH_OWN_TEST =
+      List.of("booking", "cluster", "shop", "spring-boot");
 
   /**
    * The manual's tutorials take their code from these, so every CI build runs them. The trials of
@@ -36,7 +37,7 @@ class ExamplesIT {
       var names = files.filter(Files::isDirectory).map(f -> "" + f.getFileName());
       return names
           .filter(name -> !name.startsWith("."))
-          .filter(name -> !APPLICATIONS.contains(name) && !TUTORIALS.contains(name))
+          .filter(name -> !WITH_OWN_TEST.contains(name) && !TUTORIALS.contains(name))
           .sorted()
           .toList();
     }
@@ -45,7 +46,7 @@ class ExamplesIT {
   @ParameterizedTest
   @FieldSource("TUTORIALS")
   void every_test_of_a_tutorial_passes(String name) throws IOException, InterruptedException {
-    assertPasses(name);
+    assertPasses(name, Map.of());
   }
 
   @Test
@@ -60,7 +61,15 @@ class ExamplesIT {
   @MethodSource("others")
   @Tag("long")
   void every_test_of_another_example_passes(String name) throws IOException, InterruptedException {
-    assertPasses(name);
+    assertPasses(name, Example.quick(Map.of()));
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("real")
+  void every_test_of_the_etcd_cluster_passes() throws IOException, InterruptedException {
+    Programs.assumeEtcd();
+    Example.copy("cluster").assertTestsPass(Map.of());
   }
 
   @ParameterizedTest
@@ -79,7 +88,8 @@ class ExamplesIT {
         .assertIntegrationTestsPass(LocalImages.environment());
   }
 
-  private static void assertPasses(String name) throws IOException, InterruptedException {
+  private static void assertPasses(String name, Map<String, String> environment)
+      throws IOException, InterruptedException {
     var example = Example.copy(name);
     String tests = example.sources("Test");
     if (tests.contains("@RequiresContainers")) {
@@ -88,9 +98,6 @@ class ExamplesIT {
     if (tests.contains("Service.postgres")) {
       Programs.assumeInstalled();
     }
-    if (tests.contains("Etcd.CLUSTER")) {
-      Programs.assumeEtcd();
-    }
-    example.assertTestsPass(Map.of());
+    example.assertTestsPass(environment);
   }
 }

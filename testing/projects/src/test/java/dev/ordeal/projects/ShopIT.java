@@ -19,13 +19,13 @@ class ShopIT {
   @Test
   void the_shop_passes_as_processes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    Example.copy("shop").assertTestsPass(Map.of());
+    Example.copy("shop").assertTestsPass(Example.quick(Map.of()));
   }
 
   @Test
   void the_shop_passes_in_containers() throws IOException, InterruptedException {
     Programs.assumeInstalled();
     ContainerEngine.problem().ifPresent(Assumptions::abort);
-    Example.copy("shop").assertIntegrationTestsPass(LocalImages.environment());
+    Example.copy("shop").assertIntegrationTestsPass(Example.quick(LocalImages.environment()));
   }
 }

@@ -14,7 +14,7 @@ class SpringBootExampleIT {
   @Test
   void the_service_of_the_guide_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    Example.copy("spring-boot").assertTestsPass(Map.of());
+    Example.copy("spring-boot").assertTestsPass(Example.quick(Map.of()));
   }
 
   @Test
@@ -22,6 +22,6 @@ class SpringBootExampleIT {
     Programs.assumeInstalled();
     ContainerEngine.problem().ifPresent(Assumptions::abort);
     Example.copy("spring-boot", "spring-boot in process")
-        .assertIntegrationTestsPass(LocalImages.substitution());
+        .assertIntegrationTestsPass(Example.quick(LocalImages.substitution()));
   }
 }
