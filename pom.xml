@@ -104,6 +104,8 @@
     <!-- JVMs that share a module's test classes: most of them wait more than they compute. -->
     <testForks>2</testForks>
     <trialForks>${testForks}</trialForks>
+    <!-- Whether the tests of a class with @Execution(CONCURRENT) run three at a time. -->
+    <concurrentTests>false</concurrentTests>
     <!-- The type of a dependency on another module's test helpers. A build that compiles no tests has no such jars. -->
     <testHelpers>test-jar</testHelpers>
 
@@ -576,6 +578,14 @@
             <forkCount>${testForks}</forkCount>
             <runOrder>${testOrder}</runOrder>
             <excludedGroups>${tests.excludedGroups}</excludedGroups>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled=${concurrentTests}
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size=3
+              </configurationParameters>
+            </properties>
             <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
@@ -820,6 +830,7 @@
       <properties>
         <tests.groups>all</tests.groups>
         <tests.maySkip/>
+        <longForks>3</longForks>
         <tests.excludedGroups>real | measurement</tests.excludedGroups>
         <trials.groups>long &amp; !alone</trials.groups>
         <trials.excludedGroups>real | measurement</trials.excludedGroups>
@@ -843,27 +854,23 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <forkCount>3</forkCount>
+              <forkCount>${longForks}</forkCount>
               <!-- Servers and clients may leave threads behind. -->
               <reuseForks>false</reuseForks>
               <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             </configuration>
-            <executions>
-              <execution>
-                <!-- The trials whose outcome depends on timing. -->
-                <id>alone</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>long &amp; alone</groups>
-                  <forkCount>1</forkCount>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The long trials whose outcome depends on timing: mvn -T1 verify -Plong,alone -->
+      <id>alone</id>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <longForks>1</longForks>
+        <trials.groups>long &amp; alone</trials.groups>
+      </properties>
     </profile>
     <profile>
       <!-- Selected long tests, with fresh seeds: mvn verify -Ptrials -Dit.test=LockSeedsTrial -->

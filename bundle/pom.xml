@@ -16,6 +16,7 @@
     <module.name>ordeal</module.name>
     <!-- Its tests run lists of experiments in real time, and mostly wait. -->
     <testForks>3</testForks>
+    <concurrentTests>true</concurrentTests>
   </properties>
 
   <dependencies>

@@ -16,7 +16,9 @@
     <module.name>ordeal.systems</module.name>
     <!-- Its samples run in real time, and mostly wait. -->
     <testForks>3</testForks>
-    <trialForks>2</trialForks>
+    <concurrentTests>true</concurrentTests>
+    <!-- CoreTrial takes longest, so it should start early. -->
+    <trialOrder>alphabetical</trialOrder>
     <testOrder>reversealphabetical</testOrder>
   </properties>
 

@@ -17,6 +17,7 @@
     <module.name>ordeal.harness.nodes</module.name>
     <!-- Its tests wait for nodes to start and end, and leave the processors idle. -->
     <testForks>3</testForks>
+    <concurrentTests>true</concurrentTests>
     <testOrder>reversealphabetical</testOrder>
   </properties>
 

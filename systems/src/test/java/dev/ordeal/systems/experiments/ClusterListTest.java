@@ -2,7 +2,6 @@ package dev.ordeal.systems.experiments;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
@@ -41,12 +40,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the list of experiments on simulated clusters. */
-@Execution(CONCURRENT)
 @Tag("ci")
 class ClusterListTest {
   private static final String ISOLATION = "cluster: isolate the leader";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VMDisconnectedException;
@@ -29,12 +30,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds breakpoints with a real debugger, for longer than the timeouts of a trial. */
 @Tag("ci")
 @Timeout(600)
+@Execution(CONCURRENT)
 class DebuggerTest {
   private static final Duration TIMEOUTS = Duration.ofSeconds(8);
   private static final Duration AMPLE = Duration.ofMinutes(3);

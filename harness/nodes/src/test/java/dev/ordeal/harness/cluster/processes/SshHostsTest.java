@@ -6,6 +6,7 @@ import static dev.ordeal.testing.TestHosts.H3;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Clocks;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what is particular to nodes on hosts, against real SSH servers. */
 @Tag("ci")
 @Tag("hosts")
+@Execution(CONCURRENT)
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class SshHostsTest {
   private static final String TEXT = "a b'c\"d $(touch x) `touch x` \\n;|&*é\n-e %s!";
