@@ -118,6 +118,18 @@ class ClusterListTest {
   }
 
   @Test
+  void without_a_leader_several_sets_of_links_are_slowed() {
+    Trial list = ExampleCluster.simulated("ring-atomic", trial.pace(0.05));
+
+    Run run = only("ring-atomic", list, "cluster: slow down some links").run();
+
+    assertThat(FaultTimeline.inferred(run.history()).faults())
+        .extracting(fault -> fault.request().parameters().get("shape"))
+        .hasSizeGreaterThan(1)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void an_isolation_hits_the_leader_and_ends_soon_after_another_leads() {
     Trial isolation = only(ExampleCluster.simulated("raft", trial), ISOLATION);
     var isolated = new HashSet<String>();

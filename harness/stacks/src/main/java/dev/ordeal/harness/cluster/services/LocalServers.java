@@ -203,7 +203,7 @@ final class LocalServers {
         .toList();
   }
 
-  private static String brokerSettings(NodePlace place) {
+  static String brokerSettings(NodePlace place) {
     var nodes = new ArrayList<>(place.all().keySet());
     // A broker calls its own controller too, with one short connection after another while it is
     // isolated. Only at an advertised address can those be told from a peer's bypass.
