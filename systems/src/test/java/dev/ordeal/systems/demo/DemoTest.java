@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.reference.ReferenceSystem;
+import dev.ordeal.testing.Survey;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -43,7 +44,7 @@ class DemoTest {
   @Tag("long")
   void each_bug_shows_with_every_seed(Scenario scenario, @TempDir Path store) {
     Trial trial = Trial.named(scenario.name()).store(RunStore.at(store).withoutReports()).quiet();
-    for (long seed = 1; seed <= 100; seed++) {
+    for (long seed = 1; seed <= Survey.size(20, 100); seed++) {
       scenario.run(trial.seed(seed), ReferenceSystem::simulated).assertExpected();
     }
   }

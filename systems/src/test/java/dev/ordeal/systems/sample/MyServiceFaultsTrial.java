@@ -51,8 +51,11 @@ class MyServiceFaultsTrial {
   }
 
   private static Run run(Trial trial, Workload workload) throws IOException {
-    var cuts = partition(Shape.CLIENTS).every(ofSeconds(2)).lasting(ofMillis(600));
-    var resets = reset(Shape.CLIENTS).every(ofMillis(1_700)).lasting(ofMillis(300));
+    // The faults take turns, because a partition masks the probe of a reset.
+    var resets =
+        reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofSeconds(1)).after(ofMillis(500));
+    var cuts =
+        partition(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(600)).after(ofSeconds(2));
     try (var service = new MyService(false)) {
       return trial
           .workload(workload)
