@@ -94,10 +94,9 @@
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
     <!-- Tests end before the optimising JIT pays: without it they take half the CPU.
-         Without nodelay, the JDK's HTTP server holds back each response body for 40 ms. -->
-    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true</testJvm>
-    <!-- Further options of the test JVMs that only some machines support. -->
-    <machineJvm/>
+         Without nodelay, the JDK's HTTP server holds back each response body for 40 ms.
+         Huge pages save CPU time in a Linux virtual machine, and other systems ignore that option. -->
+    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</testJvm>
     <!-- The order of a module's test classes: those that mostly wait should start first. -->
     <testOrder>alphabetical</testOrder>
     <trialOrder>reversealphabetical</trialOrder>
@@ -586,7 +585,7 @@
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size=3
               </configurationParameters>
             </properties>
-            <argLine>${testJvm} ${machineJvm}</argLine>
+            <argLine>${testJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <!-- In the POSIX locale, the JVM cannot handle non-ASCII paths. -->
@@ -615,7 +614,7 @@
             <runOrder>${trialOrder}</runOrder>
             <groups>${trials.groups}</groups>
             <excludedGroups>${trials.excludedGroups}</excludedGroups>
-            <argLine>${testJvm} ${machineJvm}</argLine>
+            <argLine>${testJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
