@@ -5,7 +5,8 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -51,9 +52,14 @@ public final class LoopbackPorts implements AutoCloseable {
     }
   }
 
+  /**
+   * The probe does not listen. A process that another thread is starting has a copy of it for a
+   * moment, and the copy of a listener would keep the server from binding the port.
+   */
   private static boolean free(int port) {
-    try (var probe = new ServerSocket()) {
-      probe.bind(new InetSocketAddress(InetAddress.getByName(HOST), port), 1);
+    try (var probe = SocketChannel.open()) {
+      probe.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+      probe.bind(new InetSocketAddress(InetAddress.getByName(HOST), port));
       return true;
     } catch (IOException taken) {
       return false;
