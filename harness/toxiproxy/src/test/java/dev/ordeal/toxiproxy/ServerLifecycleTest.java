@@ -3,9 +3,11 @@ package dev.ordeal.toxiproxy;
 import static eu.rekawek.toxiproxy.model.ToxicDirection.DOWNSTREAM;
 import static eu.rekawek.toxiproxy.model.ToxicDirection.UPSTREAM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordeal.testing.ProcessStarts;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.BufferedReader;
@@ -30,6 +32,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -62,6 +66,18 @@ class ServerLifecycleTest {
     rig.server.close();
     rig.close();
     await().until(() -> threads().isEmpty());
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_disabled_proxy_frees_its_port_although_processes_start_meanwhile() throws Throwable {
+    try (Rig rig = Rig.echo()) {
+      ProcessStarts.repeatMeanwhile(
+          () -> {
+            rig.proxy.disable();
+            assertThatNoException().isThrownBy(rig.proxy::enable);
+          });
+    }
   }
 
   @Test

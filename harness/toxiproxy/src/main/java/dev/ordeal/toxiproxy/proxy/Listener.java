@@ -126,7 +126,7 @@ final class Listener implements ReadyHandler {
     LOG.log(Level.ERROR, "the listener on " + address() + " failed", cause);
   }
 
-  /** Stops listening. The port is free when this method returns. */
+  /** Stops listening, and closes the socket before it returns. */
   void close() {
     EventLoop.closeQuietly(channel);
     loop.flushCloses();

@@ -2,15 +2,19 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.model.ConnectFault;
+import java.io.File;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class ListeningPort {
   private static final int HANGING_BACKLOG = 1;
   private static final int MAX_FILLERS = 8;
+  private static final Duration RELEASE_POLL = Duration.ofMillis(1);
+
+  /** Limits the wait if another program has taken the port meanwhile. */
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
   private enum Shape {
     OPEN,
@@ -151,6 +159,27 @@ final class ListeningPort {
       listener = null;
     }
     closeGuards();
+    awaitRelease();
+  }
+
+  /**
+   * On Unix, a process that another thread is starting has a copy of each socket for a moment. The
+   * copy of a listener still takes connections, and keeps the port from being bound again.
+   */
+  private void awaitRelease() {
+    long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
+    while (File.separatorChar == '/' && isBusy() && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(RELEASE_POLL.toNanos());
+    }
+  }
+
+  private boolean isBusy() {
+    try {
+      bound(SocketChannel.open(), 0).close();
+      return false;
+    } catch (IOException failure) {
+      return failure instanceof BindException;
+    }
   }
 
   private void closeGuards() {

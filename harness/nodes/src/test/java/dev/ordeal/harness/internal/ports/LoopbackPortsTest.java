@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.ports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.ordeal.testing.ProcessStarts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -10,7 +11,6 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,29 +45,18 @@ class LoopbackPortsTest {
     }
   }
 
-  /** A process that is being started has a copy of each socket of this JVM. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void a_port_is_free_although_processes_start_meanwhile() throws Exception {
-    var starting =
-        new FutureTask<Void>(
-            () -> {
-              for (int i = 0; i < 100; i++) {
-                new ProcessBuilder("true").start().waitFor();
-              }
-              return null;
-            });
-    new Thread(starting).start();
-
-    while (!starting.isDone()) {
-      try (var ports = new LoopbackPorts();
-          var server = SocketChannel.open()) {
-        server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-        var address = new InetSocketAddress(LoopbackPorts.HOST, ports.take().port());
-        assertThatNoException().isThrownBy(() -> server.bind(address));
-      }
-    }
-    starting.get();
+  void a_port_is_free_although_processes_start_meanwhile() throws Throwable {
+    ProcessStarts.repeatMeanwhile(
+        () -> {
+          try (var ports = new LoopbackPorts();
+              var server = SocketChannel.open()) {
+            server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            var address = new InetSocketAddress(LoopbackPorts.HOST, ports.take().port());
+            assertThatNoException().isThrownBy(() -> server.bind(address));
+          }
+        });
   }
 
   /** Two allocators in one JVM look the same to the kernel as allocators in two JVMs. */
