@@ -17,6 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <projects.tests>ExamplesIT,RunnersIT</projects.tests>
+    <projects.forks>1</projects.forks>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>
@@ -66,7 +67,7 @@
           <includes combine.self="override">
             <include>${projects.tests}</include>
           </includes>
-          <forkCount>1</forkCount>
+          <forkCount>${projects.forks}</forkCount>
           <systemPropertyVariables>
             <projects>${projects}</projects>
             <projects.jdk>${projects.jdk}</projects.jdk>
@@ -90,6 +91,7 @@
     <profile>
       <id>long</id>
       <properties>
+        <projects.forks>${longForks}</projects.forks>
         <projects.tests>*IT</projects.tests>
       </properties>
     </profile>

@@ -10,10 +10,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs the shop's trials: as processes, with Compose, with Testcontainers and in a Spring Boot
  * test. The images are built from the installed programs. The trials need Docker, Compose, and
- * Debian's {@code postgresql} and {@code redis-server}. They run alone: on a share of two cores,
- * the whole list takes longer than the limit of a build.
+ * Debian's {@code postgresql} and {@code redis-server}.
  */
-@Tag("alone")
 @Tag("long")
 class ShopIT {
   @Test

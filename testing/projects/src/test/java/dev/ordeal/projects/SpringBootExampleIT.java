@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the trials of the Spring Boot guide. They run alone, because one has two Spring stacks. */
-@Tag("alone")
+/** Runs the trials of the Spring Boot guide. */
 @Tag("long")
 class SpringBootExampleIT {
   @Test
