@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.model.PortBinding;
 import dev.ordeal.harness.cluster.Grudge;
@@ -107,6 +108,9 @@ class RunningContainersIT {
       container
           .withCreateContainerCmdModifier(command -> command.getHostConfig().withAutoRemove(true))
           .start();
+      // The engine can miss the exit of a container that is restarted while it is still starting.
+      var address = new HostPort("127.0.0.1", container.getMappedPort(7000));
+      await().atMost(ofSeconds(120)).until(() -> Listening.behind(address));
       var runner = new AdoptedContainers(7000, List.of(() -> container), ofSeconds(30)).runner();
 
       ((AdvertisingServer) runner.addresses().get(0)).redirect(client -> Optional.empty());
