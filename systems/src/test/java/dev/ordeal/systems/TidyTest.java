@@ -45,6 +45,8 @@ class TidyTest {
   /** Files that may ask for the platform themselves, mapped to the reason. */
   private static final Map<String, String> PLATFORM_EXCEPTIONS =
       Map.of(
+          "ListeningPort.java",
+          "the Toxiproxy server depends on nothing of Ordeal",
           "Environment.java",
           "records the platform in a run, and decides nothing",
           "ShellSyntax.java",
