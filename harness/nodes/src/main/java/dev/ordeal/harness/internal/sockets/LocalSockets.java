@@ -123,7 +123,9 @@ public final class LocalSockets {
     return thisJvm;
   }
 
-  /** Returns a Unix socket of a node to which this JVM is connected, or whose client is unknown. */
+  /**
+   * Returns a Unix socket of a node to which this JVM is connected, or any if no peers are known.
+   */
   Optional<String> unixSocketInUse(NodeSockets node) {
     var served = node.others().unix().accepted();
     if (served.isEmpty()) {

@@ -19,13 +19,15 @@ final class UnixPeers {
 
   private UnixPeers() {}
 
-  /** Returns the key of each socket's peer, by its own key. It may be incomplete. */
+  /** Returns the key of each socket's peer, by its own key, or none if some were lost. */
   static Map<Long, Long> read(Netlink queries) throws IOException {
     var request = SockDiag.dumpRequest(REQUEST_BYTES);
     request.put(new byte[] {AF_UNIX, 0, 0, 0}).putInt(SockDiag.ONLY_ESTABLISHED);
     queries.send(request.putInt(0).putInt(UDIAG_SHOW_PEER).array());
     var response = new ByteArrayOutputStream();
-    queries.drainTo(response);
+    if (!queries.drainTo(response)) {
+      return Map.of();
+    }
     var peers = new HashMap<Long, Long>();
     for (ByteBuffer message : SocketReport.split(response.toByteArray())) {
       SocketReport.attribute(message, ATTRIBUTES, UNIX_DIAG_PEER)
