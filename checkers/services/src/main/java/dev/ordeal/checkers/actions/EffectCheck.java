@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Action;
+import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.EffectRules;
 import dev.ordeal.checkers.actions.internal.EffectRules.Range;
@@ -15,7 +16,6 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -307,8 +307,7 @@ final class EffectCheck {
     long firstUnidentified =
         run.attempts().stream()
             .filter(one -> one.invocation().index() > end.heal() && one.kind().equals(flow))
-            .filter(
-                one -> one.generatedId().isEmpty() && one.last().cause() != FailureCause.NOT_SENT)
+            .filter(Attempt::mayHaveUnknownId)
             .mapToLong(one -> one.invocation().time())
             .min()
             .orElse(Long.MAX_VALUE);

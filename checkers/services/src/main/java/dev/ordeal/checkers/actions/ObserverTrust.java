@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.OptionalEffects;
+import dev.ordeal.checkers.actions.internal.ResponseShape;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
@@ -149,7 +150,8 @@ final class ObserverTrust {
             .count();
     return unmatched
         > run.attempts().stream()
-            .filter(one -> one.kind().equals(flow) && one.outcome() != Op.Type.OK)
+            .filter(one -> one.kind().equals(flow))
+            .filter(one -> one.outcome() != Op.Type.OK || ResponseShape.isOfRetry(one.last()))
             .filter(one -> one.last().cause() != FailureCause.NOT_SENT)
             .count();
   }

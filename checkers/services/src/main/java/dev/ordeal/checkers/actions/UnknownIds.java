@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Entities;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.RowKind;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +22,7 @@ record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
     long requests =
         run.attempts().stream()
             .filter(one -> one.kind().equals(flow) && one.invocation().index() < result.index())
-            .filter(one -> one.generatedId().isEmpty())
-            .filter(one -> one.last().cause() != FailureCause.NOT_SENT)
+            .filter(Attempt::mayHaveUnknownId)
             .count();
     return Math.max(0, ids(run, observer, result).size() - requests);
   }

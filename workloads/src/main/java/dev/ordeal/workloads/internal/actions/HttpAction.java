@@ -76,11 +76,11 @@ public final class HttpAction implements RunConnector {
     HttpCall request =
         call.create(session, id).changing().identifiedAs(run + " " + op.f() + " " + id);
     payloads.add(op.f(), id, request.payload());
-    return request.complete(op, response -> acknowledgement(op, response));
+    return request.complete(op, response -> acknowledgement(op, response, request.wasRetried()));
   }
 
   /** Without the expected id, the result has the response, which shows why there is none. */
-  private Op acknowledgement(Op op, HttpAnswer response) {
+  private Op acknowledgement(Op op, HttpAnswer response, boolean wasRetried) {
     Object body = response.value();
     Optional<Object> id = idField.flatMap(field -> id(response, body, field));
     ResponseShape shape = shape(response.status(), body, id.isPresent());
@@ -91,6 +91,9 @@ public final class HttpAction implements RunConnector {
     }
     if (!shape.equals(first)) {
       result.putAll(shape.result(first, id));
+    }
+    if (wasRetried && id.isPresent()) {
+      result.putAll(ResponseShape.ofRetry(id.get()));
     }
     return result.isEmpty() ? id.map(op::ok).orElseGet(op::ok) : op.ok(result);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions.internal;
 
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -40,6 +41,12 @@ public record Action(Object id, Op.Type outcome, List<Attempt> attempts) {
       return Optional.ofNullable(ResponseShape.unwrapped(last))
           .filter(id -> outcome() == Op.Type.OK && (id instanceof Long || id instanceof String))
           .filter(id -> !id.equals(invocation.value()));
+    }
+
+    /** Returns whether the server may have generated an id for it that the client did not get. */
+    public boolean mayHaveUnknownId() {
+      return ResponseShape.isOfRetry(last)
+          || (generatedId().isEmpty() && last.cause() != FailureCause.NOT_SENT);
     }
   }
 

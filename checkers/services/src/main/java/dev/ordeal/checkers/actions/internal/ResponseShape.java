@@ -5,19 +5,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the successful HTTP responses of an action normally have in common. It decides no verdict.
  *
  * <p>The history has a shape only if it differs from that of the action's first acknowledgement.
- * The result is then a map with both shapes, and with the generated id if there is one.
+ * The result is then a map with both shapes, and with the generated id if there is one. A generated
+ * id is also in a map if it follows an indeterminate attempt within the same operation.
  *
  * @param fields the sorted names of the body's fields that are not null
  */
 public record ResponseShape(long status, boolean hasBody, List<String> fields) {
   private static final String ID = "id";
   private static final String FIRST = "first";
+  private static final String RETRIED = "retried";
 
   /** Returns the result of an acknowledgement with this shape, which is not that of the first. */
   public Map<String, Object> result(ResponseShape first, Optional<Object> generatedId) {
@@ -26,6 +29,16 @@ public record ResponseShape(long status, boolean hasBody, List<String> fields) {
     result.putAll(plain());
     result.put(FIRST, first.plain());
     return result;
+  }
+
+  /** Returns the result of an acknowledgement that follows an indeterminate attempt. */
+  public static Map<String, Object> ofRetry(Object generatedId) {
+    return new TreeMap<>(Map.of(ID, generatedId, RETRIED, true));
+  }
+
+  /** Returns whether an acknowledgement is known to follow an indeterminate attempt. */
+  public static boolean isOfRetry(Op acknowledgement) {
+    return acknowledgement.value() instanceof Map<?, ?> result && result.containsKey(RETRIED);
   }
 
   private Map<String, Object> plain() {
@@ -50,7 +63,8 @@ public record ResponseShape(long status, boolean hasBody, List<String> fields) {
 
   /** Returns the result of an acknowledgement, without the shapes that it may be wrapped in. */
   static @Nullable Object unwrapped(Op acknowledgement) {
-    return acknowledgement.value() instanceof Map<?, ?> result && of(acknowledgement).isPresent()
+    return acknowledgement.value() instanceof Map<?, ?> result
+            && (isOfRetry(acknowledgement) || of(acknowledgement).isPresent())
         ? result.get(ID)
         : acknowledgement.value();
   }

@@ -136,6 +136,15 @@ public final class HttpCall {
     return uri.getPath() + "?" + Objects.toString(uri.getQuery(), "") + " " + content;
   }
 
+  /**
+   * Returns whether an earlier attempt of this operation was indeterminate. Public only for the
+   * workloads that count requests.
+   */
+  @API(status = API.Status.INTERNAL)
+  public boolean wasRetried() {
+    return session.log().hasIndeterminateAttempt();
+  }
+
   String path() {
     return uri.getRawPath();
   }
