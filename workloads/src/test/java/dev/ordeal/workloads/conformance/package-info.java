@@ -23,7 +23,7 @@
  *
  * <p>{@code Conformance} holds the rules. {@code ConformanceTest} applies them to one seed. {@code
  * CoverageTest} fails for a workload that has no entry in {@code Entries}. {@code ConformanceTrial}
- * applies them to 100 seeds per workload; {@code -Dordeal.workloads=REGEX} selects entries and
- * {@code -Dordeal.conformance.seeds=N} the number of seeds.
+ * applies them to many seeds; {@code -Dordeal.workloads=REGEX} selects entries and {@code
+ * -Dordeal.conformance.seeds=N} the number of seeds.
  */
 package dev.ordeal.workloads.conformance;

@@ -458,7 +458,7 @@ final class Ledger {
     var known = ids.stream().flatMap(id -> entities().entity(id).stream()).toList();
     // An unknown id may be of a failing action, once the consumer has reached the final phase.
     boolean isPastLoad =
-        entities().isCounted(entities().flow(observer))
+        start.flows.kind(entities().flow(observer)).generatesId()
             && known.stream().flatMap(one -> one.first().stream()).anyMatch(one -> !isOfLoad(one));
     int most = start.history.size();
     int unknown = isPastLoad ? most : Math.min(most, ids.size() - known.size());

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.internal.actions;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.OldestItems;
@@ -29,22 +31,28 @@ record ObserverPoll(
    * The work that an observer shows.
    *
    * @param least its smallest {@linkplain Ledger#backlog backlog} so far
+   * @param left the offending items of that backlog that its latest result still has
    */
-  record Work(long least, OldestItems oldest, ProgressRate progress) {
+  record Work(long least, Set<Object> left, OldestItems oldest, ProgressRate progress) {
     /**
-     * Probes that keep failing can supply new items without end, so their turnover is no progress.
+     * Probes that keep failing can supply new items without end. Their turnover is no progress, and
+     * neither is a chance minimum that follows it.
      */
     Work after(Declaration observer, Ledger changed, boolean isProbing, long now) {
       long backlog = changed.backlog(observer);
-      Set<Object> items =
-          observer.rule().isEventual() ? changed.state(observer).keySet() : Set.of();
+      boolean isEventual = observer.rule().isEventual();
+      Set<Object> items = isEventual ? changed.state(observer).keySet() : Set.of();
+      boolean hasTurnedOver = isEventual && least != Long.MAX_VALUE && left.isEmpty();
       // The size of a truncated result shows nothing, so any change of it counts.
       boolean isProgress =
-          backlog < least
+          (backlog < least && !(isProbing && hasTurnedOver))
               || backlog >= ObservedIds.MOST_ITEMS
               || (!isProbing && oldest.shrinkIn(items));
       return new Work(
-          Math.min(least, backlog), oldest.after(items), isProgress ? progress.at(now) : progress);
+          Math.min(least, backlog),
+          backlog < least ? items : left.stream().filter(items::contains).collect(toSet()),
+          oldest.after(items),
+          isProgress ? progress.at(now) : progress);
     }
   }
 
@@ -54,7 +62,7 @@ record ObserverPoll(
         due,
         0,
         0,
-        new Work(Long.MAX_VALUE, OldestItems.NONE, ProgressRate.since(start)),
+        new Work(Long.MAX_VALUE, Set.of(), OldestItems.NONE, ProgressRate.since(start)),
         Optional.empty());
   }
 
