@@ -1,5 +1,6 @@
 package dev.ordeal.systems.sample;
 
+import static dev.ordeal.nemesis.Fault.loseResponses;
 import static dev.ordeal.nemesis.Fault.partition;
 import static dev.ordeal.nemesis.Fault.reset;
 import static java.time.Duration.ofMillis;
@@ -47,7 +48,9 @@ class MyServiceFaultsTrial {
                 http ->
                     Client.on("increment", op -> http.post("/counter/up").complete(op))
                         .on("read", op -> http.get("/counter").complete(op)));
-    run(trial, Counters.of(eager).growing().exact()).assertAnomaly("repeated-increment");
+    // A reset only rarely falls between an increment and its response.
+    var losses = loseResponses(Shape.CLIENTS, 0.2).every(ofSeconds(3)).lasting(ofSeconds(2));
+    run(trial, Counters.of(eager).growing().exact(), losses).assertAnomaly("repeated-increment");
   }
 
   private static Run run(Trial trial, Workload workload) throws IOException {
@@ -56,11 +59,15 @@ class MyServiceFaultsTrial {
         reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofSeconds(1)).after(ofMillis(500));
     var cuts =
         partition(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(600)).after(ofSeconds(2));
+    return run(trial, workload, Plan.together(cuts, resets));
+  }
+
+  private static Run run(Trial trial, Workload workload, Plan faults) throws IOException {
     try (var service = new MyService(false)) {
       return trial
           .workload(workload)
           .on(RunningBackend.at(service.address()))
-          .faults(Plan.together(cuts, resets))
+          .faults(faults)
           .time(ofSeconds(8))
           .run();
     }
