@@ -53,6 +53,8 @@ public final class Counters {
   private static final int DECREMENTS = 5;
 
   /** One new counter per second, each used for three seconds. */
+  private static final long PROBED = 0;
+
   private static final MovingKeys NAMES = new MovingKeys(1, 3);
 
   private final Client.Connector connector;
@@ -121,7 +123,7 @@ public final class Counters {
 
   private Workload workload(String checkerName, Checker checker) {
     Generator work = fromSeed((random, context) -> op(random, context)).stagger(PACE);
-    Op increment = Op.invoke("increment", isNamed ? List.of(0L, 1L) : null);
+    Op increment = Op.invoke("increment", isNamed ? List.of(PROBED, 1L) : null);
     Generator end = WriteProbe.following(Polling.repeatable(this::finalReads), any -> increment);
     return new Workload("counter", connector, work, end, checkerName, checker);
   }
@@ -144,6 +146,7 @@ public final class Counters {
     }
     return NAMES
         .all(written.time())
+        .filter(name -> name == PROBED || written.wasUsed(name))
         .map(
             name ->
                 finalRead(written, name, Arrays.asList(name, null), pair -> Written.part(pair, 1)))

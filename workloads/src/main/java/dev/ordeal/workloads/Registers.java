@@ -191,7 +191,11 @@ public final class Registers {
             written,
             level);
     var singles =
-        load.moving(SINGLES).all(written.time()).map(key -> written.finalReadOfRegister("s" + key));
+        load.moving(SINGLES)
+            .all(written.time())
+            .map(key -> "s" + key)
+            .filter(written::wasUsed)
+            .map(written::finalReadOfRegister);
     return hasSingles(level) ? Stream.concat(shared, singles) : shared;
   }
 

@@ -118,7 +118,17 @@ record TransactionLoad(
   /** Returns read-only transactions, to be repeated until they show every committed write. */
   static Stream<FinalRead> finalReads(Stream<Op> txns, Written written, Isolation level) {
     var isComplete = CommittedState.ofKeys(written.history(), level);
-    return txns.map(txn -> finalRead(txn, isComplete));
+    List<Op> all = txns.toList();
+    // The first one has the key of the write probe.
+    return Stream.concat(
+            all.stream().limit(1), all.stream().skip(1).filter(txn -> readsUsedKey(txn, written)))
+        .map(txn -> finalRead(txn, isComplete));
+  }
+
+  private static boolean readsUsedKey(Op txn, Written written) {
+    return txn.value() instanceof List<?> steps
+        && steps.stream()
+            .anyMatch(step -> Written.part(step, 1) instanceof String key && written.wasUsed(key));
   }
 
   private static FinalRead finalRead(Op txn, BiPredicate<Object, @Nullable Object> isComplete) {

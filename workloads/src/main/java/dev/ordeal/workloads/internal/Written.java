@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,10 @@ public final class Written {
   private record Update(@Nullable Object value, boolean isAcknowledged) {}
 
   private final Map<Object, List<Update>> byKey = new HashMap<>();
+
+  /** The keys of all operations, also of those that failed. */
+  private final Set<@Nullable Object> used = new HashSet<>();
+
   private final History history;
   private final long time;
   private @Nullable Map<Object, KeyUpdates> registers;
@@ -34,6 +39,15 @@ public final class Written {
         .invocations()
         .filter(at -> history.outcome(at) != Op.Type.FAIL)
         .forEach(at -> add(history.f(at), history.value(at), history.outcome(at) == Op.Type.OK));
+    history.invocations().forEach(at -> addUse(history.f(at), history.value(at)));
+  }
+
+  private void addUse(String f, @Nullable Object input) {
+    List<?> steps = f.equals("txn") && input instanceof List<?> list ? list : List.of();
+    steps.forEach(step -> used.add(part(step, 1)));
+    if (!f.equals("txn") && input instanceof List<?> pair) {
+      used.add(part(pair, 0));
+    }
   }
 
   /** Records an operation of a ready-made workload under its key. */
@@ -72,6 +86,14 @@ public final class Written {
   /** Returns whether a key may hold a value; true for all keys if no update is known. */
   public boolean mayHold(Object key) {
     return byKey.isEmpty() || byKey.containsKey(key);
+  }
+
+  /**
+   * Returns whether a client has used a key; true for all keys if none has. Keys move with the
+   * time, so a slow check that read the others would create work for the next.
+   */
+  public boolean wasUsed(Object key) {
+    return used.isEmpty() || used.contains(key);
   }
 
   /** Returns whether a list contains every element that was acknowledged. */

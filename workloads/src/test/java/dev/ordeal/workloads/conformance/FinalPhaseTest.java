@@ -19,9 +19,11 @@ import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Clients;
+import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.FinalPolls;
 import dev.ordeal.workloads.Jobs;
 import dev.ordeal.workloads.Logs;
+import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.Sets;
 import dev.ordeal.workloads.Stores;
 import java.nio.file.Path;
@@ -377,5 +379,49 @@ class FinalPhaseTest {
     }
 
     assertThat(workload.checker().check(history.build()).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"appends", "registers", "counters"})
+  void time_without_load_adds_no_final_reads(String name) {
+    Client.Connector echo = node -> Op::ok;
+    Workload workload =
+        switch (name) {
+          case "appends" -> Appends.of(echo).strictlySerializable();
+          case "registers" -> Registers.of(echo).strictlySerializable();
+          default -> Counters.of(echo).named().exact();
+        };
+
+    assertThat(finalReads(workload, ofSeconds(600)))
+        .isPositive()
+        .isEqualTo(finalReads(workload, ofSeconds(60)));
+  }
+
+  private long finalReads(Workload usual, Duration idle) {
+    var load =
+        Generators.sequence(usual.generator().timeLimit(Testbed.TIME), Generators.sleep(idle));
+    History history =
+        Trial.named("idle")
+            .on(new VirtualCluster(1))
+            .workload(
+                new Workload(
+                    usual.name(),
+                    usual.connector(),
+                    load,
+                    usual.finalGenerator(),
+                    "none",
+                    any -> Verdict.valid()))
+            .time(idle)
+            .seed(1)
+            .store(RunStore.at(store).withoutReports())
+            .quiet()
+            .run()
+            .history();
+    return history
+        .clientOps()
+        .filter(op -> op.time() >= idle.toNanos())
+        .map(Op::value)
+        .distinct()
+        .count();
   }
 }

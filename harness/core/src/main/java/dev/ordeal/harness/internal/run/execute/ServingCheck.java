@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
@@ -10,6 +11,7 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.ClientsSucceed;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,7 +57,10 @@ final class ServingCheck implements RecoveryCheck {
     this.timeout = timeout;
     this.cap = cap;
     Requests served = Requests.in(history, this.nodes).load().succeeded();
-    functions = ClientsSucceed.following(served);
+    // The load may never send a function that only the reads of earlier checks have.
+    var ofChecks = new BitSet();
+    PassedCheck.in(history).forEach(one -> ofChecks.set(one.began(), one.ended()));
+    functions = ClientsSucceed.following(served.where(at -> !ofChecks.get(at)));
     active = new ActiveNodes(history, nodes);
     served
         .invocations()
