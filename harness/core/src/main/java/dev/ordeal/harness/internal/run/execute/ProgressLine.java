@@ -7,16 +7,19 @@ import dev.ordeal.results.internal.environment.Daemons;
 import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Prints the progress of a run. On a terminal, one line is updated in place. Otherwise, a new line
- * is printed every five seconds.
+ * is printed after five seconds, and then at doubling intervals of at most a minute.
  */
 public final class ProgressLine implements AutoCloseable {
   private static final Duration TERMINAL_PERIOD = Duration.ofMillis(200);
   private static final Duration PLAIN_PERIOD = Duration.ofSeconds(5);
+  private static final Duration LONGEST_PERIOD = Duration.ofMinutes(1);
   private static final long CLOSING_MS = 1_000;
 
   private final Supplier<String> text;
@@ -66,10 +69,15 @@ public final class ProgressLine implements AutoCloseable {
             left > 0 ? left + " s left" : "finishing");
   }
 
+  /** Returns the next pause between two lines of a log. */
+  static Duration following(Duration pause) {
+    return Collections.min(List.of(pause.multipliedBy(2), LONGEST_PERIOD));
+  }
+
   private void print() {
     try {
-      while (true) {
-        TimeUnit.NANOSECONDS.sleep(period.toNanos());
+      for (Duration pause = period; ; pause = terminal ? period : following(pause)) {
+        TimeUnit.NANOSECONDS.sleep(pause.toNanos());
         if (terminal) {
           out.print("\r" + "%.79s".formatted(text.get()) + "\u001b[K");
           out.flush();

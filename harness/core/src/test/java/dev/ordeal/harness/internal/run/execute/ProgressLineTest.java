@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,13 @@ class ProgressLineTest {
     var text = printed(false);
     assertThat(text.lines()).hasSizeGreaterThanOrEqualTo(2).containsOnly(plain());
     assertThat(text.replace(System.lineSeparator(), "")).doesNotContain("\r", "\u001b");
+  }
+
+  @Test
+  void a_log_gets_fewer_and_fewer_lines_but_one_each_minute() {
+    assertThat(Stream.iterate(Duration.ofSeconds(5), ProgressLine::following).limit(6))
+        .extracting(Duration::toSeconds)
+        .containsExactly(5L, 10L, 20L, 40L, 60L, 60L);
   }
 
   @Test
