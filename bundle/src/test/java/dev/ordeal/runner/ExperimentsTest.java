@@ -241,6 +241,9 @@ class ExperimentsTest {
         .contains(
             "warehouse is UNFINISHED", "only in the whole list", "kill before", "report.html");
     assertThat(RunStore.at(store).find("latest").resolve("report.html")).isNotEmptyFile();
+    assertThat(RunStore.at(store).find("latest").resolve("verdict.txt"))
+        .content()
+        .contains("warehouse is UNFINISHED");
   }
 
   @Test

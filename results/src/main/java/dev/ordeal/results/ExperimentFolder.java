@@ -84,14 +84,17 @@ public final class ExperimentFolder {
     }
   }
 
-  /** Writes the reports of a run that will not finish, and returns the text of its results. */
+  /** Writes the text and the reports of a run that will not finish, and returns that text. */
   public synchronized Optional<String> interrupted() {
     try {
       var stored = StoredExperiments.in(root.directory());
       if (root.writesReport()) {
         stored.ifPresent(StoredExperiments::writeReports);
       }
-      return stored.map(all -> ExperimentText.render(all.view()));
+      var text = stored.map(all -> ExperimentText.render(all.view()));
+      text.ifPresent(
+          all -> AtomicFiles.write(root.directory().resolve(RunFolder.VERDICT_TEXT), all));
+      return text;
     } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
       LOG.log(System.Logger.Level.WARNING, "the run could not be stored: " + lost.getMessage());
       return Optional.empty();
