@@ -63,15 +63,13 @@ class StackPlanTest {
   }
 
   @Test
-  void as_a_part_of_another_plan_it_derives_what_was_not_tested() throws IOException {
+  void as_a_part_of_another_plan_it_names_the_steps_that_did_not_fit() throws IOException {
     Run run = run("everything; and bump-clock n1 1500 ms, once for 1 s", 150).assertValid();
 
     assertThat(run.verdict().evidence().notes())
-        .filteredOn(note -> note.contains("kinds of fault (not in the list of this stack)"))
         .singleElement()
         .asString()
-        .contains("lose-disk")
-        .doesNotContain("bump-clock", "kill");
+        .contains("did not fit", "app->pay: drop all data for 65 s");
   }
 
   /** Returns the list of an application with one transaction. */

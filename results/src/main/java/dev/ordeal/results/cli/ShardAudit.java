@@ -141,7 +141,7 @@ final class ShardAudit {
   String untested() {
     var all = shares.stream().map(Share::measured).toList();
     var screen = new Screen();
-    UntestedText.addTo(screen, UntestedGroup.of(Untested.in(all)), true);
+    UntestedText.addTo(screen, UntestedGroup.actionable(Untested.in(all)), true);
     return screen.text();
   }
 

@@ -231,10 +231,8 @@ public final class ExperimentText {
     ListLimits.addWholeList(screen, run.judge().log(), Math.max(most, LEAST_PROOF));
     // A run without a list has tested nothing, which its headline says.
     List<Untested.Entry> untested = run.judge().rows().size() > 1 ? run.untested() : List.of();
-    var groups =
-        UntestedGroup.of(untested).stream()
-            .collect(Collectors.partitioningBy(UntestedGroup::isRoutine));
-    UntestedText.addTo(screen, groups.getOrDefault(false, List.of()), most == ALL);
+    var groups = most == ALL ? UntestedGroup.of(untested) : UntestedGroup.actionable(untested);
+    UntestedText.addTo(screen, groups, most == ALL);
     var remarks = ValidText.remarks(evidence, untested, most);
     // These take the place of a witness.
     int shown = Math.max(most, LEAST_PROOF);
@@ -242,7 +240,6 @@ public final class ExperimentText {
     first.stream()
         .filter(ValidText.Limit::isUntested)
         .forEach(one -> screen.paragraph(one.label(), one.text(), most));
-    UntestedText.addTo(screen, groups.getOrDefault(true, List.of()), most == ALL);
     first.stream()
         .filter(one -> !one.isUntested())
         .forEach(one -> screen.paragraph(one.label(), one.text(), most));

@@ -144,8 +144,7 @@ class ExperimentCommandsTest extends StoreCommands {
   }
 
   @Test
-  void the_verdict_begins_with_what_calls_for_action_and_only_the_report_names_everything()
-      throws IOException {
+  void the_verdict_and_the_report_name_only_what_calls_for_action() throws IOException {
     var items = new ArrayList<Item>();
     for (int i = 0; i < 300; i++) {
       items.add(new Item(Kind.REQUEST, "app->db", "CREATE t" + i, Sent.AT_START, List.of()));
@@ -154,11 +153,15 @@ class ExperimentCommandsTest extends StoreCommands {
     var run = shard("one", "1/2", "a", "b").measured(items.toArray(Item[]::new));
 
     assertThat(run.conclude().lines().filter(line -> line.contains("not tested:")))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("INSERT c"),
-            line -> assertThat(line).matches(".* 300 writes .*CREATE t0.* and 29\\d more"),
-            line -> assertThat(line).matches(".* kinds of fault .* and \\d+ more"));
-    assertThat(Files.readString(run.directory().resolve("report.html"))).contains("CREATE t299");
+        .singleElement()
+        .asString()
+        .contains("INSERT c");
+    assertThat(run.directory().resolve("report.html"))
+        .content()
+        .contains("INSERT c")
+        .doesNotContain("kinds of fault (");
+    assertThat(StoredRun.open(run.directory()).details())
+        .contains("CREATE t299", "kinds of fault (");
   }
 
   @Test

@@ -37,7 +37,7 @@ final class NestedList {
         new Untested.Share(NO_LOG, rows(facts.history()), evidence, List.of(facts.recorded()));
     // The obligations of this run give a better reason for those links and faults that have one.
     var groups =
-        UntestedGroup.of(
+        UntestedGroup.actionable(
             Untested.in(List.of(share)).stream()
                 .filter(one -> evidence.obligations().stream().noneMatch(one::isAbout))
                 .toList());
@@ -45,18 +45,10 @@ final class NestedList {
         valid.validity(),
         valid.anomalies(),
         valid.reason(),
-        notes(groups, false).and(evidence).and(notes(groups, true)),
+        Evidence.noting(NoteKind.UNTESTED, groups.stream().map(UntestedGroup::text).toList())
+            .and(evidence),
         valid.stats(),
         valid.parts());
-  }
-
-  private static Evidence notes(List<UntestedGroup> groups, boolean isRoutine) {
-    return Evidence.noting(
-        NoteKind.UNTESTED,
-        groups.stream()
-            .filter(one -> one.isRoutine() == isRoutine)
-            .map(UntestedGroup::text)
-            .toList());
   }
 
   private static List<ExperimentRow> rows(History history) {

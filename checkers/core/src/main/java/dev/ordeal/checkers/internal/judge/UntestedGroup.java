@@ -24,12 +24,16 @@ public record UntestedGroup(List<Entry> entries) {
         .toList();
   }
 
+  /** Returns the groups about which the user can do something, the most important first. */
+  public static List<UntestedGroup> actionable(List<Entry> entries) {
+    return of(entries.stream().filter(one -> !one.isRoutine()).toList());
+  }
+
   private Kind kind() {
     return entries.get(0).kind();
   }
 
-  /** See {@link Entry#isRoutine}. */
-  public boolean isRoutine() {
+  private boolean isRoutine() {
     return entries.get(0).isRoutine();
   }
 

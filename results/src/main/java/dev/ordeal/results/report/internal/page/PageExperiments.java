@@ -114,7 +114,7 @@ public final class PageExperiments {
     }
     var shown = new ArrayList<>(remarks.stream().map(PageExperiments::messages).toList());
     if (isWhole) {
-      UntestedGroup.of(run.untested())
+      UntestedGroup.actionable(run.untested())
           .forEach(one -> shown.add(List.of("not tested", whole(one.text()))));
     }
     var data = new LinkedHashMap<String, Object>();

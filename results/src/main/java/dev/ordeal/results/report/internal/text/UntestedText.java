@@ -12,12 +12,10 @@ public final class UntestedText {
 
   private UntestedText() {}
 
-  /**
-   * Adds some groups. Unless they are wanted in full, a routine one gets a line, and others two.
-   */
+  /** Adds some groups. Unless they are wanted in full, each gets two lines. */
   public static void addTo(Screen screen, List<UntestedGroup> groups, boolean isFull) {
     for (UntestedGroup one : groups) {
-      screen.lines(LABEL, isFull ? one.text() : one.text(one.isRoutine() ? LINE : 2 * LINE));
+      screen.lines(LABEL, isFull ? one.text() : one.text(2 * LINE));
     }
   }
 }
