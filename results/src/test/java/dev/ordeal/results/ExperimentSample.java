@@ -89,8 +89,15 @@ public final class ExperimentSample {
             number,
             List.of(
                 new Attempt(
-                    ExperimentLog.BASELINE, 0, Duration.ZERO, half, Ending.CHECKED, "", List.of()),
-                new Attempt(name, 4, half, half, ending, detail, List.of(notes))),
+                    ExperimentLog.BASELINE,
+                    0,
+                    Duration.ZERO,
+                    half,
+                    Ending.CHECKED,
+                    "",
+                    List.of(),
+                    List.of()),
+                new Attempt(name, 4, half, half, ending, detail, List.of(notes), List.of())),
             ""));
     return list(name, Optional.empty());
   }

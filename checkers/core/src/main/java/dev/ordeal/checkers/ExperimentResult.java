@@ -8,11 +8,11 @@ public interface ExperimentResult {
   enum Status {
     /** It showed nothing, for the reason in {@link ExperimentResult#detail()}. */
     NOT_RUN,
-    /** Its fault took effect, and the system passed the check. */
+    /** Its fault took effect, it reached its goal, and the system passed the check. */
     PASSED,
     /** It caused only anomalies that the trial accepts. */
     ACCEPTED,
-    /** Its fault did not take effect, or its check was not decided. */
+    /** Its fault did not take effect, it missed its goal, or its check was not decided. */
     INCONCLUSIVE,
     /** It caused an anomaly that the trial does not accept. */
     FAILED

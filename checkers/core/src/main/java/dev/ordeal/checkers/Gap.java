@@ -215,6 +215,11 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * lease, or none forced an election.
      */
     FAULT_TOO_WEAK(Category.FAULT_MISSED, Kind.FAULT, ""),
+    /**
+     * An experiment's fault took effect, but the situation that it was meant to cause did not
+     * arise. For example, no other node replaced an isolated leader.
+     */
+    GOAL_MISSED(Category.FAULT_MISSED, Kind.FAULT, ""),
     /** A fault waited for a trigger, such as a log line, that never occurred. */
     TRIGGER_NOT_FIRED(
         Category.FAULT_MISSED,

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
@@ -351,6 +352,27 @@ public final class Trial {
    */
   public Trial copies(int count) {
     return with(trial -> trial.experiments = experiments.withCopies(count));
+  }
+
+  /**
+   * Returns a copy of this trial whose clusters need this long until their other nodes do the work
+   * of a silent one. The experiments that need such a reaction last twice as long. By default, the
+   * list of experiments measures the time. This replaces {@link #neverFailsOver}.
+   *
+   * @throws IllegalArgumentException if {@code time} is not positive, or longer than an hour
+   */
+  public Trial reactionTime(Duration time) {
+    var declared = ReactionTimes.Declared.within(time);
+    return with(trial -> trial.experiments = experiments.reacting(declared));
+  }
+
+  /**
+   * Returns a copy of this trial in whose clusters no node takes over the work of another. The list
+   * of experiments then neither requires nor awaits a failover. By default, an outage of the leader
+   * without a successor is inconclusive. This replaces {@link #reactionTime}.
+   */
+  public Trial neverFailsOver() {
+    return with(trial -> trial.experiments = experiments.reacting(ReactionTimes.Declared.NEVER));
   }
 
   Trial unsharded() {

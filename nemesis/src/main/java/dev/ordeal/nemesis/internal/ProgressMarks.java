@@ -30,6 +30,7 @@ final class ProgressMarks implements Nemesis {
             Agenda.class,
             RunEvent.Step.class,
             RunEvent.Missed.class,
+            RunEvent.Reaction.class,
             Recovered.class,
             Unrecovered.class)
         .map(EventCodec::function)

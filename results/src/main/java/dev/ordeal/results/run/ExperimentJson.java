@@ -17,6 +17,7 @@ import dev.ordeal.history.internal.fields.PlainFields;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
 
@@ -54,6 +55,7 @@ public final class ExperimentJson {
     json.put("symptoms", row.symptoms().stream().map(Symptom::text).toList());
     json.put("detail", Secrets.redact(row.detail()));
     json.put("notes", row.notes().stream().map(Secrets::redact).toList());
+    json.put("reached", row.reached());
     json.put("command", row.command());
     row.attempt().ifPresent(any -> json.put("session", row.session()));
     return json;
@@ -105,6 +107,7 @@ public final class ExperimentJson {
     json.put("ending", PlainFields.word(attempt.ending()));
     json.put("detail", Secrets.redact(attempt.detail()));
     json.put("notes", attempt.notes().stream().map(Secrets::redact).toList());
+    json.put("reached", attempt.reached());
     return json;
   }
 
@@ -158,6 +161,7 @@ public final class ExperimentJson {
         fields.nanos("duration_ns"),
         fields.constant("ending", Ending.class),
         fields.text("detail"),
-        fields.texts("notes"));
+        fields.texts("notes"),
+        fields.maybeTexts("reached").orElse(List.of()));
   }
 }

@@ -149,6 +149,11 @@ class ClusterListTest {
   }
 
   @Test
+  void under_a_light_load_no_check_awaits_a_function_that_only_checks_invoke() {
+    assertThat(names("2pc-replicated", trial.pace(0.02))).isNotEmpty();
+  }
+
+  @Test
   void the_handovers_precede_the_other_experiments() {
     assertThat(names("lock-fenced", trial))
         .startsWith(
@@ -156,7 +161,8 @@ class ClusterListTest {
             "cluster: pause the holder of the lock",
             ISOLATION)
         .containsSubsequence("cluster: kill the leader while the others lag", "cluster: deploy");
-    assertThat(names("ring-atomic", trial)).startsWith("cluster: split into halves");
+    assertThat(names("ring-atomic", trial))
+        .startsWith("cluster: pause each node in turn", "cluster: split into halves");
   }
 
   @Test
@@ -195,20 +201,6 @@ class ClusterListTest {
       paused.addAll(fault.targets().nodes());
     }
     assertThat(paused).hasSizeGreaterThan(1);
-  }
-
-  @Test
-  void a_fault_that_the_leader_survives_is_shorter_once_a_failover_has_been_measured() {
-    String follower = "cluster: isolate a follower";
-    try (Cluster one = open("raft");
-        Cluster other = open("raft")) {
-      Trial list = ExampleCluster.simulated("raft", trial.pace(0.1));
-      Run alone = only(list, follower).on(one).run().assertValid();
-      Run afterFailover = only(list, ISOLATION, follower).on(other).run().assertValid();
-
-      assertThat(lastFaultNanos(alone)).isGreaterThan(ofSeconds(12).toNanos());
-      assertThat(lastFaultNanos(afterFailover)).isLessThan(ofSeconds(6).toNanos());
-    }
   }
 
   @Test
@@ -289,21 +281,6 @@ class ClusterListTest {
     public boolean leads() {
       return program.leads();
     }
-  }
-
-  private static long lastFaultNanos(Run run) {
-    var faults = FaultTimeline.inferred(run.history()).faults();
-    AppliedFault last = faults.get(faults.size() - 1);
-    return last.healing().time() - last.applied().time();
-  }
-
-  @Test
-  void the_verdict_says_if_no_other_node_took_over() {
-    Run withStandby = only(ExampleCluster.simulated("raft", trial), ISOLATION).run();
-    Run without = only(ExampleCluster.simulated("2pc-durable", trial.pace(0.05)), ISOLATION).run();
-
-    assertThat(withStandby.assertValid().text()).doesNotContain("outages of the leader");
-    assertThat(without.assertValid().text()).contains("outages of the leader");
   }
 
   @Test

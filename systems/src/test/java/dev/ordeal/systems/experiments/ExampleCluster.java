@@ -115,13 +115,14 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
   /** Returns the whole list of experiments on a simulation of one version. */
   static Trial simulated(String system, Trial trial) {
     ExampleCluster kind = named(system);
-    return kind.list(Clusters.simulated(kind.nodes, Systems.named(system, Map.of())), trial);
+    return kind.list(
+        system, Clusters.simulated(kind.nodes, Systems.named(system, Map.of())), trial);
   }
 
   /** Returns the whole list of experiments on one version in containers. */
   static Trial inContainers(String system, Trial trial) {
     ExampleCluster kind = named(system);
-    return kind.list(Backends.containers(kind.nodes, system), trial);
+    return kind.list(system, Backends.containers(kind.nodes, system), trial);
   }
 
   private static ExampleCluster named(String system) {
@@ -131,8 +132,9 @@ record ExampleCluster(Workload workload, int nodes, List<String> correct, List<S
         .orElseThrow();
   }
 
-  private Trial list(Backend backend, Trial trial) {
-    return trial
+  private Trial list(String system, Backend backend, Trial trial) {
+    boolean hasFixedLeaders = system.matches("(2pc|checkpoint|blocks)-(?!replicated).*");
+    return (hasFixedLeaders ? trial.neverFailsOver() : trial)
         .on(equals(RING) ? RingTrials.changing(backend) : backend)
         .workload(workload)
         .allExperiments();

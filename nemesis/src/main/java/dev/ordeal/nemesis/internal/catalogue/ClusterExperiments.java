@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
@@ -130,13 +131,14 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     return service.fit().supports(service.slowSync());
   }
 
+  /** A fresh cluster may take as long to form as to fail over. */
   Procedure begin(String form) {
     Procedure loaded = service.loaded(form);
     return service.hasRoles()
         ? loaded.then(
             new Elect(nodes(), nodes().get(0), Leader.ANY),
             new Await(Instruction.FAILOVER, 0, true))
-        : loaded;
+        : loaded.then(new AwaitClients(Goal.FIRST_SUCCESS, Instruction.FAILOVER));
   }
 
   /** Waits until the clients succeed again, and then until those of each node have tried. */
@@ -145,10 +147,8 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         new AwaitClients(Goal.SUCCESS, MEDIUM), new AwaitClients(Goal.ATTEMPT, ATTEMPTS));
   }
 
-  /** A leader need not be replaced under some faults, so the wait for a rival is shorter. */
   private Procedure succeeded(Procedure begun, String role, Leader wanted) {
-    Duration timeout = wanted == Leader.SUCCESSOR ? Instruction.FAILOVER : MEDIUM;
-    return begun.then(new Elect(nodes(), role, wanted), new Await(timeout, 0, false));
+    return begun.then(new Elect(nodes(), role, wanted), new Await(Instruction.FAILOVER, 0, false));
   }
 
   /** Lasts until the system has done what it can about a fault of a node. */
@@ -157,12 +157,31 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   }
 
   private Procedure outage(String form, Subject subject, Fault fault) {
-    return outlasted(begin(form.formatted(subject.name)).inject(fault), subject, Leader.SUCCESSOR);
+    return outlasted(begin(form.formatted(subject.name)).inject(fault), subject, Leader.FAILOVER);
   }
 
   private Procedure impairment(String form, Subject subject, Fault fault) {
+    Procedure begun = begin(form.formatted(subject.name)).inject(fault);
     return outlasted(
-        begin(form.formatted(subject.name)).inject(fault).lasting(MOMENT), subject, Leader.RIVAL);
+        subject.leads ? begun.lasting(MOMENT) : begun.outlastingReaction(MOMENT),
+        subject,
+        Leader.RIVAL);
+  }
+
+  /**
+   * Returns the measurement of the reaction time without roles. An isolated node may keep serving
+   * its clients, so only a pause shows when the others do its work.
+   */
+  Stream<Procedure> takeover() {
+    var awaits = nodes().stream().map(node -> new AwaitTakeover(node, nodes())).toList();
+    // One sample without faults shows which failures are ordinary.
+    Procedure all =
+        begin("pause each node in turn").underLoad(Duration.ZERO, awaits.get(0).sample());
+    for (AwaitTakeover await : awaits) {
+      Fault pause = Fault.pause(Targets.named(await.node()));
+      all = all.inject(pause).then(await).heal(pause).then(new AwaitClients(Goal.SUCCESS, MEDIUM));
+    }
+    return Stream.of(all.in(Group.HANDOVER)).filter(any -> !service.hasRoles());
   }
 
   private Stream<Procedure> ifKeepingWrites(Stream<Procedure> crashes) {
@@ -205,12 +224,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
               Procedure split = begin("split into halves").inject(Fault.partition(apart(half)));
               return service.hasRoles()
                   ? outlasted(split, first(), Leader.SUCCESSOR)
-                  : served(split.lasting(MEDIUM));
+                  : served(split.outlastingReaction(MEDIUM));
             })
         .map(one -> one.in(Group.HANDOVER));
   }
 
-  /** Without roles, no event shows when an isolation has had its effect. */
+  /** Without roles, no event shows when an isolation has had its effect. A short one needs none. */
   Stream<Procedure> isolations(Duration length) {
     return nodes().stream()
         .filter(any -> !service.hasRoles())
@@ -218,7 +237,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
             node ->
                 begin("isolate " + node + " for " + TimeText.of(length))
                     .inject(isolation(node))
-                    .lasting(length))
+                    .then(
+                        length.equals(SHORT)
+                            ? new Instruction.Wait(length, 0)
+                            : new Instruction.Outlast(length)))
         .map(one -> length.equals(MEDIUM) ? one.in(Group.HANDOVER) : one);
   }
 
@@ -364,7 +386,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   /** Returns the other crashes, and the faults of latency, clocks and membership. */
   Stream<Procedure> others() {
     var all = new ArrayList<Procedure>();
-    subjects().forEach(one -> all.add(impairment("slow down %s", one, slowPeers(one.node))));
+    subjects()
+        .forEach(
+            one -> {
+              Procedure slow = begin("slow down " + one.name).inject(slowPeers(one.node));
+              all.add(outlasted(slow.lasting(MOMENT), one, Leader.RIVAL));
+            });
     if (nodes().size() > 2) {
       all.add(slowLinks());
     }
@@ -419,7 +446,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                 all.add(
                     begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
                         .inject(Fault.kill(one.targets()))
-                        .lasting(MEDIUM)));
+                        .outlastingReaction(MEDIUM)));
     if (hasDisks()) {
       subjects()
           .forEach(

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param settling how long the other threads need to make their lasting changes
  * @param idleLinks the names of the links that have never carried traffic
  * @param peers the services whose nodes exchange traffic
- * @param led the services whose leader was found
+ * @param led the services whose one leader was found
  * @param called the services that the clients use through their links
  * @param files the kinds of file of each service that tolerates their damage
  * @param seed that of the random experiments

@@ -16,6 +16,9 @@ public sealed interface Instruction {
   /** The longest wait for a leader. It outlasts a timeout of one minute. */
   Duration FAILOVER = LinkExperiments.LONG;
 
+  /** The wait for a reaction that need not come, if the cluster's reaction time is unknown. */
+  Duration UNKNOWN_REACTION = LinkExperiments.MEDIUM;
+
   /** How a fault is injected. */
   enum Mode {
     /** It only makes another fault more likely to expose a bug, and need not take effect. */
@@ -60,7 +63,31 @@ public sealed interface Instruction {
     /** A new leader, under a fault that the current one may survive. */
     RIVAL,
     /** A new leader, after an outage of the current one. The verdict reports if there is none. */
-    SUCCESSOR
+    SUCCESSOR,
+    /** Likewise, but the experiment has missed its goal without one. */
+    FAILOVER
+  }
+
+  /** Lets the load run for some time, and until the cluster has had the time to react. */
+  record Outlast(Duration least) implements Instruction {}
+
+  /**
+   * Waits until the clients of the other nodes are served without this one. The experiment ends if
+   * they are not.
+   */
+  record AwaitTakeover(String node, List<String> nodes) implements Instruction {
+    /** A sample then hardly ever lacks the work of a node, even if that has less than its share. */
+    private static final int OPERATIONS_PER_NODE = 50;
+
+    /** Returns how many operations show that the clients are served. */
+    public int sample() {
+      return OPERATIONS_PER_NODE * nodes.size();
+    }
+
+    /** Returns whether no further node follows. */
+    public boolean isLast() {
+      return node.equals(nodes.get(nodes.size() - 1));
+    }
   }
 
   /**
@@ -71,6 +98,8 @@ public sealed interface Instruction {
 
   /** What a wait for the clients needs. */
   enum Goal {
+    /** Any operation has succeeded since the cluster started. */
+    FIRST_SUCCESS,
     /** Each frequent function has succeeded. */
     SUCCESS,
     /** Likewise, under a fault that a safe system may refuse to work around. */

@@ -9,11 +9,16 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Admit;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
 import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
@@ -140,6 +145,10 @@ public record Procedure(
     return then(new Wait(time, 0));
   }
 
+  Procedure outlastingReaction(Duration least) {
+    return then(new Outlast(least));
+  }
+
   Procedure underLoad(Duration time, int operations) {
     return then(new Wait(time, operations));
   }
@@ -202,6 +211,37 @@ public record Procedure(
     return instructions.stream().anyMatch(Elect.class::isInstance);
   }
 
+  /** Returns whether it exists only to measure the reaction time of a cluster without roles. */
+  public boolean awaitsTakeover() {
+    return instructions.stream().anyMatch(AwaitTakeover.class::isInstance);
+  }
+
+  @Override
+  public boolean measuresReaction() {
+    return awaitsTakeover() || (awaits(Leader.FAILOVER) && !restarts());
+  }
+
+  @Override
+  public boolean needsReaction() {
+    return awaits(Leader.RIVAL)
+        || instructions.stream()
+            .anyMatch(
+                one ->
+                    one instanceof Outlast
+                        || (one instanceof AwaitClients await
+                            && await.goal() == Goal.SUCCESS_IF_TOLERATED));
+  }
+
+  private boolean awaits(Leader wanted) {
+    return instructions.stream()
+        .anyMatch(one -> one instanceof Elect elect && elect.wanted() == wanted);
+  }
+
+  /** Returns whether each kind of its main faults must take effect, and not only one. */
+  public boolean needsAllFaults() {
+    return group == Group.HANDOVER || group == Group.CLUSTER;
+  }
+
   /** Returns whether this ends processes, whose restart takes an unknown time. */
   public boolean restarts() {
     return faults().stream()
@@ -250,13 +290,16 @@ public record Procedure(
 
   @Override
   public Duration length() {
-    return instructions.stream()
-        .map(
-            one ->
-                one instanceof Wait wait
-                    ? wait.time()
-                    : one instanceof WaitAtRandom wait ? wait.mean() : Duration.ZERO)
-        .reduce(Duration.ZERO, Duration::plus);
+    return instructions.stream().map(Procedure::lengthOf).reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static Duration lengthOf(Instruction one) {
+    if (one instanceof Wait wait) {
+      return wait.time();
+    } else if (one instanceof Outlast wait) {
+      return wait.least();
+    }
+    return one instanceof WaitAtRandom wait ? wait.mean() : Duration.ZERO;
   }
 
   @Override

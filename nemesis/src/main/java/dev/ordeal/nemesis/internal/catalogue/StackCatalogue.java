@@ -107,6 +107,7 @@ final class StackCatalogue {
     var all = new ArrayList<Procedure>();
     all.addAll(offered(leases.stream().flatMap(LeaseExperiments::all)));
     all.addAll(whole(ClusterExperiments::outages));
+    all.addAll(whole(ClusterExperiments::takeover));
     all.addAll(whole(ClusterExperiments::halves));
     all.addAll(all(clusters, one -> one.isolations(MEDIUM)));
     all.addAll(all(links, LinkExperiments::lostResponses));

@@ -61,7 +61,6 @@ final class ExperimentSchedule {
   private final Discovery discovery;
   private final Survey survey;
   private final ClientWatch clients;
-  private final FailoverTime failovers = new FailoverTime();
   private final boolean ownsList;
   private final boolean mayOverrun;
   private final long start;
@@ -198,7 +197,8 @@ final class ExperimentSchedule {
     return then(
         search,
         later -> {
-          if (!search.lacksEvent()) {
+          // Among the leaders of several shards, no query shows which has succeeded which.
+          if (!search.lacksEvent() && plan.events().claimants() < 2) {
             discovery.foundLeaderOf(service);
           }
           return findLeaders(later, sequel);
@@ -220,6 +220,7 @@ final class ExperimentSchedule {
     return Stream.concat(
             withoutEvents.stream().filter(queue::isNamed),
             catalogue.stream().filter(one -> !discovery.isRedundant(one) || queue.isNamed(one)))
+        .filter(one -> !one.awaitsTakeover() || queue.reactionTimes().needsMeasurement())
         .toList();
   }
 
@@ -246,8 +247,9 @@ final class ExperimentSchedule {
   }
 
   private ProcedureRun run(Place at, Instruction... instructions) {
+    var reactions = new Reactions("", at.step(), queue.reactionTimes());
     return new ProcedureRun(
-        List.of(instructions), plan, at, clients, failovers, fault -> fault, Guests.NONE);
+        List.of(instructions), plan, at, clients, reactions, fault -> fault, Guests.NONE);
   }
 
   private Generator experiment(Procedure procedure) {
@@ -266,13 +268,14 @@ final class ExperimentSchedule {
 
   private Generator attempt(Procedure procedure, Place at, int number, long began) {
     Guests guests = number == 1 ? guestsOf(procedure) : Guests.NONE;
+    var reactions = new Reactions(procedure.target(), at.step(), queue.reactionTimes());
     var run =
         new ProcedureRun(
             procedure.instructions(),
             plan,
             at.at(number - 1),
             clients,
-            failovers,
+            reactions,
             number == 1 ? fault -> fault : DependencyStages::certain,
             guests);
     return then(
@@ -282,9 +285,13 @@ final class ExperimentSchedule {
           if (procedure.restarts() && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
-          if (run.hasTakenEffect()) {
+          var lacking = run.unconfirmedKind().filter(any -> procedure.needsAllFaults());
+          if (run.hasTakenEffect() && lacking.isEmpty()) {
+            var marks = reactions.seen().stream().map(ExperimentSchedule::mark);
             // A damaged node may fail any check, so the final phase, which knows that, follows.
-            return procedure.leavesDamage() ? closing() : followers(at, ATTEMPTS);
+            return then(
+                Generators.sequence(marks.toArray(Generator[]::new)),
+                later -> procedure.leavesDamage() ? closing() : followers(at, ATTEMPTS));
           } else if (run.lacksEvent() && procedure.needsLeader()) {
             var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
             return then(mark(missed), later -> check(at));
@@ -296,7 +303,7 @@ final class ExperimentSchedule {
                   && !procedure.pausesLoad()
                   && procedure.length().compareTo(LONGEST_REPEATED) < 0
               ? attempt(procedure, at, number + 1, now)
-              : unconfirmed(procedure, at, run.results());
+              : unconfirmed(procedure, at, run, lacking.orElse(procedure.kind()));
         });
   }
 
@@ -357,13 +364,13 @@ final class ExperimentSchedule {
         now -> check(at));
   }
 
-  private Generator unconfirmed(Procedure procedure, Place at, List<RunEvent.FaultResult> results) {
+  private Generator unconfirmed(Procedure procedure, Place at, ProcedureRun run, String ofKind) {
     String why =
-        results.stream()
+        run.results(ofKind).stream()
             .flatMap(result -> result.impact().failure().or(result.probe()::observation).stream())
             .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
             .reduce("it was not probed", (earlier, later) -> later);
-    String kind = ProbeReason.of(why).hadNothingToAffect() ? "" : procedure.kind();
+    String kind = ProbeReason.of(why).hadNothingToAffect() ? "" : ofKind;
     return then(
         mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", why)),
         now -> check(at));

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,6 +18,8 @@ final class LocalQueue implements ExperimentQueue {
   private final ExperimentBacklog backlog;
   private final boolean mayOverrun;
   private final ExperimentEvents events;
+  private final ReactionTimes reactionTimes =
+      new ReactionTimes(ReactionTimes.Declared.NOTHING, /* isTimeLimited= */ true);
   private Repair reached = Repair.RESTART;
   private Duration planned = Duration.ZERO;
 
@@ -27,6 +30,11 @@ final class LocalQueue implements ExperimentQueue {
     this.events = events;
     backlog = new ExperimentBacklog(Optional.of(scope.longest()));
     mayOverrun = scope.mayOverrun();
+  }
+
+  @Override
+  public ReactionTimes reactionTimes() {
+    return reactionTimes;
   }
 
   @Override

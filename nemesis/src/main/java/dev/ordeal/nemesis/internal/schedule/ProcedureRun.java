@@ -21,6 +21,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Arm;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitHolder;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Goal;
@@ -29,6 +30,7 @@ import dev.ordeal.nemesis.internal.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Sharing;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.catalogue.Instruction.WaitAtRandom;
@@ -42,6 +44,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -63,7 +66,7 @@ final class ProcedureRun implements Generator {
   private final Place place;
   private final UnaryOperator<Fault> strength;
   private final ClientWatch clients;
-  private final FailoverTime failovers;
+  private final Reactions reactions;
   private final Guests guests;
   private final Cast cast = new Cast();
 
@@ -77,9 +80,12 @@ final class ProcedureRun implements Generator {
   private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
 
   private final Set<InjectionId> repeated = new HashSet<>();
-  private final Set<InjectionId> main = new HashSet<>();
+
+  /** The kind of each injection of a main fault. */
+  private final Map<InjectionId, String> main = new LinkedHashMap<>();
+
   private final Map<InjectionId, String> inFlight = new HashMap<>();
-  private final List<RunEvent.FaultResult> results = new ArrayList<>();
+  private final Map<String, List<RunEvent.FaultResult>> results = new HashMap<>();
   private @Nullable Op offered;
   private InjectionId awaited = InjectionId.NONE;
   private InjectionId watch = InjectionId.NONE;
@@ -101,6 +107,7 @@ final class ProcedureRun implements Generator {
   private boolean hasFailedHeal;
 
   private @Nullable Elect election;
+  private @Nullable Takeover takeover;
 
   /**
    * Prepares one execution.
@@ -112,12 +119,12 @@ final class ProcedureRun implements Generator {
       StackExperiments plan,
       Place place,
       ClientWatch clients,
-      FailoverTime failovers,
+      Reactions reactions,
       UnaryOperator<Fault> strength,
       Guests guests) {
     this.guests = guests;
     this.clients = clients;
-    this.failovers = failovers;
+    this.reactions = reactions;
     this.todo = new ArrayDeque<>(instructions);
     this.plan = plan;
     this.place = place;
@@ -129,14 +136,23 @@ final class ProcedureRun implements Generator {
     return lacksEvent;
   }
 
-  /** Returns the results of the injections and heals of the main faults. */
-  List<RunEvent.FaultResult> results() {
-    return results;
+  /** Returns the results of the injections and heals of the main faults of a kind. */
+  List<RunEvent.FaultResult> results(String kind) {
+    return results.getOrDefault(kind, List.of());
   }
 
   /** Returns whether a main fault was confirmed. */
   boolean hasTakenEffect() {
-    return results.stream().anyMatch(result -> result.probe().isConfirmed());
+    return main.values().stream().anyMatch(this::isConfirmed);
+  }
+
+  /** Returns a kind of main fault that was injected, but never confirmed. */
+  Optional<String> unconfirmedKind() {
+    return main.values().stream().filter(kind -> !isConfirmed(kind)).findFirst();
+  }
+
+  private boolean isConfirmed(String kind) {
+    return results(kind).stream().anyMatch(result -> result.probe().isConfirmed());
   }
 
   @Override
@@ -157,6 +173,8 @@ final class ProcedureRun implements Generator {
         completions = 0;
         if (todo.element() instanceof AwaitClients && !hasTimedOut) {
           clients.begin();
+        } else if (todo.element() instanceof AwaitTakeover await) {
+          takeover = clients.awaitTakeover(await.node(), await.sample(), since);
         }
       }
       long due = due(todo.element(), context);
@@ -181,13 +199,23 @@ final class ProcedureRun implements Generator {
   private long due(Instruction next, Context context) {
     if (next instanceof Wait wait) {
       return after(wait.time(), wait.operations());
+    } else if (next instanceof Outlast wait) {
+      return after(reactions.atLeast(wait.least()), 0);
+    } else if (next instanceof AwaitTakeover) {
+      return Objects.requireNonNull(takeover).due();
     } else if (next instanceof WaitAtRandom wait) {
       return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
     } else if (next instanceof Await await && !watch.isEmpty()) {
-      Duration timeout = timeout(await.timeout(), isElecting(Leader.RIVAL));
+      Duration timeout =
+          election == null
+              ? await.timeout()
+              : reactions.timeout(election.wanted(), await.timeout());
       return inFlight.isEmpty() ? after(timeout, await.operations()) : Long.MAX_VALUE;
     } else if (next instanceof AwaitClients await) {
-      Duration timeout = timeout(await.timeout(), await.goal() == Goal.SUCCESS_IF_TOLERATED);
+      Duration timeout =
+          await.goal() == Goal.SUCCESS_IF_TOLERATED
+              ? reactions.toleration(await.timeout())
+              : await.timeout();
       boolean isHopeless = hasTimedOut && await.goal() != Goal.ATTEMPT;
       return isHopeless || clients.hasReached(await.goal()) ? 0 : after(timeout, 0);
     } else if (next instanceof AwaitHolder await) {
@@ -198,14 +226,6 @@ final class ProcedureRun implements Generator {
     return next instanceof Heal heal && inFlight.containsKey(injections(heal.fault()).get(0))
         ? Long.MAX_VALUE
         : 0;
-  }
-
-  private boolean isElecting(Leader wanted) {
-    return election != null && election.wanted() == wanted;
-  }
-
-  private Duration timeout(Duration limit, boolean mayNotReact) {
-    return mayNotReact ? failovers.reaction(limit) : limit;
   }
 
   private long after(Duration time, int operations) {
@@ -258,9 +278,17 @@ final class ProcedureRun implements Generator {
           .holder()
           .filter(await.nodes()::contains)
           .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
+    } else if (next instanceof Outlast) {
+      reactions.outlasted();
+    } else if (next instanceof AwaitTakeover await) {
+      if (reactions.paused(await, Objects.requireNonNull(takeover), clients.usualLatency())) {
+        todo.clear();
+      }
     } else if (next instanceof Elect elect) {
       watch(
-          elect.wanted() == Leader.SUCCESSOR ? InjectionId.FAILOVER_WATCH : EVENT,
+          reactions.expected(elect.wanted()) == Leader.SUCCESSOR
+              ? InjectionId.FAILOVER_WATCH
+              : EVENT,
           elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
       plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
       election = elect;
@@ -269,6 +297,9 @@ final class ProcedureRun implements Generator {
       plan.events().expectNothing(watch);
       todo.addFirst(new Await(Duration.ZERO, 0, false));
     } else if (next instanceof Await await && !watch.isEmpty()) {
+      if (election != null) {
+        reactions.notElected(election.wanted(), await.timeout());
+      }
       offer(new Unwatch(watch).op(), true);
       watch = InjectionId.NONE;
       if (await.isRequired()) {
@@ -284,7 +315,7 @@ final class ProcedureRun implements Generator {
     active.put(id, inject.fault());
     followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
     if (!inject.modes().contains(Mode.AUXILIARY)) {
-      main.add(id);
+      main.put(id, inject.fault().inject());
     }
     var aimed = node != null && inject.modes().contains(Mode.AT_EVENT) ? fault.on(node) : fault;
     offer(
@@ -314,9 +345,8 @@ final class ProcedureRun implements Generator {
         node = hit.node().orElse(null);
         if (election != null && node != null) {
           cast.elect(election, node);
-        }
-        if (isElecting(Leader.SUCCESSOR) && !followsCrashOrHeal) {
-          failovers.record(Duration.ofNanos(event.time() - injected));
+          Duration after = Duration.ofNanos(event.time() - injected);
+          reactions.elected(election.wanted(), node, after, !followsCrashOrHeal);
         }
       }
     } else if (event.type().completes()) {
@@ -333,15 +363,16 @@ final class ProcedureRun implements Generator {
     inFlight.remove(id);
     if (EventCodec.failure(event).isEmpty()) {
       obstructed.remove(id);
-    } else if (main.contains(id) && !active.containsKey(id) && !obstructed.containsKey(id)) {
+    } else if (main.containsKey(id) && !active.containsKey(id) && !obstructed.containsKey(id)) {
       hasFailedHeal = true;
     }
     if (active.containsKey(id)) {
       injected = event.time();
       clients.begin();
     }
-    if (main.contains(id)) {
-      results.add(EventCodec.result(event.value()));
+    String kind = main.get(id);
+    if (kind != null) {
+      results.computeIfAbsent(kind, any -> new ArrayList<>()).add(EventCodec.result(event.value()));
     }
     // The timeout of an event begins when the restart that leads to it has ended.
     since = id != null && todo.peek() instanceof Await ? -1 : since;

@@ -4,6 +4,7 @@ import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
@@ -34,6 +35,7 @@ public final class ExperimentEvents {
 
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
   private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
+  private volatile int claimants;
   private volatile Holds holds = new Holds();
   private volatile Optional<PointSweeper> sweeper = Optional.empty();
 
@@ -107,10 +109,16 @@ public final class ExperimentEvents {
                     cluster.capability(VirtualTime.class).isPresent()
                         ? POLL
                         : LEADER_POLL.multipliedBy(1 + polls / POLLS_PER_STEP),
-                () ->
-                    Leaders.of(cluster).among(service).orElseThrow().get().stream()
-                        .filter(node -> candidates.contains(node.name()))
-                        .findFirst()));
+                () -> {
+                  List<Node> all = Leaders.of(cluster).among(service).orElseThrow().get();
+                  claimants = all.size();
+                  return all.stream().filter(node -> candidates.contains(node.name())).findFirst();
+                }));
+  }
+
+  /** Returns how many nodes claimed to lead in the latest query. */
+  public int claimants() {
+    return claimants;
   }
 
   /** Registers the event that a thread is held at a point, after some calls were let through. */

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Held;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.Op;
@@ -155,6 +156,11 @@ class RestartGuestsTest {
   }
 
   private final class Queue implements ExperimentQueue {
+    @Override
+    public ReactionTimes reactionTimes() {
+      return new ReactionTimes(ReactionTimes.Declared.NOTHING, false);
+    }
+
     @Override
     public Optional<Experiment> takeGuest(Predicate<Experiment> isWanted) {
       return due.stream().filter(isWanted).findFirst().filter(due::remove);

@@ -62,6 +62,7 @@ public final class EventCodec {
           Map.entry(AgendaEnd.class, "agenda"),
           Map.entry(Step.class, "step"),
           Map.entry(RunEvent.Missed.class, "step-missed"),
+          Map.entry(RunEvent.Reaction.class, "cluster-reaction"),
           Map.entry(RecoveryCheck.class, "recovery-check"),
           Map.entry(CheckBegun.class, "recovery-check"),
           Map.entry(Recovered.class, "recovered"),

@@ -83,6 +83,7 @@ final class EventReader {
           isResult ? new CheckBegun(in.flag("down")) : new RecoveryCheck(id, finalHeal(in));
       case "step-missed" ->
           new RunEvent.Missed(id, in.text("fault"), in.text("link"), in.text("saw"));
+      case "cluster-reaction" -> reaction(in);
       case "recovered" -> new Recovered(id);
       case "unrecovered" -> new Unrecovered(id);
       case "release-hangs" -> isResult ? released(in) : release(in);
@@ -178,6 +179,13 @@ final class EventReader {
         in.maybeTexts("auxiliary").orElse(slow),
         in.texts("exempt"),
         in.flag("open"));
+  }
+
+  /** An unknown reaction counts as a missed goal. */
+  private static RunEvent.Reaction reaction(PlainFields in) {
+    var kind = in.constant("saw", RunEvent.Reaction.Kind.NO_SUCCESSOR);
+    return new RunEvent.Reaction(
+        id(in), kind, in.text("service"), in.text("node"), millis(in, "time-ms"));
   }
 
   private static Release release(PlainFields in) {

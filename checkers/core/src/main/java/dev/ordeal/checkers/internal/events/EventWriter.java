@@ -87,6 +87,9 @@ final class EventWriter {
           .put("fault", missed.kind())
           .put("link", missed.link())
           .put("saw", missed.observation());
+    } else if (event instanceof RunEvent.Reaction reaction) {
+      id(reaction.id()).put("saw", word(reaction.kind())).put("service", reaction.service());
+      put("node", reaction.node()).put("time-ms", reaction.time().toMillis());
     } else if (event instanceof Recovered recovered) {
       id(recovered.id());
     } else if (event instanceof Unrecovered unrecovered) {

@@ -167,6 +167,32 @@ public sealed interface RunEvent {
   record Missed(InjectionId id, String kind, String link, String observation) implements Request {}
 
   /**
+   * How a cluster reacted to the fault of the experiment with this id.
+   *
+   * @param node the one that its kind refers to; otherwise empty
+   */
+  record Reaction(InjectionId id, Kind kind, String service, String node, Duration time)
+      implements Request {
+    /** What the cluster did. */
+    public enum Kind {
+      /** The node became the leader, this long after the fault. */
+      SUCCESSOR,
+      /** No other node became the leader within the time, although that was the goal. */
+      NO_SUCCESSOR,
+      /** The clients of the other nodes were served again, this long after the node's pause. */
+      TAKEOVER,
+      /** They were not served again within the time. */
+      NO_TAKEOVER,
+      /** They did not notice the pause of any node. */
+      UNNOTICED,
+      /** The fault needs a reaction, whose time was neither declared nor measured. */
+      UNMEASURED,
+      /** The fault lasted for at least twice the time, which is the cluster's reaction time. */
+      OUTLASTED
+    }
+  }
+
+  /**
    * The harness begins to check the recovery from a step. Its result is a {@link CheckBegun}.
    *
    * @param finalPhase present if the check is a tentative final phase, which becomes the final

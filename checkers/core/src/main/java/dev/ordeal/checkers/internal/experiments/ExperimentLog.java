@@ -101,7 +101,8 @@ public record ExperimentLog(
    * @param position where it begins in the history of its session; it lasts until a later one.
    *     Experiments that shared a check have the same position.
    * @param start the time of that position
-   * @param detail why its fault had no effect; otherwise empty
+   * @param detail why its fault had no effect, or which goal it missed; otherwise empty
+   * @param reached what its cluster did, as clauses for display
    */
   public record Attempt(
       String experiment,
@@ -110,16 +111,17 @@ public record ExperimentLog(
       Duration duration,
       Ending ending,
       String detail,
-      List<String> notes) {}
+      List<String> notes,
+      List<String> reached) {}
 
   /** How an attempt ended. */
   public enum Ending {
     /** It is still running, or the system did not pass its check. */
     UNFINISHED,
     CHECKED,
-    /** Its fault did not take effect. */
+    /** Its fault did not take effect, or it missed its goal. */
     UNCONFIRMED,
-    /** Its event did not occur, or its fault did not take effect and the user has waived that. */
+    /** Its event did not occur, or it is unconfirmed and the user has waived that. */
     SKIPPED
   }
 }

@@ -25,6 +25,11 @@ public record ExperimentRow(
     return attempt.map(Attempt::notes).orElse(List.of());
   }
 
+  /** Returns what its cluster did, such as {@code etcd-2 led after 1.4 s}. */
+  public List<String> reached() {
+    return attempt.map(Attempt::reached).orElse(List.of());
+  }
+
   /** Returns the distinct symptoms of the anomalies. */
   public List<Symptom> symptoms() {
     return anomalies.stream().map(Symptom::of).distinct().toList();

@@ -213,6 +213,7 @@ public final class ExperimentJudge {
         results.add(unfinished(blank, session));
       }
     }
+    doubtful(entry).ifPresent(results::add);
     if (results.isEmpty() && cutShort.isPresent()) {
       unresolved.add(entry.name());
       return cutShort.get();
@@ -231,6 +232,33 @@ public final class ExperimentJudge {
                 entry.command(),
                 0,
                 Optional.empty()));
+  }
+
+  /** An anomaly after a fault may be real, even if old state has failed the control too. */
+  private Optional<ExperimentRow> doubtful(Entry entry) {
+    for (Session session : recorded.sessions()) {
+      var anomalies = verdict(session).map(Verdict::anomalies).orElse(List.of());
+      var attempt =
+          session.attempts().stream()
+              .filter(
+                  one -> one.experiment().equals(entry.name()) && !entry.name().equals(BASELINE))
+              .findFirst();
+      if (session.failedControl().isPresent() && !anomalies.isEmpty() && attempt.isPresent()) {
+        String why =
+            "its session had %s, but the fault-free control %s failed too"
+                .formatted(Symptom.of(anomalies.get(0)).text(), session.failedControl().get());
+        return Optional.of(
+            new ExperimentRow(
+                entry.name(),
+                Status.INCONCLUSIVE,
+                List.of(),
+                why,
+                entry.command(),
+                session.number(),
+                attempt));
+      }
+    }
+    return Optional.empty();
   }
 
   private ExperimentRow cutShort(ExperimentRow row, Attempt attempt, Session session) {

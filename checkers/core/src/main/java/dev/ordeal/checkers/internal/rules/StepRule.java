@@ -67,7 +67,9 @@ public final class StepRule {
     if (lacksFailover(history)) {
       notes.add(NO_FAILOVER);
     }
-    return Evidence.missing(gaps).and(Evidence.noting(NoteKind.UNTESTED, notes));
+    return Evidence.missing(gaps)
+        .and(Evidence.noting(NoteKind.UNTESTED, notes))
+        .and(ReactionRule.check(history));
   }
 
   /**

@@ -68,6 +68,8 @@ record RandomEvents(SplittableRandom random) {
         new Recovered(id()),
         new Unrecovered(id()),
         new RunEvent.Missed(id(), text(), text(), text()),
+        new RunEvent.Reaction(
+            id(), RunEvent.Reaction.Kind.NO_TAKEOVER, text(), text(), Duration.ofMillis(1400)),
         new Release(flag(), some(this::stall), flag()),
         new Released(some(this::endedCall), texts()),
         list,

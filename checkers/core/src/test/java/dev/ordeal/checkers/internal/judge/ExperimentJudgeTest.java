@@ -51,6 +51,7 @@ class ExperimentJudgeTest {
               Duration.ZERO,
               ending,
               "",
+              List.of(),
               List.of()));
     }
     sessions.add(new Session(sessions.size() + 1, attempts, ""));
@@ -111,6 +112,18 @@ class ExperimentJudgeTest {
     assertThat(outcome()).isEqualTo(Validity.VALID);
   }
 
+  @Test
+  void an_anomaly_whose_control_fails_too_is_neither_a_failure_nor_a_pass() {
+    session(Verdict.valid(), "a", "b");
+    session(found(11, 15, "lost-effect"), "b");
+    Session doubtful = sessions.remove(1);
+    sessions.add(new Session(2, doubtful.attempts(), "", Optional.of("controls/1")));
+
+    assertThat(outcome()).isEqualTo(Validity.UNKNOWN);
+    assertThat(names(Status.INCONCLUSIVE)).containsExactly("b");
+    assertThat(judge().rows().get(2).detail()).contains("lost-effect", "controls/1");
+  }
+
   /** Adds a session in which a was the guest of b. */
   private void shared(Verdict verdict) {
     session(verdict, "b");
@@ -118,7 +131,14 @@ class ExperimentJudgeTest {
     Attempt host = alone.attempts().get(1);
     var guest =
         new Attempt(
-            "a", host.position(), host.start(), host.duration(), host.ending(), "", List.of());
+            "a",
+            host.position(),
+            host.start(),
+            host.duration(),
+            host.ending(),
+            "",
+            List.of(),
+            List.of());
     sessions.add(new Session(alone.number(), List.of(alone.attempts().get(0), guest, host), ""));
   }
 

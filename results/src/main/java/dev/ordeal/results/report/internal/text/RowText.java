@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats the results of experiments, one by one or counted. */
 public final class RowText {
@@ -21,10 +22,14 @@ public final class RowText {
     return status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** Returns the symptoms and the detail of a result, unescaped; empty if it has neither. */
+  /** Returns the symptoms and the detail of a result, and what it reached, unescaped; or empty. */
   public static String reason(ExperimentRow row) {
     String symptoms = row.symptoms().stream().map(Symptom::text).collect(Collectors.joining(", "));
-    return symptoms + (symptoms.isEmpty() || row.detail().isEmpty() ? "" : ": ") + row.detail();
+    String why =
+        symptoms + (symptoms.isEmpty() || row.detail().isEmpty() ? "" : ": ") + row.detail();
+    return Stream.of(why, String.join(", ", row.reached()))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns a text such as {@code 14 of 62 experiments}. */

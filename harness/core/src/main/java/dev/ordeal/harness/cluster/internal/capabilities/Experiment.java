@@ -62,6 +62,16 @@ public interface Experiment {
     return false;
   }
 
+  /** Returns whether it measures the {@linkplain ReactionTimes reaction time} of its target. */
+  default boolean measuresReaction() {
+    return false;
+  }
+
+  /** Returns whether the length of its fault depends on that time. */
+  default boolean needsReaction() {
+    return false;
+  }
+
   /** Returns whether it restarts an application. */
   default boolean restartsApplication() {
     return repair().compareTo(Repair.RESET) < 0;

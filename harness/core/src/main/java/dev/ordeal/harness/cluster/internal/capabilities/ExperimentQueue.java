@@ -24,6 +24,9 @@ public interface ExperimentQueue {
   /** Returns whether the list is still unknown, so that the baseline must discover it. */
   boolean needsList();
 
+  /** Returns the reaction times, which all sessions of the run share. */
+  ReactionTimes reactionTimes();
+
   /** Returns the symptoms that earlier stacks had even without faults. */
   default List<String> knownSymptoms() {
     return List.of();

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.HangRule;
 import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes.Declared;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +30,11 @@ public record ExperimentOptions(
     boolean failsFast,
     int copies,
     List<Acceptance> acceptances,
-    List<Exclusion> exclusions) {
+    List<Exclusion> exclusions,
+    Declared reaction) {
   /** The options of a trial that sets none. */
   public static final ExperimentOptions DEFAULT =
-      new ExperimentOptions(false, false, false, false, 1, List.of(), List.of());
+      new ExperimentOptions(false, false, false, false, 1, List.of(), List.of(), Declared.NOTHING);
 
   private static final int MOST_COPIES = 32;
 
@@ -46,37 +48,44 @@ public record ExperimentOptions(
 
   /** Returns a copy that requests the whole list. */
   public ExperimentOptions whole() {
-    return new ExperimentOptions(true, isQuick, true, failsFast, copies, acceptances, exclusions);
+    return new ExperimentOptions(
+        true, isQuick, true, failsFast, copies, acceptances, exclusions, reaction);
   }
 
   /** Returns a copy that does or does not run only the quick list. */
   public ExperimentOptions quick(boolean isOnlyQuick) {
     return new ExperimentOptions(
-        isWhole, isOnlyQuick, isSharded, failsFast, copies, acceptances, exclusions);
+        isWhole, isOnlyQuick, isSharded, failsFast, copies, acceptances, exclusions, reaction);
   }
 
   /** Returns a copy with other acceptances and exclusions. */
   public ExperimentOptions with(List<Acceptance> accepted, List<Exclusion> excluded) {
     return new ExperimentOptions(
-        isWhole, isQuick, isSharded, failsFast, copies, accepted, excluded);
+        isWhole, isQuick, isSharded, failsFast, copies, accepted, excluded, reaction);
   }
 
   /** Returns a copy for a trial whose seeds are split among the shards instead. */
   public ExperimentOptions unsharded() {
     return new ExperimentOptions(
-        isWhole, isQuick, false, failsFast, copies, acceptances, exclusions);
+        isWhole, isQuick, false, failsFast, copies, acceptances, exclusions, reaction);
   }
 
   /** Returns a copy that does or does not end at the first failure. */
   public ExperimentOptions failingFast(boolean endsEarly) {
     return new ExperimentOptions(
-        isWhole, isQuick, isSharded, endsEarly, copies, acceptances, exclusions);
+        isWhole, isQuick, isSharded, endsEarly, copies, acceptances, exclusions, reaction);
   }
 
   /** Returns a copy with this many stacks. */
   public ExperimentOptions withCopies(int count) {
     return new ExperimentOptions(
-        isWhole, isQuick, isSharded, failsFast, count, acceptances, exclusions);
+        isWhole, isQuick, isSharded, failsFast, count, acceptances, exclusions, reaction);
+  }
+
+  /** Returns a copy with another declaration of how the clusters react. */
+  public ExperimentOptions reacting(Declared declared) {
+    return new ExperimentOptions(
+        isWhole, isQuick, isSharded, failsFast, copies, acceptances, exclusions, declared);
   }
 
   /** Returns a copy with one more acceptance. */
@@ -131,8 +140,8 @@ public record ExperimentOptions(
           "trial "
               + trial
               + " has no list of experiments, which allExperiments, quick, accept, exclude,"
-              + " failFast and copies need: add allExperiments(), and use no plan other than"
-              + " Plan.everything()");
+              + " failFast, copies, reactionTime and neverFailsOver need: add allExperiments(), and"
+              + " use no plan other than Plan.everything()");
     }
   }
 

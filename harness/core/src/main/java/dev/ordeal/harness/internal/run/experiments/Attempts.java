@@ -1,10 +1,12 @@
 package dev.ordeal.harness.internal.run.experiments;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.judge.Waivers;
+import dev.ordeal.checkers.internal.rules.ReactionRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,6 +27,7 @@ final class Attempts {
   /** The other experiments that have shared the check of each attempt, by its position. */
   private final Map<Integer, List<String>> guests = new HashMap<>();
 
+  private final List<String> reached = new ArrayList<>();
   private Ending ending = Ending.CHECKED;
   private String detail = "";
   private Duration now = Duration.ZERO;
@@ -62,7 +66,8 @@ final class Attempts {
         one.duration(),
         Ending.UNFINISHED,
         "",
-        one.notes());
+        one.notes(),
+        one.reached());
   }
 
   private static Attempt as(String name, Attempt other) {
@@ -73,6 +78,7 @@ final class Attempts {
         other.duration(),
         other.ending(),
         other.detail(),
+        List.of(),
         List.of());
   }
 
@@ -94,12 +100,11 @@ final class Attempts {
     now = Duration.ofNanos(op.time());
     RunEvent event = op.type().completes() ? null : EventCodec.decode(op);
     if (event instanceof RunEvent.Missed missed) {
-      ending =
-          StepRule.finding(missed).filter(gap -> !waivers.cover(gap)).isPresent()
-              ? Ending.UNCONFIRMED
-              : Ending.SKIPPED;
+      ending = ending(StepRule.finding(missed));
       detail =
           (missed.kind().isEmpty() ? "" : "its fault did not take effect: ") + missed.observation();
+    } else if (event instanceof RunEvent.Reaction reaction) {
+      record(reaction);
     } else if (event instanceof RunEvent.Step step) {
       end(ending);
       begin(step.name(), op.index());
@@ -107,6 +112,22 @@ final class Attempts {
       end(ending);
     }
     return event instanceof RunEvent.Step || event instanceof RunEvent.AgendaEnd;
+  }
+
+  private void record(RunEvent.Reaction reaction) {
+    Optional<Gap> missed = ReactionRule.finding(reaction);
+    if (missed.isPresent()) {
+      ending = ending(missed);
+      detail = missed.get().text();
+    } else {
+      reached.add(ReactionRule.text(reaction));
+    }
+  }
+
+  private Ending ending(Optional<Gap> finding) {
+    return finding.filter(gap -> !waivers.cover(gap)).isPresent()
+        ? Ending.UNCONFIRMED
+        : Ending.SKIPPED;
   }
 
   /** Records that the current attempt had nothing to affect. */
@@ -121,7 +142,10 @@ final class Attempts {
   }
 
   private void begin(String name, int position) {
-    all.add(new Attempt(name, position, now, Duration.ZERO, Ending.UNFINISHED, "", List.of()));
+    all.add(
+        new Attempt(
+            name, position, now, Duration.ZERO, Ending.UNFINISHED, "", List.of(), List.of()));
+    reached.clear();
     ending = Ending.CHECKED;
     detail = "";
   }
@@ -137,6 +161,7 @@ final class Attempts {
             now.minus(open.start()),
             how,
             detail,
-            remarks));
+            remarks,
+            List.copyOf(reached)));
   }
 }

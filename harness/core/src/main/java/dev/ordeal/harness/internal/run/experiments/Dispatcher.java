@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment.Repair;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentBacklog.Round;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,8 @@ final class Dispatcher {
   private final ExperimentBacklog backlog;
   private final Map<String, Omission> omissions = new HashMap<>();
   private final Repetitions repetitions = new Repetitions();
+  private final Measurements measurements = new Measurements();
+  private final ReactionTimes reactionTimes;
 
   /** The experiments that had no effect as followers. */
   private final Set<String> missed = new HashSet<>();
@@ -65,6 +68,11 @@ final class Dispatcher {
     this.selection = selection;
     this.isCapped = cap.isPresent() && selection.only().isEmpty();
     this.backlog = new ExperimentBacklog(cap.filter(any -> isCapped));
+    this.reactionTimes = new ReactionTimes(options.reaction(), isCapped);
+  }
+
+  ReactionTimes reactionTimes() {
+    return reactionTimes;
   }
 
   /** Lets the trial's patterns match what the baseline has found so far. */
@@ -126,7 +134,18 @@ final class Dispatcher {
             .ifPresent(why -> omit(one, why));
       }
     }
+    if (!hasList && reactionTimes.needsMeasurement()) {
+      var allowed = backlog.all().stream().filter(one -> !isExcluded(one)).toList();
+      for (Experiment one : measurements.choose(allowed, backlog.left())) {
+        omissions.remove(one.name());
+        backlog.putBack(one);
+      }
+    }
     hasList = true;
+  }
+
+  private boolean isExcluded(Experiment one) {
+    return options.exclusions().stream().anyMatch(any -> any.experiments().matches(one.name()));
   }
 
   private void omit(Experiment one, Omission why) {
@@ -195,11 +214,13 @@ final class Dispatcher {
   /**
    * Records that the result of a session is known.
    *
-   * @param reached how many experiments it has begun
+   * @param begun the experiments that it has begun
    */
-  synchronized void end(Assignment assignment, int reached) {
+  synchronized void end(Assignment assignment, List<Experiment> begun) {
+    measurements.ended(assignment.experiments());
+    measurements.ended(begun);
     if (assignment.isRepetition()) {
-      repetitions.end(assignment.experiments(), reached);
+      repetitions.end(assignment.experiments(), begun.size());
     }
   }
 
@@ -223,6 +244,7 @@ final class Dispatcher {
             due.stream().filter(one -> prefersLong && one.restartsApplication()),
             due.stream())
         .flatMap(some -> some)
+        .filter(measurements::allows)
         .findFirst();
   }
 
@@ -234,16 +256,14 @@ final class Dispatcher {
    */
   synchronized Optional<Experiment> take(
       List<Experiment> earlier, boolean mayHide, boolean prefersLong) {
+    measurements.ended(earlier);
     if (earlier.isEmpty() && selection.isMissingFrom(backlog.all())) {
       // Only a restart reveals the points of a recovery.
       return backlog.all().stream()
           .filter(one -> one.repair() == Repair.RESTART && !NEEDS_START.test(one))
           .filter(one -> !one.leavesDamage())
           .filter(selection::mayShareTarget)
-          .filter(
-              one ->
-                  options.exclusions().stream()
-                      .noneMatch(any -> any.experiments().matches(one.name())))
+          .filter(one -> !isExcluded(one))
           .findFirst();
     }
     Repair reached = earlier.isEmpty() ? Repair.RESTART : earlier.get(earlier.size() - 1).repair();

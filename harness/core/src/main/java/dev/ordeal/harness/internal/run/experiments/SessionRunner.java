@@ -22,6 +22,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
 import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -237,6 +238,11 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
   }
 
   @Override
+  public ReactionTimes reactionTimes() {
+    return shared.dispatcher.reactionTimes();
+  }
+
+  @Override
   public boolean checksBaseline() {
     return checksBaseline;
   }
@@ -421,7 +427,7 @@ final class SessionRunner implements ExperimentQueue, TrialRun.Opener {
 
   /** Tells the dispatcher that the result of this session is known. */
   void end() {
-    shared.dispatcher.end(assignment, taken.size());
+    shared.dispatcher.end(assignment, taken);
   }
 
   /** Makes its experiments due again, with the trial time that they have used. */

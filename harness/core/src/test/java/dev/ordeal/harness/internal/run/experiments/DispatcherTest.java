@@ -42,6 +42,16 @@ class DispatcherTest {
     public String name() {
       return kind + length.toSeconds();
     }
+
+    @Override
+    public boolean measuresReaction() {
+      return kind.equals("measure");
+    }
+
+    @Override
+    public boolean needsReaction() {
+      return kind.equals("outlast");
+    }
   }
 
   private static final List<Planned> LIST =
@@ -155,13 +165,44 @@ class DispatcherTest {
     assertThat(apart.experiments()).containsExactly(a, b, c);
     assertThat(dispatcher.assign(List.of("b"), true)).as("while it runs").isEmpty();
 
-    dispatcher.end(apart, 1);
+    dispatcher.end(apart, List.of(a));
     var unresolved = List.of("a", "b", "c");
 
     assertThat(dispatcher.assign(unresolved, false).orElseThrow().experiments()).containsExactly(a);
     assertThat(dispatcher.assign(unresolved, false).orElseThrow().experiments())
         .containsExactly(b, c);
     assertThat(dispatcher.assign(unresolved, false)).isEmpty();
+  }
+
+  @Test
+  void no_copy_begins_an_experiment_before_the_measurement_that_it_needs_has_ended() {
+    var outlasting = new Planned("db", "outlast", 1);
+    var measuring = new Planned("db", "measure", 1);
+    var dispatcher = of(ExperimentOptions.DEFAULT, outlasting, measuring);
+
+    Assignment first = dispatcher.assign(List.of(), false).orElseThrow();
+
+    assertThat(first.experiments()).containsExactly(measuring);
+    assertThat(dispatcher.assign(List.of(), true)).isEmpty();
+    dispatcher.end(first, first.experiments());
+    assertThat(session(dispatcher, false)).containsExactly("outlast1");
+  }
+
+  @Test
+  void each_shard_that_needs_a_measurement_makes_it() {
+    var list =
+        List.of(
+            new Planned("db", "measure", 1),
+            new Planned("db", "outlast", 1),
+            new Planned("db", "outlast", 2));
+    for (String shard : List.of("1/2", "2/2")) {
+      var selection =
+          new Selection(Optional.empty(), false, Optional.of(Shard.parse(shard)), List.of());
+      var dispatcher = new Dispatcher(ExperimentOptions.DEFAULT, selection, Optional.empty());
+      dispatcher.offer(list);
+
+      assertThat(session(dispatcher, false)).hasSize(2).startsWith("measure1");
+    }
   }
 
   private static Dispatcher capped(int seconds) {

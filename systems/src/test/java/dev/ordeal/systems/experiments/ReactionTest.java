@@ -1,0 +1,174 @@
+package dev.ordeal.systems.experiments;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.ordeal.checkers.ExperimentResult;
+import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.history.History;
+import dev.ordeal.results.RunStore;
+import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.run.Outcome;
+import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.Systems;
+import dev.ordeal.systems.port.Host;
+import dev.ordeal.systems.port.Message;
+import dev.ordeal.systems.port.NodeProgram;
+import dev.ordeal.testing.ExperimentSelection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the faults of the list outlast the reaction of a simulated cluster. */
+@Tag("ci")
+class ReactionTest {
+  private static final String ISOLATION = "cluster: isolate the leader";
+  private static final String FOLLOWER = "cluster: isolate a follower";
+  private static final String PAUSES = "cluster: pause each node in turn";
+
+  @TempDir private Path folder;
+
+  private Trial list(String system) {
+    var store = RunStore.at(folder).withoutReports();
+    return ExampleCluster.simulated(system, Trial.named("list").seed(1).store(store).quiet())
+        .pace(0.02);
+  }
+
+  private Trial raft(int electionMillis, boolean namesLeader) {
+    var programs = Systems.named("raft", Map.of("election-ms", "" + electionMillis));
+    return list("raft")
+        .recovery(ofSeconds(20).plusMillis(6L * electionMillis))
+        .on(
+            Clusters.simulated(
+                3, () -> namesLeader ? programs.get() : new Anonymous(programs.get())));
+  }
+
+  /** A node that never claims to lead. */
+  private record Anonymous(NodeProgram program) implements NodeProgram {
+    @Override
+    public void start(Host host) {
+      program.start(host);
+    }
+
+    @Override
+    public void receive(Message message) {
+      program.receive(message);
+    }
+  }
+
+  private static Run named(String experiment, Trial list) {
+    return ExperimentSelection.only(experiment, list::run);
+  }
+
+  private static History history(Run run, String experiment) {
+    var stored = StoredExperiments.in(run.directory()).orElseThrow();
+    var row = stored.judge().rows().stream().filter(one -> one.name().equals(experiment));
+    return stored.session(row.findFirst().orElseThrow().session()).orElseThrow().history();
+  }
+
+  private static List<Reaction> reactions(Run run, String experiment) {
+    return Events.all(history(run, experiment), Reaction.class)
+        .map(Events.Recorded::event)
+        .toList();
+  }
+
+  private static Duration length(Run run, String experiment) {
+    AppliedFault fault = FaultTimeline.inferred(history(run, experiment)).faults().get(0);
+    return Duration.ofNanos(fault.healing().time() - fault.applied().time());
+  }
+
+  private static List<String> with(Status status, Run run) {
+    var own = run.experiments().stream().skip(1).filter(one -> one.status() == status);
+    return own.map(ExperimentResult::name).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 3_000, 30_000})
+  void a_fault_that_the_leader_survives_outlasts_the_failover_of_another_session(int millis) {
+    Run run = named(FOLLOWER, raft(millis, true)).assertValid();
+
+    Reaction failover = reactions(run, ISOLATION).get(0);
+    assertThat(with(Status.PASSED, run)).containsExactly(ISOLATION, FOLLOWER);
+    assertThat(failover.kind()).isEqualTo(Reaction.Kind.SUCCESSOR);
+    assertThat(failover.time().toMillis()).isBetween(millis * 3L / 4, millis * 3L);
+    Duration least = failover.time().multipliedBy(2);
+    assertThat(length(run, FOLLOWER)).isBetween(least, least.plusSeconds(5));
+    assertThat(run.details()).contains(failover.node() + " led after", "outlasted the reaction");
+  }
+
+  @Test
+  void without_a_leader_query_the_clients_show_the_reaction_time() {
+    String isolation = "cluster: isolate n1 for 12 s";
+
+    Run run = named(isolation, raft(15_000, false)).assertValid();
+
+    Reaction takeover = reactions(run, PAUSES).get(0);
+    assertThat(takeover.kind()).isEqualTo(Reaction.Kind.TAKEOVER);
+    assertThat(takeover.time()).isBetween(ofSeconds(14), ofSeconds(35));
+    assertThat(length(run, isolation)).isGreaterThanOrEqualTo(takeover.time().multipliedBy(2));
+  }
+
+  @Test
+  void a_declared_time_replaces_the_measurement() {
+    String isolation = "cluster: drop the data to n1";
+
+    Run run = named(isolation, raft(300, false).reactionTime(ofSeconds(20))).assertValid();
+
+    assertThat(with(Status.PASSED, run)).containsExactly(isolation);
+    assertThat(length(run, isolation)).isBetween(ofSeconds(40), ofSeconds(45));
+  }
+
+  @Test
+  void the_verdict_says_if_the_clients_did_not_show_the_reaction_time() {
+    assertThat(named(PAUSES, list("storage-striped")).details())
+        .contains("no other node did the work of");
+  }
+
+  @Test
+  void an_outage_without_a_successor_passes_only_if_that_is_declared() {
+    Run run =
+        named(ISOLATION, list("raft").on(Clusters.simulated(2, Systems.named("raft", Map.of()))));
+    Run declared = named(ISOLATION, list("2pc-durable"));
+
+    assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(with(Status.INCONCLUSIVE, run)).containsExactly(ISOLATION);
+    assertThat(run.text()).contains("goal-missed:cluster", ".neverFailsOver()");
+    assertThat(with(Status.PASSED, declared.assertValid())).containsExactly(ISOLATION);
+    assertThat(length(declared, ISOLATION)).isLessThan(ofSeconds(20));
+  }
+
+  @Test
+  void with_several_leaders_the_experiments_name_nodes() {
+    assertThat(list("2pc-replicated").exclude("*", "only listed").run().experiments())
+        .extracting(ExperimentResult::name)
+        .contains("cluster: isolate n3 for 12 s")
+        .doesNotContain(ISOLATION);
+  }
+
+  @Test
+  void the_verdict_says_if_the_measurement_was_excluded() {
+    Run run = named("cluster: isolate n1 for 12 s", raft(300, false).exclude(PAUSES, "unwanted"));
+
+    assertThat(run.assertValid().text()).contains("the reaction time was not measured");
+  }
+
+  @Test
+  void a_reaction_time_must_be_positive() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Trial.named("list").reactionTime(Duration.ZERO))
+        .withMessageContaining("must be positive");
+  }
+}
