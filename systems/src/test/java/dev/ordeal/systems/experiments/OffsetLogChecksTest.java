@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.checkers.logs.LogAnomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;

@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.ExperimentResult.Status;
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.FinalHeal;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;

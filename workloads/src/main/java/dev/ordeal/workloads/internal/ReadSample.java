@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.internal;
 
-import dev.ordeal.checkers.actions.internal.PassedCheck;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;

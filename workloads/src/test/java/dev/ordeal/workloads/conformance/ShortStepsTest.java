@@ -5,9 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.Workload;

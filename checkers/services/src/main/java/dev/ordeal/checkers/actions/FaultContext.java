@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;

@@ -1,9 +1,9 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Declaration;
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.checkers.internal.timeline.ProgressRate;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -2,13 +2,13 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Declaration;
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.history.History;

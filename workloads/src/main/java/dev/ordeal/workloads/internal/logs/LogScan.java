@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.internal.logs;
 
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.checkers.internal.timeline.ProgressRate;
 import dev.ordeal.checkers.logs.LogAnomaly;
 import dev.ordeal.checkers.logs.internal.Commits;

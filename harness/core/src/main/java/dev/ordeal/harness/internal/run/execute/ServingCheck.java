@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.run.execute;
 
-import dev.ordeal.checkers.actions.internal.PassedCheck;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
+import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.actions.internal;
+package dev.ordeal.checkers.internal.timeline;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A tentative final phase at whose end every action had its effects.
+ * A tentative final phase that the system has passed.
  *
  * @param began the position at which it began
  * @param ended the position of the mark that follows it
