@@ -92,17 +92,21 @@ public final class LockTrials {
 
   /**
    * For the replicated lock: injects power loss with and without a torn write. Slow syncs leave
-   * unsynced data to lose.
+   * unsynced data to lose. The lock seldom writes, so syncs stall before each torn write.
    */
   public static Trial onDisks(Trial trial) {
     return trial
         .workload(fenced())
         .faults(
             Plan.together(
+                slowSync(all(), ofSeconds(2))
+                    .every(ofSeconds(8))
+                    .lasting(ofMillis(1700))
+                    .after(ofMillis(1500)),
                 slowSync(all(), ofMillis(40))
                     .every(ofSeconds(8))
-                    .lasting(ofSeconds(7))
-                    .after(ofSeconds(1)),
+                    .lasting(ofSeconds(5))
+                    .after(ofSeconds(4)),
                 tornWrite(all()).every(ofSeconds(8)).lasting(ofMillis(300)).after(ofSeconds(3)),
                 powerLoss(all()).every(ofSeconds(8)).lasting(ofMillis(300)).after(ofSeconds(5))))
         .time(ofSeconds(18));
