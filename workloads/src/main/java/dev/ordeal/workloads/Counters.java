@@ -52,9 +52,10 @@ public final class Counters {
 
   private static final int DECREMENTS = 5;
 
-  /** One new counter per second, each used for three seconds. */
+  /** The counter that the write probe of the final phase increments. */
   private static final long PROBED = 0;
 
+  /** One new counter per second, each used for three seconds. */
   private static final MovingKeys NAMES = new MovingKeys(1, 3);
 
   private final Client.Connector connector;

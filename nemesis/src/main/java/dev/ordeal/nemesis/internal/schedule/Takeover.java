@@ -112,7 +112,7 @@ final class Takeover {
     return Duration.ofNanos(sampleBegan - began + longest);
   }
 
-  /** Returns whether an operation failed, or took longer than any without faults. */
+  /** Returns whether an operation failed, or took twice as long as any without faults. */
   boolean wasNoticed(long usualLatency) {
     return hasFailures || longest > Reactions.MARGIN * usualLatency;
   }
