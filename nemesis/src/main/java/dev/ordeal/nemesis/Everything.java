@@ -2,12 +2,11 @@ package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Services;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.nemesis.internal.catalogue.EverythingRounds;
 import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
-import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.experiments.steps.ScheduledList;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.util.List;
 import java.util.Optional;
@@ -60,14 +59,12 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
 
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
-    Exclusions.requireKnownNames(this, cluster, new TextSelector());
-    return Optional.of(cluster)
-        .filter(
-            any ->
-                cluster.capability(Services.class).isPresent()
-                    || cluster.capability(ExperimentQueue.class).isPresent())
-        .flatMap(any -> StackExperiments.of(this, cluster, leftOut))
-        .<Plan>map(list -> new StackPlan(this, list))
+    if (cluster.capability(Services.class).isEmpty()) {
+      Exclusions.requireKnownNames(this, cluster, new TextSelector());
+      return timed(cluster, leftOut);
+    }
+    return StackPlan.experiments(this, cluster, leftOut, /* hasSessions= */ false)
+        .<Plan>map(list -> new StackPlan(this, new ScheduledList(list, Optional.empty())))
         .orElseGet(() -> timed(cluster, leftOut));
   }
 

@@ -1,15 +1,32 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.catalogue.Exclusions;
 import dev.ordeal.nemesis.internal.catalogue.StackFaults;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.schedule.CompiledPlan;
+import dev.ordeal.nemesis.internal.schedule.ListPart;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
-/** A named plan that has been fitted to a stack of services. It prints as its source. */
-record StackPlan(NamedPlan source, StackFaults derived) implements NamedPlan, StackFaults.Fitted {
+/**
+ * A named plan that has been fitted to a stack of services. It prints as its source.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public record StackPlan(NamedPlan source, StackFaults derived)
+    implements NamedPlan, StackFaults.Fitted {
+  /** Checks the exclusions of the default plan, and returns its experiments if any applies. */
+  public static Optional<StackExperiments> experiments(
+      NamedPlan plan, Cluster cluster, Consumer<String> leftOut, boolean hasSessions) {
+    Exclusions.requireKnownNames(plan, cluster, new TextSelector());
+    return StackExperiments.of(plan, cluster, leftOut, hasSessions);
+  }
+
   /** Fits the parts of a combined plan. A sweep among them replaces that of the default plan. */
   static List<Plan> fitted(List<Plan> plans, Cluster cluster, Consumer<String> leftOut) {
     boolean hasSweep = plans.stream().anyMatch(plan -> !new CompiledPlan(plan).sweeps().isEmpty());
@@ -20,7 +37,7 @@ record StackPlan(NamedPlan source, StackFaults derived) implements NamedPlan, St
   }
 
   private static Plan withoutSweep(Plan plan) {
-    return plan instanceof StackPlan stack && stack.derived instanceof StackExperiments list
+    return plan instanceof StackPlan stack && stack.derived instanceof ListPart list
         ? new StackPlan(stack.source, list.withoutSweep())
         : plan;
   }
@@ -43,7 +60,7 @@ record StackPlan(NamedPlan source, StackFaults derived) implements NamedPlan, St
 
   @Override
   public boolean endsTrial() {
-    return derived instanceof StackExperiments;
+    return derived instanceof ListPart;
   }
 
   @Override

@@ -11,8 +11,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -57,24 +55,11 @@ class NoisyLinkProbeTest extends SimulatedFaults {
   void an_experiment_waits_for_the_probes_of_a_busy_machine(String times, boolean isConfirmed)
       throws Exception {
     var scripted = Optional.of(new Scripted(times, times));
-    var queue =
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {ExperimentQueue.class},
-            (self, method, arguments) -> null);
     var cluster =
-        new Lacking(
-            testbed.cluster(),
-            Map.of(
-                Probes.class,
-                scripted,
-                Network.class,
-                scripted,
-                ExperimentQueue.class,
-                Optional.of(queue)));
+        new Lacking(testbed.cluster(), Map.of(Probes.class, scripted, Network.class, scripted));
     Fault cut = Fault.partition(Shape.pair("n1", "n2")).withoutTraffic();
 
-    assertThat(Testbed.inject(nemesis(cut), cut, "a", cluster))
+    assertThat(Testbed.inject(nemesis(cut), cut, "a #experiment.1", cluster))
         .asString()
         .contains("bit=" + isConfirmed);
   }

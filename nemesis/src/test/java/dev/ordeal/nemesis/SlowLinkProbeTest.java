@@ -8,8 +8,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -111,20 +109,17 @@ class SlowLinkProbeTest extends SimulatedFaults {
             return real.node(node);
           }
         };
-    var queue =
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[] {ExperimentQueue.class}, (a, b, c) -> null);
     var cluster =
         new Lacking(
             testbed.cluster(),
             Map.of(
                 Probes.class, Optional.of(slow),
-                ExperimentQueue.class, Optional.of(queue),
                 VirtualTime.class, Optional.empty()));
     var nemesis = nemesis(CUT);
+    String id = "a #experiment.1";
 
-    Testbed.inject(nemesis, CUT, "a", cluster);
-    assertThat(Testbed.takeBack(nemesis, CUT, "a", cluster)).asString().contains("bit=true");
+    Testbed.inject(nemesis, CUT, id, cluster);
+    assertThat(Testbed.takeBack(nemesis, CUT, id, cluster)).asString().contains("bit=true");
   }
 
   private Cluster hangingAt(int look) {

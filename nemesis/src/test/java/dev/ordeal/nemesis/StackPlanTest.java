@@ -19,11 +19,13 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.catalogue.Discoveries;
-import dev.ordeal.nemesis.internal.catalogue.Instruction;
-import dev.ordeal.nemesis.internal.catalogue.Procedure;
-import dev.ordeal.nemesis.internal.catalogue.SeenRequest;
-import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Checks;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Discoveries;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.experiments.catalogue.SeenRequest;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.nio.file.Path;
@@ -97,7 +99,7 @@ class StackPlanTest {
         2,
         cluster -> {
           list.addAll(
-              StackExperiments.of(Plan.everything(), cluster, any -> {})
+              StackExperiments.of(Plan.everything(), cluster, any -> {}, true)
                   .orElseThrow()
                   .experiments(seen));
           return cluster;
@@ -125,7 +127,10 @@ class StackPlanTest {
 
   @Test
   void the_quick_list_kills_each_service_once_and_has_no_long_fault() throws IOException {
-    var quick = listOfTransaction().stream().filter(Procedure::isQuick).toList();
+    var quick =
+        listOfTransaction().stream()
+            .filter(one -> one.describe(Checks.UNKNOWN).has(Experiment.Trait.QUICK))
+            .toList();
 
     assertThat(quick)
         .filteredOn(Procedure::restarts)
@@ -143,7 +148,7 @@ class StackPlanTest {
     assertThat(listOfTransaction())
         .filteredOn(one -> !one.isDiscovered())
         .isNotEmpty()
-        .noneMatch(one -> one.mayShareCheck() || one.sharedFault().isPresent());
+        .noneMatch(one -> one.describe(Checks.UNKNOWN).sharing().isPresent());
   }
 
   @Test

@@ -9,9 +9,9 @@ import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.cluster.internal.capabilities.RunShrinker;
+import dev.ordeal.harness.internal.run.ListRun;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
 import dev.ordeal.harness.internal.run.judge.RecoveryClaims;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
@@ -59,17 +59,17 @@ public final class Run {
   }
 
   Run(Trial trial, TrialRun.Result result) {
-    this(trial, new ExperimentRunner.Result(result, List.of(), List.of(result)));
+    this(trial, new ListRun.Result(result, List.of(), List.of(result)));
   }
 
-  Run(Trial trial, ExperimentRunner.Result list) {
+  Run(Trial trial, ListRun.Result list) {
     this(
         list.whole().faults() == trial.faults() ? trial : trial.under(list.whole().faults()),
         list,
         new Assertions());
   }
 
-  private Run(Trial trial, ExperimentRunner.Result list, Assertions assertions) {
+  private Run(Trial trial, ListRun.Result list, Assertions assertions) {
     this.trial = trial;
     this.result = list.whole();
     this.experiments = list.experiments();
@@ -90,7 +90,7 @@ public final class Run {
     return observed(trial, observer -> run.run(one -> observer.accept(new Run(trial, one))));
   }
 
-  static Run of(Trial trial, ExperimentRunner list) {
+  static Run of(Trial trial, ListRun list) {
     Run run =
         observed(trial, observer -> list.run(one -> observer.accept(new Run(trial, one))).whole());
     if (list.needsShrinking(run.experiments())) {
@@ -112,9 +112,7 @@ public final class Run {
     return newReport == result.report()
         ? this
         : new Run(
-            trial,
-            new ExperimentRunner.Result(result.with(newReport), experiments, sessions),
-            assertions);
+            trial, new ListRun.Result(result.with(newReport), experiments, sessions), assertions);
   }
 
   TrialRun.Result result() {

@@ -5,17 +5,16 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.run.ListRun;
+import dev.ordeal.harness.internal.run.TrialRecheck;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.internal.run.configure.Overrides;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.harness.internal.run.experiments.ExperimentRunner;
-import dev.ordeal.harness.internal.run.experiments.TrialRecheck;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.internal.environment.Setting;
@@ -362,7 +361,7 @@ public final class Trial {
    * @throws IllegalArgumentException if {@code time} is not positive, or longer than an hour
    */
   public Trial reactionTime(Duration time) {
-    var declared = ReactionTimes.Declared.within(time);
+    var declared = ExperimentOptions.Declared.within(time);
     return with(trial -> trial.experiments = experiments.reacting(declared));
   }
 
@@ -372,7 +371,8 @@ public final class Trial {
    * without a successor is inconclusive. This replaces {@link #reactionTime}.
    */
   public Trial neverFailsOver() {
-    return with(trial -> trial.experiments = experiments.reacting(ReactionTimes.Declared.NEVER));
+    return with(
+        trial -> trial.experiments = experiments.reacting(ExperimentOptions.Declared.NEVER));
   }
 
   Trial unsharded() {
@@ -527,10 +527,17 @@ public final class Trial {
       observer().began(run.directory());
       observer().ended(run);
       return run;
-    } else if (ExperimentRunner.applies(settings, experiments)) {
-      var only = RunProperties.selecting(RunProperties.of(seed, configured), again);
-      var cap = experiments.isWhole() ? explicitTime() : Optional.of(time());
-      return Run.of(this, new ExperimentRunner(settings, experiments.configured(), cap, only));
+    }
+    Optional<ListRun> list =
+        settings.faults().nemesis() instanceof ListRun.Source plan
+            ? plan.asList(
+                settings,
+                experiments,
+                experiments.isWhole() ? explicitTime() : Optional.of(time()),
+                RunProperties.selecting(RunProperties.of(seed, configured), again))
+            : Optional.empty();
+    if (list.isPresent()) {
+      return Run.of(this, list.get());
     } else if (configured.isEmpty()) {
       experiments.requireUnset(name);
     }
@@ -548,6 +555,7 @@ public final class Trial {
         cluster == null ? Optional.of(requiredBackend()) : Optional.empty(),
         cluster(),
         Optional.ofNullable(folder),
+        Optional.empty(),
         concurrency,
         load,
         time(),

@@ -12,8 +12,11 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
+import dev.ordeal.harness.internal.run.ListRun;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
+import dev.ordeal.harness.internal.run.configure.NestedLists;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
@@ -21,6 +24,7 @@ import dev.ordeal.nemesis.Sweep;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.nemesis.internal.catalogue.SweepActions;
+import dev.ordeal.nemesis.internal.experiments.sessions.ExperimentRunner;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.injection.Attempts;
 import dev.ordeal.nemesis.internal.injection.FaultNemesis;
@@ -46,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * {@code kill}, to the nemesis for that kind of operation.
  */
 public final class PlanNemesis
-    implements Nemesis, FirstStartCrashes.Source, ExperimentQueue.Source, CustomLinks.Aware {
+    implements Nemesis, FirstStartCrashes.Source, ListRun.Source, NestedLists, CustomLinks.Aware {
 
   private final Map<String, Nemesis> byF = new LinkedHashMap<>();
   private final Holds holds = new Holds();
@@ -147,8 +152,15 @@ public final class PlanNemesis
   }
 
   @Override
-  public boolean isListOfExperiments() {
-    return compiled.isDefault();
+  public Optional<ListRun> asList(
+      TrialSettings settings,
+      ExperimentOptions options,
+      Optional<Duration> cap,
+      UnaryOperator<String> command) {
+    return compiled
+        .asDefault()
+        .filter(any -> ExperimentRunner.applies(settings, options))
+        .map(list -> new ExperimentRunner(list, settings, options.configured(), cap, command));
   }
 
   @Override

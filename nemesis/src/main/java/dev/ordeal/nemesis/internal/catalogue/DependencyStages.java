@@ -214,7 +214,7 @@ public final class DependencyStages implements StackFaults {
   }
 
   /** Returns the errors of an HTTP dependency, before and after it has processed a request. */
-  static List<Fault> httpErrors(Shape link) {
+  public static List<Fault> httpErrors(Shape link) {
     return List.of(
         Fault.httpErrorBefore(link, 429, EACH_STATUS),
         Fault.httpErrorBefore(link, 503, EACH_STATUS),

@@ -48,7 +48,8 @@ public final class FaultFit {
     }
   }
 
-  FaultFit(List<Fault> exclusions, Cluster cluster) {
+  /** Begins to fit a plan, given the faults that the user has excluded. */
+  public FaultFit(List<Fault> exclusions, Cluster cluster) {
     this.exclusions = exclusions;
     this.cluster = cluster;
     this.unusedExclusions = new ArrayList<>(exclusions);
@@ -63,7 +64,7 @@ public final class FaultFit {
    * Returns one sentence for each reason why faults were unsupported so far. A verdict has few
    * lines.
    */
-  List<String> lacks() {
+  public List<String> lacks() {
     var byReason =
         lacks.values().stream()
             .collect(Collectors.groupingBy(Lack::reason, LinkedHashMap::new, Collectors.toList()));
@@ -79,16 +80,17 @@ public final class FaultFit {
   }
 
   /** Returns the number of nodes of a service. */
-  int replicasOf(String service) {
+  public int replicasOf(String service) {
     return ClusterNames.asStack(cluster).named(service).map(one -> one.nodes().size()).orElse(1);
   }
 
-  boolean hasServices() {
+  /** Returns whether the cluster is a stack of services. */
+  public boolean hasServices() {
     return cluster.capability(Services.class).isPresent();
   }
 
   /** Returns whether an exclusion names some nodes of a service. */
-  boolean distinguishes(List<String> nodes) {
+  public boolean distinguishes(List<String> nodes) {
     return exclusions.stream()
         .flatMap(
             one ->
@@ -100,7 +102,7 @@ public final class FaultFit {
   }
 
   /** Returns whether one of the nodes shares its machine, and cannot be cut off from the others. */
-  boolean hasInseparable(List<String> nodes) {
+  public boolean hasInseparable(List<String> nodes) {
     return cluster.capability(Machines.class).stream()
         .flatMap(machines -> machines.nodes().values().stream())
         .filter(together -> together.size() > 1)
@@ -108,22 +110,25 @@ public final class FaultFit {
         .anyMatch(node -> nodes.contains(node) && !supports(Fault.partition(Shape.apart(node))));
   }
 
-  boolean allows(Fault fault) {
+  /** Returns whether a fault may be injected. If the cluster lacks it, the verdict says so. */
+  public boolean allows(Fault fault) {
     return allowed.computeIfAbsent(fault, any -> !isExcluded(fault) && isSupported(fault));
   }
 
   /**
    * Like {@link #allows}, for a fault that most stacks lack, and whose absence needs no mention.
    */
-  boolean offers(Fault fault) {
+  public boolean offers(Fault fault) {
     return !isExcluded(fault) && supports(fault);
   }
 
-  boolean supports(Fault fault) {
+  /** Returns whether the cluster can inject a fault. */
+  public boolean supports(Fault fault) {
     return supported.computeIfAbsent(fault, any -> lackFor(Plan.of(fault), cluster).isEmpty());
   }
 
-  boolean isExcluded(Fault fault) {
+  /** Returns whether the user has excluded a fault. */
+  public boolean isExcluded(Fault fault) {
     var matching = exclusions.stream().filter(one -> covers(one, fault)).toList();
     unusedExclusions.removeAll(matching);
     return !matching.isEmpty();
@@ -182,7 +187,7 @@ public final class FaultFit {
   }
 
   /** Returns the sentence with which a verdict lists a fault that a named plan has left out. */
-  static String leftOut(String fault, String why) {
+  public static String leftOut(String fault, String why) {
     return "The fault '" + fault + "' was left out: " + why + ".";
   }
 

@@ -4,7 +4,7 @@ import dev.ordeal.nemesis.Fault;
 import java.util.List;
 
 /** The faults that a named plan has derived from the services of a stack. */
-public sealed interface StackFaults permits StackExperiments, DependencyStages {
+public interface StackFaults {
   /** A plan that has been fitted to a stack. */
   interface Fitted {
     StackFaults derived();

@@ -67,7 +67,7 @@ public record SweepActions(Set<Action> actions) {
   }
 
   /** Returns the fault that an action injects. */
-  static Fault fault(Action action) {
+  public static Fault fault(Action action) {
     return Plan.sweep().with(action).faults().get(0);
   }
 }

@@ -12,7 +12,6 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.nemesis.internal.time.BoundedWait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,12 +66,18 @@ public final class LinkProbe {
   private final Set<Link> disturbed;
   private final Optional<Link> other;
   private final Disturbance disturbance;
+  private final boolean isExperiment;
   private volatile Duration maxWait = Probes.PATIENCE;
   private volatile Map<Link, Reply> before = Map.of();
   private boolean isBaselineFinal;
 
   private LinkProbe(
-      Cluster cluster, Set<Link> disturbed, Optional<Link> other, Disturbance disturbance) {
+      Cluster cluster,
+      Set<Link> disturbed,
+      Optional<Link> other,
+      Disturbance disturbance,
+      boolean isExperiment) {
+    this.isExperiment = isExperiment;
     this.cluster = cluster;
     this.probes = cluster.capability(Probes.class);
     this.disturbed = disturbed;
@@ -155,7 +160,8 @@ public final class LinkProbe {
   }
 
   /** Takes the baseline: probes the links that are to be disturbed, and one that is not. */
-  public static LinkProbe at(Cluster cluster, Set<Link> disturbed, Disturbance disturbance)
+  public static LinkProbe at(
+      Cluster cluster, Set<Link> disturbed, Disturbance disturbance, boolean isExperiment)
       throws InterruptedException {
     var names =
         Stream.concat(cluster.nodes().stream().map(Node::name), Stream.of(Network.CLIENTS))
@@ -167,8 +173,8 @@ public final class LinkProbe {
             .filter(link -> !disturbed.contains(link))
             .filter(link -> !disturbed.contains(new Link(link.to(), link.from())))
             .findFirst();
-    var probe = new LinkProbe(cluster, disturbed, other, disturbance);
-    Duration longer = isExperiment(cluster) ? EXPERIMENT_TIMEOUT : LONGER_TIMEOUT;
+    var probe = new LinkProbe(cluster, disturbed, other, disturbance, isExperiment);
+    Duration longer = isExperiment ? EXPERIMENT_TIMEOUT : LONGER_TIMEOUT;
     BoundedWait.run(
         cluster, "link-baseline", BASELINE_LIMIT.plus(longer), () -> probe.measureBaseline(longer));
     probe.endBaseline();
@@ -216,7 +222,7 @@ public final class LinkProbe {
     claim.watch();
     var targets = responded.stream().filter(link -> !claim.isShared(link)).map(Link::to).toList();
     // In an experiment, the baseline has just shown this, and a slow node would outlast the fault.
-    var ends = isExperiment(cluster) ? targets : responsive(targets);
+    var ends = isExperiment ? targets : responsive(targets);
     if (ends.isEmpty()) {
       return Optional.empty();
     }
@@ -268,11 +274,7 @@ public final class LinkProbe {
 
   /** A node must not count as down because it is as slow as it was before the fault. */
   Duration nodeTimeout() {
-    return isExperiment(cluster) ? EXPERIMENT_TIMEOUT : maxWait;
-  }
-
-  private static boolean isExperiment(Cluster cluster) {
-    return cluster.capability(ExperimentQueue.class).isPresent();
+    return isExperiment ? EXPERIMENT_TIMEOUT : maxWait;
   }
 
   /** With jitter, one late response per link is enough to confirm the fault. */

@@ -147,7 +147,8 @@ public final class LinkFaults {
       Disturbance wanted = disturbance.apply(parameters);
       traffic.prepareFor(wanted, grudge.links());
       long start = System.nanoTime();
-      var probe = LinkProbe.at(cluster, grudge.links(), wanted);
+      var probe =
+          LinkProbe.at(cluster, grudge.links(), wanted, parameters.request().id().isOfExperiment());
       var claim = undo.links().claim(grudge.links());
       undo.add(claim::release);
       undo.add(network.impose(grudge.links(), wanted)::lift);

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param longest when to stop waiting for those, because some never succeed by design
  * @param firstSuccess in nanoseconds since the trial began; negative before it
  */
-record AfterSuccess(
+public record AfterSuccess(
     Generator schedule, Duration shortest, Duration longest, ClientsSucceed seen, long firstSuccess)
     implements Generator {
   private static final Duration SHORTEST = Duration.ofMillis(500);
@@ -32,7 +32,7 @@ record AfterSuccess(
   }
 
   /** Returns the rest of that wait, for a run that has had its first success. */
-  static Generator awaitMainFunctions(long now) {
+  public static Generator awaitMainFunctions(long now) {
     return new AfterSuccess(
         Generators.nothing(), SHORTEST, LONGEST, ClientsSucceed.NOTHING_SEEN, now);
   }

@@ -37,8 +37,8 @@ import dev.ordeal.nemesis.internal.catalogue.FirstStarts;
 import dev.ordeal.nemesis.internal.catalogue.LeaderCycles;
 import dev.ordeal.nemesis.internal.catalogue.NamedPlans;
 import dev.ordeal.nemesis.internal.catalogue.PlanRound;
-import dev.ordeal.nemesis.internal.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.catalogue.StackFaults;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;
@@ -75,14 +75,17 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   /** Whether a part leaves out the faults that the cluster does not support. */
   private boolean hasOptionalFaults;
 
-  private final List<StackExperiments> lists = new ArrayList<>();
-  private final boolean isDefault;
+  private final List<ListPart> lists = new ArrayList<>();
+  private final Optional<NamedPlan> asDefault;
   private final Part whole;
 
   /** Compiles a plan. */
   public CompiledPlan(Plan plan) {
     whole = compile(plan);
-    isDefault = plan instanceof Everything || (plan instanceof NamedPlan && !lists.isEmpty());
+    asDefault =
+        plan instanceof NamedPlan named && (plan instanceof Everything || !lists.isEmpty())
+            ? Optional.of(new Everything(named.without(), named.exempt()))
+            : Optional.empty();
     if (!sweeps.isEmpty() || plan.triggers().stream().anyMatch(Trigger.OnPoint.class::isInstance)) {
       wanted.add(JvmPoints.class);
     }
@@ -114,13 +117,13 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
     return List.copyOf(sweeps);
   }
 
-  /** Returns whether the whole plan is the default plan. */
-  public boolean isDefault() {
-    return isDefault;
+  /** Returns the whole plan before it was fitted to a cluster, if it is the default plan. */
+  public Optional<NamedPlan> asDefault() {
+    return asDefault;
   }
 
   /** Returns the parts that are lists of experiments. */
-  public List<StackExperiments> lists() {
+  public List<ListPart> lists() {
     return List.copyOf(lists);
   }
 
@@ -219,10 +222,10 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
 
   private Function<Scope, Generator> body(NamedPlan plan) {
     StackFaults derived = plan instanceof StackFaults.Fitted fitted ? fitted.derived() : null;
-    if (derived instanceof StackExperiments list) {
+    if (derived instanceof ListPart list) {
       list.sweep().ifPresent(sweeps::add);
       lists.add(list);
-      return scope -> ExperimentSchedule.of(plan, list, scope);
+      return scope -> list.schedule(plan.exempt(), scope);
     } else if (derived instanceof DependencyStages stages) {
       return scope -> new DependencyPasses(plan, stages, scope).generator();
     } else if (plan instanceof DependenciesOf unfitted) {
@@ -230,7 +233,7 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
       return scope -> DependencyFit.reject(unfitted, Optional.empty());
     } else if (plan instanceof Everything everything) {
       wanted.add(JvmPoints.WhereHarmless.class);
-      firstStarts.add((backend, time) -> FirstStarts.of(everything, backend, time));
+      firstStarts.add((backend, time) -> StackExperiments.firstStarts(everything, backend, time));
       return scope ->
           LeaderIsolation.before(
               paced(

@@ -18,18 +18,19 @@ import java.util.Map;
  * @param heal the function that heals it
  * @param aim its targets and other parameters
  */
-record FaultOps(String words, String inject, String heal, Map<String, String> aim) {
-  static FaultOps of(Fault fault) {
+public record FaultOps(String words, String inject, String heal, Map<String, String> aim) {
+  /** Returns the operations of a fault. */
+  public static FaultOps of(Fault fault) {
     return new FaultOps(fault.words(), fault.inject(), fault.heal(), fault.aim());
   }
 
   /** Returns the injection with this id, and with a seed for its random choices. */
-  Op injection(InjectionId id, long draw) {
+  public Op injection(InjectionId id, long draw) {
     return FaultRequest.injection(inject, aim, id, draw).op();
   }
 
   /** Returns a copy that targets neither these nodes nor their links. */
-  FaultOps exempting(List<String> nodes) {
+  public FaultOps exempting(List<String> nodes) {
     var narrowed = new LinkedHashMap<>(aim);
     if (!nodes.isEmpty()) {
       narrowed.put(Parameters.EXEMPT, String.join(",", nodes));
@@ -43,12 +44,12 @@ record FaultOps(String words, String inject, String heal, Map<String, String> ai
   }
 
   /** Returns the heal of the injection with this id. */
-  Op healing(InjectionId id) {
+  public Op healing(InjectionId id) {
     return FaultRequest.heal(heal, id).op();
   }
 
   /** Returns a copy that targets one node. */
-  FaultOps on(String node) {
+  public FaultOps on(String node) {
     var aimed = new LinkedHashMap<>(aim);
     aimed.put(Parameters.TARGETS, node);
     return new FaultOps(words, inject, heal, aimed);

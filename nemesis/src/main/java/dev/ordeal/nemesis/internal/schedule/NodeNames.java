@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Replaces the names of nodes in the text of targets or of a shape. */
-final class NodeNames {
+public final class NodeNames {
   private static final String SEPARATOR = "[,+|&]|->";
 
   private NodeNames() {}
 
   /** Returns a text in which each name that is a key of the map is replaced by its value. */
-  static String replaced(String text, Map<String, String> replacements) {
+  public static String replaced(String text, Map<String, String> replacements) {
     String names =
         replacements.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
     return Pattern.compile("(?<=^|%s)(?:%s)(?=$|%s)".formatted(SEPARATOR, names, SEPARATOR))

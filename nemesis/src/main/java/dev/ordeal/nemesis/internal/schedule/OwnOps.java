@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param open the function of each op that has not completed, by its id
  */
-record OwnOps(Generator part, Map<InjectionId, String> open) implements Generator {
+public record OwnOps(Generator part, Map<InjectionId, String> open) implements Generator {
   /** Returns the part with its ops in order. */
-  static Generator of(Generator part) {
+  public static Generator of(Generator part) {
     return new OwnOps(part, Map.of());
   }
 
@@ -59,7 +59,7 @@ record OwnOps(Generator part, Map<InjectionId, String> open) implements Generato
   }
 
   /** A completion lacks the id only if the nemesis runs one op at a time. */
-  static @Nullable InjectionId completed(Map<InjectionId, String> open, Op event) {
+  public static @Nullable InjectionId completed(Map<InjectionId, String> open, Op event) {
     InjectionId id = EventCodec.id(event);
     return open.entrySet().stream()
         .filter(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param path the path from the whole plan to this part, which makes the ids of injections unique
  * @param attempts how often one turn of this part may inject a fault that does not take effect
  */
-record Place(List<String> path, int attempts) {
+public record Place(List<String> path, int attempts) {
   /** The attempts of a part for whose end another part waits. */
   private static final int AWAITED = 5;
 
@@ -18,12 +18,12 @@ record Place(List<String> path, int attempts) {
   static final Place WHOLE = new Place(List.of(), Integer.MAX_VALUE);
 
   /** Returns the position of a nested part. */
-  Place at(String part) {
+  public Place at(String part) {
     return new Place(Stream.concat(path.stream(), Stream.of(part)).toList(), attempts);
   }
 
   /** Returns the position of a plan in a list of plans, counted from 0. */
-  Place at(int index) {
+  public Place at(int index) {
     return at(String.valueOf(index + 1));
   }
 
@@ -38,7 +38,7 @@ record Place(List<String> path, int attempts) {
   }
 
   /** Returns the id of an injection. */
-  InjectionId id(String words, long turn) {
+  public InjectionId id(String words, long turn) {
     return id(words, turn, 0);
   }
 
@@ -50,7 +50,7 @@ record Place(List<String> path, int attempts) {
   }
 
   /** Returns the id of the step at this position, which contains its injections. */
-  InjectionId step() {
+  public InjectionId step() {
     return name("step");
   }
 }

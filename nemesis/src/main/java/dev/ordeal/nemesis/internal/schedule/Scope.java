@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param longest the time that this part has: that of its phase, or of the trial
  * @param isFirst whether nothing precedes this part, or has waited on its behalf
  */
-record Scope(
+public record Scope(
     List<String> nodes,
     Optional<Cluster> cluster,
     Duration time,
@@ -51,14 +51,15 @@ record Scope(
     return new Scope(nodes, cluster, time, available, place, false);
   }
 
-  boolean isReal() {
+  /** Returns whether the cluster is known, and is no simulation. */
+  public boolean isReal() {
     return cluster.filter(open -> open.capability(VirtualTime.class).isEmpty()).isPresent();
   }
 
   /**
    * Returns whether this part may prolong the trial, to finish and to repeat unconfirmed faults.
    */
-  boolean mayOverrun() {
+  public boolean mayOverrun() {
     return isReal() && longest.equals(time);
   }
 

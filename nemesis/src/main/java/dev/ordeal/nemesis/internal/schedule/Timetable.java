@@ -14,13 +14,13 @@ import java.util.List;
  * @param begunAt the time of the first call of {@link #next}, or -1 before it
  * @param done the number of operations that have been emitted
  */
-record Timetable(List<Op> ops, long begunAt, int done) implements Generator {
+public record Timetable(List<Op> ops, long begunAt, int done) implements Generator {
   static Generator of(List<Op> ops) {
     return new Timetable(ops, -1, 0);
   }
 
   /** Returns a nemesis op that was planned for this time, with its lateness if it has any. */
-  static Op due(Op op, long time, Context context) {
+  public static Op due(Op op, long time, Context context) {
     return EventCodec.withLateness(
         op.withProcess(Op.NEMESIS).withTime(time), Duration.ofNanos(context.time() - time));
   }

@@ -256,7 +256,11 @@ public final class TrialRun {
 
   /** Removes unsupported optional faults, so that the stored plan does not list them either. */
   private void fitFaultsTo(Cluster cluster) {
-    FaultPlan fitted = settings.faults().fittedTo(cluster, leftOut::add);
+    FaultPlan fitted =
+        settings
+            .session()
+            .map(own -> own.planFor(cluster, leftOut::add))
+            .orElseGet(() -> settings.faults().fittedTo(cluster, leftOut::add));
     if (fitted != settings.faults()) {
       settings = settings.under(fitted);
       nemesis = fitted.nemesis();

@@ -4,11 +4,9 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.Symptom;
-import dev.ordeal.checkers.internal.judge.HangRule;
 import dev.ordeal.checkers.internal.names.NamePattern;
-import dev.ordeal.harness.cluster.internal.capabilities.Experiment;
-import dev.ordeal.harness.cluster.internal.capabilities.ReactionTimes.Declared;
 import dev.ordeal.results.internal.environment.Setting;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +30,28 @@ public record ExperimentOptions(
     List<Acceptance> acceptances,
     List<Exclusion> exclusions,
     Declared reaction) {
+  /**
+   * What a trial declares about its clusters.
+   *
+   * @param time how long one takes until its other nodes do the work of a silent one
+   */
+  public record Declared(Optional<Duration> time, boolean failsOver) {
+    /** The defaults. */
+    public static final Declared NOTHING = new Declared(Optional.empty(), true);
+
+    /** The declaration that no node takes over the work of another. */
+    public static final Declared NEVER = new Declared(Optional.empty(), false);
+
+    /** Returns the declaration of a reaction time, and throws if that is out of range. */
+    public static Declared within(Duration time) {
+      if (time.isNegative() || time.isZero() || time.compareTo(Duration.ofHours(1)) > 0) {
+        throw new IllegalArgumentException(
+            "the reaction time must be positive and at most an hour, but was " + time);
+      }
+      return new Declared(Optional.of(time), true);
+    }
+  }
+
   /** The options of a trial that sets none. */
   public static final ExperimentOptions DEFAULT =
       new ExperimentOptions(false, false, false, false, 1, List.of(), List.of(), Declared.NOTHING);
@@ -58,8 +78,7 @@ public record ExperimentOptions(
         isWhole, isOnlyQuick, isSharded, failsFast, copies, acceptances, exclusions, reaction);
   }
 
-  /** Returns a copy with other acceptances and exclusions. */
-  public ExperimentOptions with(List<Acceptance> accepted, List<Exclusion> excluded) {
+  private ExperimentOptions with(List<Acceptance> accepted, List<Exclusion> excluded) {
     return new ExperimentOptions(
         isWhole, isQuick, isSharded, failsFast, copies, accepted, excluded, reaction);
   }
@@ -143,17 +162,5 @@ public record ExperimentOptions(
               + " failFast, copies, reactionTime and neverFailsOver need: add allExperiments(), and"
               + " use no plan other than Plan.everything()");
     }
-  }
-
-  /**
-   * Returns the waiver that follows from the acceptances of an experiment. A user who accepts its
-   * hang knows that no keep-alive ends one on its link.
-   */
-  public Optional<String> waiver(Experiment one) {
-    return acceptances.stream()
-        .filter(any -> any.experiments().matches(one.name()))
-        .filter(any -> any.symptom().anomaly().equals(HangRule.HUNG_CALL))
-        .findFirst()
-        .map(any -> Gap.of(Gap.Cause.SILENCE_UNDETECTABLE, one.target(), "").code());
   }
 }

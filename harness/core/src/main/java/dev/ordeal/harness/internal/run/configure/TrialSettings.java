@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
  *
  * @param cluster an open cluster to run on, instead of starting the backend
  * @param folder the run folder to which that cluster writes its logs
+ * @param session present if the run is a session of a list of experiments
  * @param time the duration of the main phase
  * @param recovery the time that the system has to recover after the final heal
  * @param hasDeadline whether the user has set the recovery time
@@ -51,6 +52,7 @@ public record TrialSettings(
     Optional<Backend> backend,
     Optional<Cluster> cluster,
     Optional<RunFolder> folder,
+    Optional<ListSession> session,
     int concurrency,
     Load load,
     Duration time,
@@ -80,7 +82,7 @@ public record TrialSettings(
   }
 
   /** Returns the settings of a session of experiments, which announces nothing by itself. */
-  public TrialSettings ofSession(RunFolder own) {
+  public TrialSettings ofSession(RunFolder own, ListSession ofList) {
     return new TrialSettings(
         name,
         seed,
@@ -89,6 +91,7 @@ public record TrialSettings(
         backend,
         cluster,
         Optional.of(own),
+        Optional.of(ofList),
         concurrency,
         load,
         time,
@@ -124,6 +127,7 @@ public record TrialSettings(
         backend,
         cluster,
         own,
+        Optional.empty(),
         concurrency,
         load,
         limit,
@@ -153,6 +157,7 @@ public record TrialSettings(
         backend,
         cluster,
         folder,
+        session,
         concurrency,
         load,
         time,
@@ -190,6 +195,7 @@ public record TrialSettings(
         backend,
         cluster,
         folder,
+        session,
         concurrency,
         new Load(Math.max(0.001, pace * load.pace()), load.contention()),
         limit,

@@ -7,9 +7,9 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomLinks;
 import dev.ordeal.harness.cluster.Deaths;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.phases.CannotDecide;
+import dev.ordeal.harness.internal.run.configure.NestedLists;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.NoOutput;
@@ -59,16 +59,16 @@ public final class Executor {
       declared.addAll(settings.faults().obligations(cluster));
       facts =
           new RecordedFacts(declared, settings.waivers(), omissions, Map.of(), Optional.empty());
-      var queue = cluster.capability(ExperimentQueue.class);
+      var session = settings.session();
       driver.drive(
           event -> {
             links.record(event);
-            queue.ifPresent(one -> one.record(event));
+            session.ifPresent(one -> one.record(event));
           });
       facts = measured(facts, links, driver.history());
-      if (queue.isPresent()) {
-        facts = queue.get().addedTo(driver.withQueries(facts));
-      } else if (nemesis instanceof ExperimentQueue.Source plan) {
+      if (session.isPresent()) {
+        facts = session.get().addedTo(driver.withQueries(facts));
+      } else if (nemesis instanceof NestedLists plan) {
         var items = plan.nestedInventory();
         facts =
             items.isEmpty() ? facts : Inventory.withNested(driver.withQueries(facts), items.get());

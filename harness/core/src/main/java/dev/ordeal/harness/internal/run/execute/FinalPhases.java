@@ -8,7 +8,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
+import dev.ordeal.harness.internal.run.configure.ListSession;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
 import dev.ordeal.harness.interpreter.Interpreter;
@@ -40,8 +40,8 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
     }
     var timeout = ClientTimeout.of(cluster);
     var cap = Thresholds.DEFAULT_CAP.plus(timeout).minus(Thresholds.LONGEST_TIMEOUT);
-    var queue = cluster.capability(ExperimentQueue.class);
-    if (settings.hasDeadline() && queue.isPresent()) {
+    var session = settings.session();
+    if (settings.hasDeadline() && session.isPresent()) {
       // The plan, not the user, chooses how much backlog an outage leaves, so the time that is set
       // limits only how long the system may make no progress.
       timeout = settings.recovery();
@@ -55,7 +55,7 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
         cap,
         timeout,
         standbys,
-        queue.map(ExperimentQueue::knownSymptoms).orElse(List.of()));
+        session.map(ListSession::knownSymptoms).orElse(List.of()));
   }
 
   /** Runs the phase that follows a final heal, and returns the window of the last one. */

@@ -8,7 +8,6 @@ import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.phases.WatchesFaults;
@@ -34,7 +33,7 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
   private static final Duration FIRST_SUCCESS = Duration.ofSeconds(20);
 
   Generator generator() {
-    boolean isList = cluster.capability(ExperimentQueue.class).isPresent();
+    boolean isList = settings.session().isPresent();
     Generator own = settings.workload().generator();
     var load = WatchesFaults.like(own, settings.load().applyTo(own)).onClients();
     var deadline =

@@ -17,10 +17,10 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.cluster.internal.capabilities.ExperimentQueue;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
+import dev.ordeal.harness.internal.run.configure.ListSession;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.time.CpuShare;
 import dev.ordeal.history.History;
@@ -45,7 +45,7 @@ final class StepChecks {
   private final UnaryOperator<Duration> stretch;
   private final CheckerPace pace;
   private final Optional<Generator> reads;
-  private final Optional<ExperimentQueue> queue;
+  private final Optional<ListSession> session;
 
   /** The size of the history when it last had no violation. */
   private int checked;
@@ -59,10 +59,10 @@ final class StepChecks {
       NodeWatch nodes,
       Cluster cluster) {
     var virtual = cluster.capability(VirtualTime.class);
-    this.queue = cluster.capability(ExperimentQueue.class);
+    this.session = settings.session();
     this.reads =
         settings.workload().finalGenerator() instanceof Rereadable phase
-                && queue.filter(one -> !one.isSolitary()).isPresent()
+                && session.filter(one -> !one.isSolitary()).isPresent()
             ? Optional.of(phase.reads())
             : Optional.empty();
     this.settings = settings;
@@ -92,7 +92,7 @@ final class StepChecks {
 
   /** Returns whether actions only continue so that late damage appears. */
   boolean isTrailing() {
-    return pausesLoad() && queue.filter(ExperimentQueue::isTrailing).isPresent();
+    return pausesLoad() && session.filter(ListSession::isTrailing).isPresent();
   }
 
   /** Returns whether a check under load is followed by the final reads. */
@@ -102,7 +102,7 @@ final class StepChecks {
 
   /** Returns whether those reads consume data, so that the load must receive their events. */
   boolean consumesData() {
-    return queue.isPresent()
+    return session.isPresent()
         && settings.workload().finalGenerator() instanceof Rereadable phase
         && phase.consumes();
   }
@@ -206,7 +206,8 @@ final class StepChecks {
 
   /** Returns whether a check under load may search for a violation while it waits. */
   boolean searchesUnderLoad() {
-    return queue.isPresent() && Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
+    return session.isPresent()
+        && Rereadable.isCoveredByChecks(settings.workload().finalGenerator());
   }
 
   /** Returns whether the checker has passed a history without a final phase. */

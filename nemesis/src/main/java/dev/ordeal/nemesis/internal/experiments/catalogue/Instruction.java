@@ -1,0 +1,169 @@
+package dev.ordeal.nemesis.internal.experiments.catalogue;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.triggers.PointFault;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One action of an experiment. The faults that are active after the last one are healed in order.
+ */
+public sealed interface Instruction {
+  /** The longest wait for an event that the experiment can do without. */
+  Duration BRIEFLY = Duration.ofSeconds(3);
+
+  /** The longest wait for a leader. It outlasts a timeout of one minute. */
+  Duration FAILOVER = LinkExperiments.LONG;
+
+  /** The wait for a reaction that need not come, if the cluster's reaction time is unknown. */
+  Duration UNKNOWN_REACTION = LinkExperiments.MEDIUM;
+
+  /** How a fault is injected. */
+  enum Mode {
+    /** It only makes another fault more likely to expose a bug, and need not take effect. */
+    AUXILIARY,
+    /** It targets the node of the latest event, if there was one. */
+    AT_EVENT,
+    /** The next instruction does not wait for the injection. */
+    CONCURRENT
+  }
+
+  /** Injects a fault. */
+  record Inject(Fault fault, Set<Mode> modes) implements Instruction {}
+
+  /** Heals the oldest active injection of a fault. */
+  record Heal(Fault fault, boolean isAwaited) implements Instruction {}
+
+  /**
+   * Begins to watch for the newest injection of a fault to affect this many requests.
+   *
+   * @param isSparse whether the clients meanwhile begin only one operation
+   */
+  record Count(Fault fault, int requests, boolean isSparse) implements Instruction {
+    Count(Fault fault, int requests) {
+      this(fault, requests, false);
+    }
+  }
+
+  /** Begins to watch for a thread to reach a point, after letting some calls through. */
+  record Arm(PointFault point, int skipped) implements Instruction {}
+
+  /**
+   * Begins to watch for the leader of a service. In the faults that follow, the leader then swaps
+   * names with one node.
+   *
+   * @param role the node whose name it gets
+   */
+  record Elect(List<String> nodes, String role, Leader wanted) implements Instruction {}
+
+  /** The leader that ends a watch. */
+  enum Leader {
+    ANY,
+    /** A new leader, under a fault that the current one may survive. */
+    RIVAL,
+    /** A new leader, after an outage of the current one. The verdict reports if there is none. */
+    SUCCESSOR,
+    /** Likewise, but the experiment has missed its goal without one. */
+    FAILOVER
+  }
+
+  /** Lets the load run for some time, and until the cluster has had the time to react. */
+  record Outlast(Duration least) implements Instruction {}
+
+  /**
+   * Waits until the clients of the other nodes are served without this one. The experiment ends if
+   * they are not.
+   */
+  record AwaitTakeover(String node, List<String> nodes) implements Instruction {
+    /** A sample then hardly ever lacks the work of a node, even if that has less than its share. */
+    private static final int OPERATIONS_PER_NODE = 50;
+
+    /** Returns how many operations show that the clients are served. */
+    public int sample() {
+      return OPERATIONS_PER_NODE * nodes.size();
+    }
+
+    /** Returns whether no further node follows. */
+    public boolean isLast() {
+      return node.equals(nodes.get(nodes.size() - 1));
+    }
+  }
+
+  /**
+   * Waits for operations that begin from now on. If the preceding wait for an event timed out, no
+   * success is awaited, and all attempts since the latest injection count.
+   */
+  record AwaitClients(Goal goal, Duration timeout) implements Instruction {}
+
+  /** What a wait for the clients needs. */
+  enum Goal {
+    /** Any operation has succeeded since the cluster started. */
+    FIRST_SUCCESS,
+    /** Each frequent function has succeeded. */
+    SUCCESS,
+    /** Likewise, under a fault that a safe system may refuse to work around. */
+    SUCCESS_IF_TOLERATED,
+    /** At each node, each function has completed in any way. */
+    ATTEMPT
+  }
+
+  /**
+   * Waits for the injections and heals that are in flight, and ends the experiment if a heal fails
+   * for good.
+   */
+  record Join() implements Instruction {}
+
+  /**
+   * Waits for the watched event. The timeout is prolonged until the clients have completed some
+   * operations, so that a busy machine does not shorten it.
+   *
+   * @param isRequired whether the experiment ends without the event
+   */
+  record Await(Duration timeout, int operations, boolean isRequired) implements Instruction {}
+
+  /** Makes the clients read what they have written, although faults are active. */
+  record Reread() implements Instruction {}
+
+  /** Lets the load run for some time, and until the clients have completed some operations. */
+  record Wait(Duration time, int operations) implements Instruction {}
+
+  /**
+   * Waits until a client holds the lease. In the faults that follow, its node then swaps names with
+   * the first of these nodes.
+   */
+  record AwaitHolder(List<String> nodes, Duration timeout) implements Instruction {}
+
+  /** A point at which other experiments, the guests, can take part in this one's fault. */
+  sealed interface Sharing extends Instruction {}
+
+  /**
+   * Lets each guest catch its request, now that this experiment has caught one.
+   *
+   * @param fault the name of the shared fault
+   */
+  record Admit(String fault, SeenRequest request, boolean isResponse) implements Sharing {
+    /** Returns the hold that catches one such request. */
+    public Fault hold() {
+      return holdOfAll().atMost(1);
+    }
+
+    /** Returns the hold that is active when a kill or a stop begins. */
+    public Fault holdOfAll() {
+      return request.hold(isResponse);
+    }
+  }
+
+  /**
+   * Precedes the fault.
+   *
+   * @param settling how long the other threads need if a request must be caught again
+   */
+  record Strike(Duration settling) implements Sharing {}
+
+  /** Lets the requests of the guests continue. */
+  record Release() implements Sharing {}
+
+  /** Lets the load run for an exponentially distributed time. */
+  record WaitAtRandom(Duration mean) implements Instruction {}
+}

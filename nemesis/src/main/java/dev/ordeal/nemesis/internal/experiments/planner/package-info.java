@@ -1,0 +1,8 @@
+/**
+ * Decides which experiment runs when, and on which stack. {@link Planner} is the entry point. All
+ * types are immutable, and know nothing of faults, clusters or threads.
+ */
+@NullMarked
+package dev.ordeal.nemesis.internal.experiments.planner;
+
+import org.jspecify.annotations.NullMarked;

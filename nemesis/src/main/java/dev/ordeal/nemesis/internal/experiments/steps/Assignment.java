@@ -1,0 +1,65 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.checkers.Lease;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Checks;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
+import dev.ordeal.nemesis.internal.experiments.planner.Selection;
+import dev.ordeal.nemesis.internal.experiments.planner.Session;
+import dev.ordeal.nemesis.internal.schedule.Scope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the schedule of a session gets from its run.
+ *
+ * @param session its number
+ * @param checksBaseline false if the system is known to fail a check even without faults
+ * @param lease the one that the workload declares, if it is known
+ * @param recovery how long the load continues for damage that comes late
+ * @param ofFirstStart the experiments that precede a history, and so have no procedure
+ */
+public record Assignment(
+    Dispatcher dispatcher,
+    int session,
+    Checks checks,
+    boolean checksBaseline,
+    Optional<Lease> lease,
+    Duration recovery,
+    List<Experiment> ofFirstStart) {
+  /** Returns the only session of a list that is a part of another plan. */
+  static Assignment nested(Scope scope) {
+    var dispatcher =
+        new Dispatcher(
+            Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun())),
+            ReactionTimes.nested());
+    int session = dispatcher.beginSession(List.of(), false).orElseThrow().number();
+    dispatcher.record(progress -> progress.withoutFreshStacks("it is a part of another plan"));
+    return new Assignment(
+        dispatcher, session, Checks.UNKNOWN, true, Optional.empty(), Duration.ZERO, List.of());
+  }
+
+  /** Returns how far the session has got. */
+  Session state() {
+    return dispatcher.planner().progress().session(session);
+  }
+
+  /** Adds experiments to the list of the run. */
+  void offer(List<Procedure> procedures) {
+    dispatcher.offer(describe(procedures), procedures);
+  }
+
+  /** Returns what the planner would know about some procedures, and the first start. */
+  List<Experiment> describe(List<Procedure> procedures) {
+    return Stream.concat(
+            procedures.stream().map(one -> one.describe(checks)), ofFirstStart.stream())
+        .toList();
+  }
+
+  /** Records that a candidate of the running group has met its fault. */
+  void join(Procedure guest) {
+    dispatcher.record(session, own -> own.withLatest(group -> group.joinedBy(guest.name())));
+  }
+}

@@ -1,0 +1,56 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import dev.ordeal.nemesis.internal.injection.Parameters;
+import dev.ordeal.nemesis.internal.schedule.NodeNames;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Assigns nodes to the roles of an experiment, whose faults are written as if the first node of its
+ * service had the role. This class is mutable.
+ */
+final class Cast {
+  /** A permutation of the service's nodes, once one has a role. */
+  private final Map<String, String> nodes = new HashMap<>();
+
+  private Optional<String> leader = Optional.empty();
+
+  /** Returns the nodes whose claim to lead ends a watch. */
+  List<String> candidates(Elect watch) {
+    return watch.nodes().stream()
+        .filter(node -> watch.wanted() == Leader.ANY || !leader.equals(Optional.of(node)))
+        .toList();
+  }
+
+  /** Gives the leader its role. */
+  void elect(Elect watch, String node) {
+    assign(watch.nodes(), watch.role(), node);
+    leader = Optional.of(node);
+  }
+
+  /** Gives a node of a service a role, and its former role to the node that had that. */
+  void assign(List<String> service, String role, String node) {
+    service.forEach(one -> nodes.putIfAbsent(one, one));
+    String displaced = nodes.getOrDefault(role, role);
+    nodes.replaceAll((any, actor) -> actor.equals(node) ? displaced : actor);
+    nodes.put(role, node);
+  }
+
+  /** Returns a fault that names the nodes of its roles. */
+  Fault apply(Fault written) {
+    if (nodes.isEmpty()) {
+      return written;
+    }
+    var aim = new LinkedHashMap<>(written.aim());
+    for (String key : List.of(Parameters.TARGETS, Parameters.SHAPE)) {
+      aim.computeIfPresent(key, (any, text) -> NodeNames.replaced(text, nodes));
+    }
+    return new Fault(written.inject(), written.heal(), aim);
+  }
+}

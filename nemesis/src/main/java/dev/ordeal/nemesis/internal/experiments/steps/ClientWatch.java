@@ -1,0 +1,152 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.facts.FunctionCounts;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import dev.ordeal.checkers.internal.timeline.ClientNodes;
+import dev.ordeal.harness.internal.phases.LeaseHolder;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Follows the load of a session, so that a fault can last until the clients have met it. This class
+ * is mutable.
+ */
+final class ClientWatch {
+  private final List<String> serving;
+  private final ClientNodes nodes;
+  private FunctionCounts successes = FunctionCounts.NONE;
+
+  /** The processes whose operation began during the current wait. */
+  private final Set<Integer> fresh = new HashSet<>();
+
+  private final Set<String> unserved = new HashSet<>();
+
+  /** Pairs of a node's index and a function. */
+  private final Set<List<Object>> untried = new HashSet<>();
+
+  /** All such pairs that have ever succeeded. */
+  private final Set<List<Object>> known = new HashSet<>();
+
+  /** The indexes of the nodes that have clients. */
+  private final Set<Integer> called = new HashSet<>();
+
+  /** The functions, outcomes and causes of the responses before the first fault. */
+  private final Set<List<Object>> usualEnds = new HashSet<>();
+
+  private final Map<Integer, Long> invoked = new HashMap<>();
+  private long usualLatency;
+  private boolean hasMetFault;
+  private Consumer<Op> measurement = any -> {};
+  private LeaseHolder holder;
+
+  /** Follows clients that use these nodes. */
+  ClientWatch(List<String> serving, Optional<Lease> lease) {
+    this.serving = serving;
+    this.nodes = ClientNodes.unnamed(serving.size());
+    this.holder = LeaseHolder.of(lease);
+  }
+
+  /** Returns the node whose client holds the lease. */
+  Optional<String> holder() {
+    return holder.process().stream()
+        .mapToObj(process -> serving.get(nodes.indexOf(process)))
+        .findFirst();
+  }
+
+  /** Begins a wait. */
+  void begin() {
+    fresh.clear();
+    unserved.clear();
+    unserved.addAll(successes.frequent(Thresholds.FREQUENT_SUCCESSES));
+    untried.addAll(known);
+  }
+
+  /** Begins to measure when the other nodes of a service do the work of one that is now silent. */
+  Takeover awaitTakeover(String silent, int sample, long now) {
+    int index = serving.indexOf(silent);
+    boolean hasOthers = called.stream().anyMatch(other -> other != index);
+    var takeover =
+        new Takeover(
+            now,
+            hasOthers ? sample : 0,
+            Set.copyOf(successes.frequent(Thresholds.FREQUENT_SUCCESSES)),
+            end -> end.type() == Op.Type.OK || usualEnds.contains(ending(end)));
+    measurement =
+        event -> {
+          if (nodes.indexOf(event.process()) != index && !takeover.isComplete()) {
+            takeover.record(event);
+          }
+        };
+    return takeover;
+  }
+
+  /** Returns the longest latency before the first fault, in nanoseconds. */
+  long usualLatency() {
+    return usualLatency;
+  }
+
+  private static List<Object> ending(Op end) {
+    return List.of(end.f(), end.type(), String.valueOf(end.cause()));
+  }
+
+  /** What happens before the first success of a function belongs to the start. */
+  private void recordUsual(Op event) {
+    if (!event.type().completes()) {
+      if (known.stream().anyMatch(pair -> pair.get(1).equals(event.f()))) {
+        invoked.put(event.process(), event.time());
+      }
+      return;
+    }
+    Long began = invoked.remove(event.process());
+    FailureCause cause = event.cause();
+    if (began != null && (cause == null || cause.isResponse())) {
+      usualLatency = Math.max(usualLatency, event.time() - began);
+      usualEnds.add(ending(event));
+    }
+  }
+
+  boolean hasReached(Goal goal) {
+    return switch (goal) {
+      case FIRST_SUCCESS -> !known.isEmpty();
+      case SUCCESS, SUCCESS_IF_TOLERATED -> unserved.isEmpty();
+      case ATTEMPT -> untried.isEmpty();
+    };
+  }
+
+  void record(Op event) {
+    if (event.isNemesis()) {
+      hasMetFault |= EventCodec.is(event, RunEvent.FaultRequest.class);
+      return;
+    } else if (!hasMetFault) {
+      recordUsual(event);
+    }
+    measurement.accept(event);
+    holder = holder.after(event);
+    if (!event.type().completes()) {
+      fresh.add(event.process());
+      called.add(nodes.indexOf(event.process()));
+      return;
+    }
+    boolean isOk = event.type() == Op.Type.OK;
+    List<Object> attempt = List.of(nodes.indexOf(event.process()), event.f());
+    if (isOk) {
+      successes = successes.plus(event.f());
+      known.add(attempt);
+    }
+    if (fresh.remove(event.process())) {
+      untried.remove(attempt);
+      unserved.removeIf(f -> isOk && f.equals(event.f()));
+    }
+  }
+}

@@ -1,0 +1,337 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import static dev.ordeal.nemesis.internal.experiments.steps.Sequels.mark;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.ProbeReason;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.events.RunEvent.Agenda;
+import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
+import dev.ordeal.checkers.internal.events.RunEvent.ListPoints;
+import dev.ordeal.checkers.internal.events.RunEvent.Missed;
+import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
+import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.catalogue.DependencyStages;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
+import dev.ordeal.nemesis.internal.experiments.planner.Group;
+import dev.ordeal.nemesis.internal.experiments.planner.SelectedList;
+import dev.ordeal.nemesis.internal.schedule.AfterSuccess;
+import dev.ordeal.nemesis.internal.schedule.Place;
+import dev.ordeal.nemesis.internal.schedule.Scope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * The schedule of one session: a baseline, and then the groups that the planner chooses, each with
+ * its check. This class is mutable.
+ */
+final class ExperimentSchedule {
+  /**
+   * One round of the baseline. Its check then waits for the background work of these operations.
+   */
+  private static final Instruction ROUND = new Instruction.Wait(Duration.ofMillis(700), 15);
+
+  /** Ends the baseline of a system whose requests never stop varying. */
+  private static final int MOST_ROUNDS = 15;
+
+  /** The attempts at a short fault that does not take effect. */
+  private static final int ATTEMPTS = 3;
+
+  private static final Duration LONGEST_REPEATED = Duration.ofSeconds(10);
+
+  private final StackExperiments plan;
+  private final Scope scope;
+  private final Assignment assignment;
+  private final Dispatcher dispatcher;
+  private final Discovery discovery;
+  private final Listing listing;
+  private final ClientWatch clients;
+  private final Sequels sequels = new Sequels(this::record);
+  private final ClientRequests clientRequests = new ClientRequests();
+  private final boolean isNested;
+  private final boolean mayOverrun;
+  private final long start;
+  private boolean hasPausedCheck;
+  private int begun;
+  private int searches;
+  private long countedUntil;
+
+  ExperimentSchedule(ScheduledList list, Scope scope, Context context) {
+    this.scope = scope;
+    plan = list.experiments();
+    isNested = list.assignment().isEmpty();
+    assignment = list.assignment().orElseGet(() -> Assignment.nested(scope));
+    dispatcher = assignment.dispatcher();
+    start = context.time();
+    countedUntil = start;
+    discovery = new Discovery(plan.cluster(), plan, start, context.seed(), assignment.lease());
+    listing = new Listing(plan, discovery, assignment);
+    clients =
+        new ClientWatch(
+            Roles.serving(plan.cluster()).stream().map(Node::name).toList(), assignment.lease());
+    mayOverrun = !isNested || scope.mayOverrun();
+  }
+
+  private void record(Op event) {
+    hasPausedCheck |=
+        EventCodec.decode(event, RecoveryCheck.class)
+            .flatMap(RecoveryCheck::finalPhase)
+            .isPresent();
+    clients.record(event);
+  }
+
+  /** Returns whether the checks can miss a dead thread, which a restart would then revive. */
+  private boolean mayHide() {
+    return !hasPausedCheck
+        && !(assignment.checks().areComplete()
+            && dispatcher.planner().list().all().stream()
+                .anyMatch(one -> one.has(Experiment.Trait.OF_CLUSTER)));
+  }
+
+  /** The first listing starts the discovery of points, and the second records them. */
+  private Generator listPoints(int number) {
+    return plan.sweep().isEmpty()
+        ? Generators.nothing()
+        : mark(new ListPoints(scope.place().id("listing", number), false, false));
+  }
+
+  Generator opening(List<String> exempt) {
+    var agenda = new Agenda(true, "", List.of(), List.of(), exempt, mayOverrun);
+    return sequels.then(Generators.sequence(mark(agenda), listPoints(0)), now -> baseline(1));
+  }
+
+  private Generator baseline(int round) {
+    Place at = scope.place().at("baseline").at(round - 1);
+    Generator load = run(at, ROUND);
+    Generator check =
+        assignment.checksBaseline() ? mark(new Recovered(at.step())) : Generators.nothing();
+    return sequels.then(
+        Generators.sequence(
+            round == 1 ? Generators.any(load, AfterSuccess.awaitMainFunctions(start)) : load,
+            check),
+        now -> {
+          if (!listing.isFirst()) {
+            return firstGroup(now);
+          }
+          boolean isSettled = discovery.endRound(now) || round >= MOST_ROUNDS;
+          return findLeaders(
+              now,
+              later ->
+                  (isNested
+                          ? isSettled
+                          : listing.suffices(later, isSettled, Duration.ofNanos(later - start)))
+                      ? firstGroup(later)
+                      : baseline(round + 1));
+        });
+  }
+
+  /** Any simulation can be asked for its leader, so there a missing one is not awaited for long. */
+  private Generator findLeaders(long now, LongFunction<Generator> sequel) {
+    Member service = discovery.nextToSearch().orElse(null);
+    if (service == null) {
+      return sequel.apply(now);
+    }
+    ProcedureRun search =
+        run(
+            scope.place().at(InjectionId.EXPERIMENT).at("leader").at(searches++),
+            new Instruction.Elect(service.nodes(), service.nodes().get(0), Instruction.Leader.ANY),
+            new Instruction.Await(
+                scope.isReal() ? Instruction.FAILOVER : Instruction.BRIEFLY, 0, true));
+    return sequels.then(
+        search,
+        later -> {
+          // Among the leaders of several shards, no query shows which has succeeded which.
+          if (!search.lacksEvent() && plan.events().claimants() < 2) {
+            discovery.foundLeaderOf(service);
+          }
+          return findLeaders(later, sequel);
+        });
+  }
+
+  private Generator firstGroup(long now) {
+    countedUntil = mayOverrun ? now : start;
+    return nextGroup(now);
+  }
+
+  /** If the acceptances change within a session, late damage must first get its time. */
+  private Generator nextGroup(long now) {
+    listing.offer(now);
+    var earlier = assignment.state().hosts();
+    Group group =
+        dispatcher
+            .beginGroup(assignment.session(), Duration.ofNanos(now - countedUntil), mayHide())
+            .orElse(null);
+    countedUntil = now;
+    if (group == null) {
+      return closing();
+    }
+    SelectedList list = dispatcher.planner().list();
+    if (earlier.isEmpty()
+        || list.accepted(earlier.get(earlier.size() - 1)).equals(list.accepted(group.host()))) {
+      return experiment(group);
+    }
+    Place at = scope.place().at("late").at(begun);
+    return sequels.then(
+        Generators.sequence(trailingLoad(), mark(new Recovered(at.step()))),
+        later -> {
+          countedUntil = later;
+          return experiment(group);
+        });
+  }
+
+  private Generator trailingLoad() {
+    boolean isDue = dispatcher.planner().awaitsLateDamage(assignment.state().hosts());
+    return run(
+        scope.place(), new Instruction.Wait(isDue ? assignment.recovery() : Duration.ZERO, 0));
+  }
+
+  private ProcedureRun run(Place at, Instruction... instructions) {
+    var reactions = new Reactions("", at.step(), dispatcher.reactionTimes());
+    return new ProcedureRun(
+        List.of(instructions), plan, at, clients, reactions, fault -> fault, Guests.NONE);
+  }
+
+  private Generator experiment(Group group) {
+    Procedure host = dispatcher.procedure(group.host());
+    Place at = scope.place().at(InjectionId.EXPERIMENT).at(begun++);
+    discovery.begin(host);
+    var idle = Optional.of(host.mainFaults().get(0).words()).filter(any -> host.pausesLoad());
+    return sequels.then(
+        mark(new RunEvent.Step(at.step(), host.name(), Optional.empty(), idle)),
+        now -> discovery.lacksEventOf(host) ? unreached(host, at) : attempt(group, at, 1, now));
+  }
+
+  private Generator attempt(Group group, Place at, int number, long began) {
+    Procedure procedure = dispatcher.procedure(group.host());
+    var candidates = group.candidates().stream().map(dispatcher::procedure).toList();
+    Guests guests =
+        number == 1 && group.sharesFault() ? guestsOf(procedure, candidates) : Guests.NONE;
+    var reactions = new Reactions(procedure.target(), at.step(), dispatcher.reactionTimes());
+    var run =
+        new ProcedureRun(
+            procedure.instructions(),
+            plan,
+            at.at(number - 1),
+            clients,
+            reactions,
+            number == 1 ? fault -> fault : DependencyStages::certain,
+            guests);
+    return sequels.then(
+        run,
+        now -> {
+          if (run.hasTakenEffect()) {
+            guests.struck().forEach(assignment::join);
+          }
+          if (procedure.restarts() && mayOverrun) {
+            countedUntil += Math.max(0, now - began - procedure.length().toNanos());
+          }
+          var lacking = run.unconfirmedKind().filter(any -> procedure.needsAllFaults());
+          if (run.hasTakenEffect() && lacking.isEmpty()) {
+            var marks = reactions.seen().stream().map(Sequels::mark);
+            // A damaged node may fail any check, so the final phase, which knows that, follows.
+            return sequels.then(
+                Generators.sequence(marks.toArray(Generator[]::new)),
+                later ->
+                    procedure.leavesDamage()
+                        ? closing()
+                        : chain(group.sharesFault() ? List.of() : candidates, at, ATTEMPTS));
+          } else if (run.lacksEvent() && procedure.needsLeader()) {
+            var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
+            return sequels.then(mark(missed), later -> check(at));
+          } else if (run.lacksEvent()) {
+            countedUntil = mayOverrun ? now : countedUntil;
+            return unreached(procedure, at);
+          }
+          return number < ATTEMPTS
+                  && !procedure.pausesLoad()
+                  && procedure.length().compareTo(LONGEST_REPEATED) < 0
+              ? attempt(group, at, number + 1, now)
+              : unconfirmed(procedure, at, run, lacking.orElse(procedure.kind()));
+        });
+  }
+
+  private Guests guestsOf(Procedure host, List<Procedure> candidates) {
+    return plan.cluster()
+        .capability(LinkRequests.class)
+        .<Guests>map(requests -> new RestartGuests(host, candidates, requests, clientRequests))
+        .orElse(Guests.NONE);
+  }
+
+  /**
+   * Runs the candidates that share the check of the current experiment, for as long as each takes
+   * effect, and clients succeed between them.
+   */
+  private Generator chain(List<Procedure> candidates, Place at, int number) {
+    if (candidates.isEmpty()) {
+      return check(at);
+    }
+    Place own = at.at(number);
+    ProcedureRun run = run(own, candidates.get(0).instructions().toArray(Instruction[]::new));
+    LongFunction<Generator> rest =
+        now -> {
+          if (!run.hasTakenEffect()) {
+            return check(at);
+          }
+          assignment.join(candidates.get(0));
+          return chain(candidates.subList(1, candidates.size()), at, number + 1);
+        };
+    return sequels.then(
+        run(own, new Instruction.AwaitClients(Instruction.Goal.SUCCESS, Instruction.BRIEFLY)),
+        now -> clients.hasReached(Instruction.Goal.SUCCESS) ? sequels.then(run, rest) : check(at));
+  }
+
+  private Generator unreached(Procedure procedure, Place at) {
+    dispatcher.record(assignment.session(), own -> own.withLatest(Group::unreached));
+    listing.replace(procedure, LONGEST_REPEATED);
+    return sequels.then(
+        mark(new Missed(at.step(), "", "", "its request or point did not occur again")),
+        now -> check(at));
+  }
+
+  private Generator unconfirmed(Procedure procedure, Place at, ProcedureRun run, String ofKind) {
+    String why =
+        run.results(ofKind).stream()
+            .flatMap(result -> result.impact().failure().or(result.probe()::observation).stream())
+            .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
+            .reduce("it was not probed", (earlier, later) -> later);
+    String kind = ProbeReason.of(why).hadNothingToAffect() ? "" : ofKind;
+    return sequels.then(
+        mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", why)),
+        now -> check(at));
+  }
+
+  private Generator check(Place at) {
+    return sequels.then(mark(new Recovered(at.step())), this::nextGroup);
+  }
+
+  /** Only a nested list must record what it has left, because it has no log of experiments. */
+  private Generator closing() {
+    List<Experiment> omitted = isNested ? dispatcher.planner().left() : List.of();
+    var tested = assignment.state().hosts().stream().map(Experiment::target).toList();
+    var untested =
+        omitted.stream()
+            .map(Experiment::target)
+            .distinct()
+            .filter(one -> !tested.contains(one))
+            .toList();
+    var names = omitted.stream().map(Experiment::name).toList();
+    return Generators.sequence(
+        trailingLoad(),
+        listPoints(1),
+        mark(new AgendaEnd(true, names, List.of(), untested, mayOverrun)));
+  }
+}

@@ -1,0 +1,384 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.events.RunEvent.Hit;
+import dev.ordeal.checkers.internal.events.RunEvent.Unwatch;
+import dev.ordeal.checkers.internal.events.RunEvent.Watch;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generator.Emit;
+import dev.ordeal.harness.generator.Generator.Exhausted;
+import dev.ordeal.harness.generator.Generator.Next;
+import dev.ordeal.harness.generator.Generator.Pending;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Arm;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitHolder;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.WaitAtRandom;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.schedule.FaultOps;
+import dev.ordeal.nemesis.internal.schedule.OwnOps;
+import dev.ordeal.nemesis.internal.schedule.Place;
+import dev.ordeal.nemesis.internal.schedule.Timetable;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the instructions of one experiment. It is mutable, so it offers the same op until that
+ * appears in the history.
+ */
+final class ProcedureRun implements Generator {
+  /** The longest wait for operations, because the load may have ended, or be stuck. */
+  private static final long OVERTIME = Duration.ofSeconds(10).toNanos();
+
+  private static final String EVENT = "event";
+
+  private final Deque<Instruction> todo;
+  private final StackExperiments plan;
+  private final Place place;
+  private final UnaryOperator<Fault> strength;
+  private final ClientWatch clients;
+  private final Reactions reactions;
+  private final Guests guests;
+  private final Cast cast = new Cast();
+
+  /** The injections that are not healed, oldest first. */
+  private final Map<InjectionId, Fault> active = new LinkedHashMap<>();
+
+  /**
+   * The faults whose heal began under another fault, and has not succeeded. A node may be unable to
+   * start during a partition, so they are healed again at a {@link Join}, or at the end.
+   */
+  private final Map<InjectionId, Fault> obstructed = new LinkedHashMap<>();
+
+  private final Set<InjectionId> repeated = new HashSet<>();
+
+  /** The kind of each injection of a main fault. */
+  private final Map<InjectionId, String> main = new LinkedHashMap<>();
+
+  private final Map<InjectionId, String> inFlight = new HashMap<>();
+  private final Map<String, List<RunEvent.FaultResult>> results = new HashMap<>();
+  private @Nullable Op offered;
+  private InjectionId awaited = InjectionId.NONE;
+  private InjectionId watch = InjectionId.NONE;
+  private @Nullable String node;
+  private int ops;
+  private long since = -1;
+  private int completions;
+
+  /** When the latest injection was confirmed. */
+  private long injected;
+
+  /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
+  private boolean followsCrashOrHeal;
+
+  private boolean lacksEvent;
+  private boolean hasTimedOut;
+
+  /** Whether a heal has failed that no other fault obstructed. */
+  private boolean hasFailedHeal;
+
+  private @Nullable Elect election;
+  private @Nullable Takeover takeover;
+
+  /**
+   * Prepares one execution.
+   *
+   * @param strength changes each fault before it is injected
+   */
+  ProcedureRun(
+      List<Instruction> instructions,
+      StackExperiments plan,
+      Place place,
+      ClientWatch clients,
+      Reactions reactions,
+      UnaryOperator<Fault> strength,
+      Guests guests) {
+    this.guests = guests;
+    this.clients = clients;
+    this.reactions = reactions;
+    this.todo = new ArrayDeque<>(instructions);
+    this.plan = plan;
+    this.place = place;
+    this.strength = strength;
+  }
+
+  /** Returns whether an event that the experiment needs did not occur. */
+  boolean lacksEvent() {
+    return lacksEvent;
+  }
+
+  /** Returns the results of the injections and heals of the main faults of a kind. */
+  List<RunEvent.FaultResult> results(String kind) {
+    return results.getOrDefault(kind, List.of());
+  }
+
+  /** Returns whether a main fault was confirmed. */
+  boolean hasTakenEffect() {
+    return main.values().stream().anyMatch(this::isConfirmed);
+  }
+
+  /** Returns a kind of main fault that was injected, but never confirmed. */
+  Optional<String> unconfirmedKind() {
+    return main.values().stream().filter(kind -> !isConfirmed(kind)).findFirst();
+  }
+
+  private boolean isConfirmed(String kind) {
+    return results(kind).stream().anyMatch(result -> result.probe().isConfirmed());
+  }
+
+  @Override
+  public Next next(Context context) {
+    while (offered == null) {
+      if (todo.isEmpty()) {
+        active.values().forEach(fault -> todo.add(new Heal(fault, true)));
+      }
+      if (todo.isEmpty() && inFlight.isEmpty() && !obstructed.isEmpty()) {
+        repeatObstructed();
+        continue;
+      }
+      if (todo.isEmpty() || inFlight.containsKey(awaited)) {
+        return inFlight.isEmpty() ? new Exhausted() : new Pending(Long.MAX_VALUE, this);
+      }
+      if (since < 0) {
+        since = context.time();
+        completions = 0;
+        if (todo.element() instanceof AwaitClients && !hasTimedOut) {
+          clients.begin();
+        } else if (todo.element() instanceof AwaitTakeover await) {
+          takeover = clients.awaitTakeover(await.node(), await.sample(), since);
+        }
+      }
+      long due = due(todo.element(), context);
+      if (due > context.time()) {
+        return new Pending(due, this);
+      }
+      since = -1;
+      execute(todo.remove(), context);
+    }
+    return context.free().contains(Op.NEMESIS)
+        ? new Emit(Timetable.due(offered, context.time(), context), this)
+        : new Pending(Long.MAX_VALUE, this);
+  }
+
+  private void repeatObstructed() {
+    obstructed.values().forEach(fault -> todo.addFirst(new Heal(fault, true)));
+    active.putAll(obstructed);
+    repeated.addAll(obstructed.keySet());
+    obstructed.clear();
+  }
+
+  private long due(Instruction next, Context context) {
+    if (next instanceof Wait wait) {
+      return after(wait.time(), wait.operations());
+    } else if (next instanceof Outlast wait) {
+      return after(reactions.atLeast(wait.least()), 0);
+    } else if (next instanceof AwaitTakeover) {
+      return Objects.requireNonNull(takeover).due();
+    } else if (next instanceof WaitAtRandom wait) {
+      return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
+    } else if (next instanceof Await await && !watch.isEmpty()) {
+      Duration timeout =
+          election == null
+              ? await.timeout()
+              : reactions.timeout(election.wanted(), await.timeout());
+      return inFlight.isEmpty() ? after(timeout, await.operations()) : Long.MAX_VALUE;
+    } else if (next instanceof AwaitClients await) {
+      Duration timeout =
+          await.goal() == Goal.SUCCESS_IF_TOLERATED
+              ? reactions.toleration(await.timeout())
+              : await.timeout();
+      boolean isHopeless = hasTimedOut && await.goal() != Goal.ATTEMPT;
+      return isHopeless || clients.hasReached(await.goal()) ? 0 : after(timeout, 0);
+    } else if (next instanceof AwaitHolder await) {
+      return clients.holder().isPresent() ? 0 : after(await.timeout(), 0);
+    } else if (next instanceof Join) {
+      return inFlight.isEmpty() ? 0 : Long.MAX_VALUE;
+    }
+    return next instanceof Heal heal && inFlight.containsKey(injections(heal.fault()).get(0))
+        ? Long.MAX_VALUE
+        : 0;
+  }
+
+  private long after(Duration time, int operations) {
+    return since + time.toNanos() + (completions < operations ? OVERTIME : 0);
+  }
+
+  private RandomGenerator random(Context context) {
+    return context.random(place.at(ops).path().hashCode());
+  }
+
+  private List<InjectionId> injections(Fault fault) {
+    return active.keySet().stream().filter(id -> fault.equals(active.get(id))).toList();
+  }
+
+  private void execute(Instruction next, Context context) {
+    hasTimedOut =
+        next instanceof AwaitClients ? hasTimedOut : next instanceof Await && !watch.isEmpty();
+    if (next instanceof Inject inject) {
+      inject(inject, context);
+    } else if (next instanceof Heal heal) {
+      InjectionId id = injections(heal.fault()).get(0);
+      active.remove(id);
+      followsCrashOrHeal = true;
+      if (!active.isEmpty() && !repeated.contains(id)) {
+        obstructed.put(id, heal.fault());
+      }
+      offer(FaultOps.of(heal.fault()).healing(id), heal.isAwaited());
+    } else if (next instanceof Join && hasFailedHeal) {
+      todo.clear();
+    } else if (next instanceof Join && !obstructed.isEmpty()) {
+      todo.addFirst(next);
+      repeatObstructed();
+    } else if (next instanceof Sharing point) {
+      var inserted = guests.at(point, Optional.ofNullable(node), context);
+      for (int i = inserted.size() - 1; i >= 0; i--) {
+        todo.addFirst(inserted.get(i));
+      }
+      node = guests.node().orElse(node);
+    } else if (next instanceof Count count) {
+      var all = injections(count.fault());
+      watch(
+          count.isSparse() ? InjectionId.SPARSE_WATCH : EVENT,
+          count.fault().inject() + " affects " + count.requests());
+      plan.events().expectRequests(watch, all.get(all.size() - 1), count.requests());
+    } else if (next instanceof Arm arm) {
+      watch(EVENT, arm.point().point().name());
+      plan.events().expectPoint(watch, arm.point(), arm.skipped());
+    } else if (next instanceof AwaitHolder await) {
+      clients
+          .holder()
+          .filter(await.nodes()::contains)
+          .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
+    } else if (next instanceof Outlast) {
+      reactions.outlasted();
+    } else if (next instanceof AwaitTakeover await) {
+      if (reactions.paused(await, Objects.requireNonNull(takeover), clients.usualLatency())) {
+        todo.clear();
+      }
+    } else if (next instanceof Elect elect) {
+      watch(
+          reactions.expected(elect.wanted()) == Leader.SUCCESSOR
+              ? InjectionId.FAILOVER_WATCH
+              : EVENT,
+          elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
+      plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
+      election = elect;
+    } else if (next instanceof Instruction.Reread) {
+      watch(InjectionId.READS_WATCH, "the clients have read their data");
+      plan.events().expectNothing(watch);
+      todo.addFirst(new Await(Duration.ZERO, 0, false));
+    } else if (next instanceof Await await && !watch.isEmpty()) {
+      if (election != null) {
+        reactions.notElected(election.wanted(), await.timeout());
+      }
+      offer(new Unwatch(watch).op(), true);
+      watch = InjectionId.NONE;
+      if (await.isRequired()) {
+        lacksEvent = true;
+        todo.clear();
+      }
+    }
+  }
+
+  private void inject(Inject inject, Context context) {
+    var fault = FaultOps.of(cast.apply(strength.apply(inject.fault()))).exempting(plan.spared());
+    InjectionId id = place.id(fault.words(), ops);
+    active.put(id, inject.fault());
+    followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
+    if (!inject.modes().contains(Mode.AUXILIARY)) {
+      main.put(id, inject.fault().inject());
+    }
+    var aimed = node != null && inject.modes().contains(Mode.AT_EVENT) ? fault.on(node) : fault;
+    offer(
+        aimed.injection(id, random(context).nextLong()), !inject.modes().contains(Mode.CONCURRENT));
+  }
+
+  private void watch(String name, String condition) {
+    watch = place.id(name, ops);
+    election = null;
+    offer(new Watch(watch, condition, "the experiment").op(), true);
+  }
+
+  private void offer(Op op, boolean isAwaited) {
+    offered = op;
+    awaited = isAwaited ? EventCodec.id(op) : InjectionId.NONE;
+    ops++;
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    if (!event.isNemesis()) {
+      completions += event.type().completes() ? 1 : 0;
+      guests.record(event);
+    } else if (EventCodec.decode(event) instanceof Hit hit) {
+      if (event.type().completes() && hit.id().equals(watch)) {
+        watch = InjectionId.NONE;
+        node = hit.node().orElse(null);
+        if (election != null && node != null) {
+          cast.elect(election, node);
+          Duration after = Duration.ofNanos(event.time() - injected);
+          reactions.elected(election.wanted(), node, after, !followsCrashOrHeal);
+        }
+      }
+    } else if (event.type().completes()) {
+      completed(event);
+    } else if (offered != null && EventCodec.id(event).equals(EventCodec.id(offered))) {
+      inFlight.put(EventCodec.id(event), event.f());
+      offered = null;
+    }
+    return this;
+  }
+
+  private void completed(Op event) {
+    InjectionId id = OwnOps.completed(inFlight, event);
+    inFlight.remove(id);
+    if (EventCodec.failure(event).isEmpty()) {
+      obstructed.remove(id);
+    } else if (main.containsKey(id) && !active.containsKey(id) && !obstructed.containsKey(id)) {
+      hasFailedHeal = true;
+    }
+    if (active.containsKey(id)) {
+      injected = event.time();
+      clients.begin();
+    }
+    String kind = main.get(id);
+    if (kind != null) {
+      results.computeIfAbsent(kind, any -> new ArrayList<>()).add(EventCodec.result(event.value()));
+    }
+    // The timeout of an event begins when the restart that leads to it has ended.
+    since = id != null && todo.peek() instanceof Await ? -1 : since;
+  }
+}

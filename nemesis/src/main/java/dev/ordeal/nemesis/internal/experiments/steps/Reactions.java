@@ -1,0 +1,131 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides how long one experiment waits for its cluster to react, and collects what the cluster
+ * did. This class is mutable.
+ */
+final class Reactions {
+  /** Election timeouts are commonly chosen at random, up to twice their minimum. */
+  static final int MARGIN = 2;
+
+  private final String service;
+  private final InjectionId step;
+  private final ReactionTimes times;
+  private final List<Reaction> seen = new ArrayList<>();
+  private final List<Reaction> takeovers = new ArrayList<>();
+
+  Reactions(String service, InjectionId step, ReactionTimes times) {
+    this.service = service;
+    this.step = step;
+    this.times = times;
+  }
+
+  /** Returns the events for the history. */
+  List<Reaction> seen() {
+    return seen;
+  }
+
+  /** Returns a time that outlasts the reaction, or a default if the reaction time is unknown. */
+  private Duration outlasting(Duration otherwise) {
+    return times.of(service).map(known -> known.multipliedBy(MARGIN)).orElse(otherwise);
+  }
+
+  /** Returns a time that outlasts both the reaction and a minimum. */
+  Duration atLeast(Duration least) {
+    return Collections.max(List.of(least, outlasting(least)));
+  }
+
+  /**
+   * Returns how long a cluster gets to work around a fault. Its nodes may have to start or to
+   * reconnect first, which a short reaction time does not cover.
+   */
+  Duration toleration(Duration otherwise) {
+    return Collections.max(List.of(outlasting(otherwise), Instruction.UNKNOWN_REACTION));
+  }
+
+  /** Records that a fault has outlasted the reaction, or that its time is unknown. */
+  void outlasted() {
+    times.of(service).ifPresent(known -> add(Kind.OUTLASTED, "", known));
+    if (times.isUnmeasured(service)) {
+      add(Kind.UNMEASURED, "", Duration.ZERO);
+    }
+  }
+
+  /** Returns the leader to wait for. A cluster that never fails over owes no successor. */
+  Leader expected(Leader wanted) {
+    return wanted == Leader.ANY || times.expectsFailover() ? wanted : Leader.RIVAL;
+  }
+
+  /** Returns the longest wait for a leader, given that of the instruction. */
+  Duration timeout(Leader wanted, Duration limit) {
+    return switch (expected(wanted)) {
+      case ANY -> limit;
+      case RIVAL -> outlasting(Instruction.UNKNOWN_REACTION);
+      case SUCCESSOR, FAILOVER -> atLeast(limit);
+    };
+  }
+
+  /**
+   * Records a leader.
+   *
+   * @param isOfSilence whether the former one became silent, and neither crashed nor returned
+   */
+  void elected(Leader wanted, String node, Duration after, boolean isOfSilence) {
+    if (wanted != Leader.ANY) {
+      add(Kind.SUCCESSOR, node, after);
+    }
+    if (wanted == Leader.FAILOVER && isOfSilence) {
+      times.record(service, Optional.of(after));
+    }
+  }
+
+  /** Records that the wait for a leader has timed out. */
+  void notElected(Leader wanted, Duration limit) {
+    if (expected(wanted) == Leader.FAILOVER) {
+      add(Kind.NO_SUCCESSOR, "", timeout(wanted, limit));
+      times.record(service, Optional.empty());
+    } else if (expected(wanted) == Leader.RIVAL) {
+      outlasted();
+    }
+  }
+
+  /**
+   * Records the end of the pause of one node, and returns whether that ends the measurement. The
+   * slowest takeover counts.
+   */
+  boolean paused(AwaitTakeover await, Takeover takeover, long usualLatency) {
+    boolean hasRecovered = takeover.hasRecovered();
+    if (hasRecovered && takeover.wasNoticed(usualLatency)) {
+      takeovers.add(new Reaction(step, Kind.TAKEOVER, service, await.node(), takeover.time()));
+    }
+    if (hasRecovered && !await.isLast()) {
+      return false;
+    }
+    Optional<Reaction> slowest = takeovers.stream().max(Comparator.comparing(Reaction::time));
+    times.record(service, slowest.map(Reaction::time));
+    slowest.ifPresent(seen::add);
+    if (!hasRecovered) {
+      add(Kind.NO_TAKEOVER, await.node(), Instruction.FAILOVER);
+    } else if (slowest.isEmpty()) {
+      add(Kind.UNNOTICED, "", Duration.ZERO);
+    }
+    return true;
+  }
+
+  private void add(Kind kind, String node, Duration time) {
+    seen.add(new Reaction(step, kind, service, node, time));
+  }
+}

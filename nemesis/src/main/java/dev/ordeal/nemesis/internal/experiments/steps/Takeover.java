@@ -1,0 +1,119 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Measures when the clients of the other nodes are served again, after one node has become silent.
+ * That is the case once all operations of a sample have ended as they do without faults, and each
+ * frequent function has succeeded. Otherwise a new sample begins. Times are in nanoseconds. This
+ * class is mutable.
+ */
+final class Takeover {
+  /** Failures may be rare, so a sample is this many times as long as their longest interval. */
+  private static final int INTERVALS = 10;
+
+  private static final long TIMEOUT = Instruction.FAILOVER.toNanos();
+
+  private final long began;
+  private final Set<String> frequent;
+  private final Predicate<Op> isUsual;
+
+  /** When each operation of the sample that is in flight was invoked, by process. */
+  private final Map<Integer, Long> open = new HashMap<>();
+
+  private final Set<String> unserved = new HashSet<>();
+  private int size;
+  private int sampled;
+  private int served;
+  private long sampleBegan;
+  private long longest;
+  private boolean hasFailures;
+
+  /**
+   * Begins a measurement.
+   *
+   * @param size the least number of operations in a sample; 0 if the other nodes have no clients
+   * @param frequent the functions that must each succeed in it
+   * @param isUsual whether a completion also occurs without faults
+   */
+  Takeover(long began, int size, Set<String> frequent, Predicate<Op> isUsual) {
+    this.began = began;
+    this.size = size;
+    this.frequent = size == 0 ? Set.of() : frequent;
+    this.isUsual = isUsual;
+    sampleBegan = began;
+    unserved.addAll(this.frequent);
+  }
+
+  /** Takes note of an op of a client of the other nodes. */
+  void record(Op event) {
+    if (!event.type().completes()) {
+      if (sampled < size) {
+        sampled++;
+        open.put(event.process(), event.time());
+      }
+      return;
+    }
+    Long invoked = open.remove(event.process());
+    if (invoked == null) {
+      return;
+    } else if (!isUsual.test(event)) {
+      // A rare rejection may be ordinary, and would then prolong the sample without end.
+      boolean isRejection = event.cause() == null || event.cause() == FailureCause.REJECTED;
+      size = isRejection ? size : Math.max(size, INTERVALS * served);
+      restart(event.time());
+      return;
+    }
+    served++;
+    longest = Math.max(longest, event.time() - invoked);
+    unserved.removeIf(f -> event.type() == Op.Type.OK && f.equals(event.f()));
+    if (served == size && !unserved.isEmpty()) {
+      restart(event.time());
+    }
+  }
+
+  private void restart(long now) {
+    hasFailures = true;
+    open.clear();
+    unserved.addAll(frequent);
+    sampleBegan = now;
+    sampled = 0;
+    served = 0;
+    longest = 0;
+  }
+
+  boolean isComplete() {
+    return served == size;
+  }
+
+  /** Returns when the wait ends. A sample that has begun in time gets the timeout for itself. */
+  long due() {
+    return isComplete() || sampleBegan > began + TIMEOUT ? 0 : sampleBegan + TIMEOUT;
+  }
+
+  /** Returns whether the sample is complete, or under a light load has had no failure or hang. */
+  boolean hasRecovered() {
+    return isComplete()
+        || (sampleBegan <= began + TIMEOUT
+            && unserved.isEmpty()
+            && open.values().stream().allMatch(invoked -> invoked > sampleBegan + TIMEOUT / 2));
+  }
+
+  /** Returns how long it took. An operation may have waited for it, instead of failing. */
+  Duration time() {
+    return Duration.ofNanos(sampleBegan - began + longest);
+  }
+
+  /** Returns whether an operation failed, or took twice as long as any without faults. */
+  boolean wasNoticed(long usualLatency) {
+    return hasFailures || longest > Reactions.MARGIN * usualLatency;
+  }
+}

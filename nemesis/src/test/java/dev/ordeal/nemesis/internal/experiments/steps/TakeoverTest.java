@@ -1,0 +1,51 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class TakeoverTest {
+  /** Runs one client, a share of whose writes fail until the failover. */
+  private static Takeover measured(long seed, Duration pace, double share, Duration failover) {
+    var random = new SplittableRandom(seed);
+    var takeover = new Takeover(0, 150, Set.of("write"), end -> end.type() == Op.Type.OK);
+    for (long now = 0; now < takeover.due(); now += pace.toNanos()) {
+      Op write = Op.invoke("write").withProcess(0).withTime(now);
+      boolean fails = now < failover.toNanos() && random.nextDouble() < share;
+      takeover.record(write);
+      takeover.record(
+          (fails ? write.info(FailureCause.NO_RESPONSE, "timeout") : write.ok()).withTime(now));
+    }
+    return takeover;
+  }
+
+  @Test
+  void a_run_of_successes_between_rare_failures_is_no_takeover() {
+    for (long seed = 1; seed <= 100; seed++) {
+      Takeover takeover = measured(seed, ofMillis(20), 0.07, ofSeconds(40));
+
+      assertThat(takeover.hasRecovered()).as("seed %d", seed).isTrue();
+      assertThat(takeover.time()).as("seed %d", seed).isBetween(ofSeconds(35), ofSeconds(40));
+    }
+  }
+
+  @Test
+  void a_light_load_need_not_fill_the_sample() {
+    Takeover takeover = measured(1, ofSeconds(2), 1, ofSeconds(30));
+
+    assertThat(takeover.hasRecovered()).isTrue();
+    assertThat(takeover.time()).isEqualTo(ofSeconds(28));
+  }
+
+  @Test
+  void failures_that_outlast_the_timeout_are_no_takeover() {
+    assertThat(measured(1, ofMillis(20), 0.07, ofSeconds(1000)).hasRecovered()).isFalse();
+  }
+}
