@@ -88,7 +88,7 @@ class StackPlanTest {
             ofSeconds(1),
             Set.of(),
             Set.of(),
-            Set.of(),
+            Map.of(),
             Set.of(),
             Map.of(),
             1,

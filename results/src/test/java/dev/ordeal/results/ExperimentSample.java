@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.facts.Inventory;
@@ -96,8 +97,8 @@ public final class ExperimentSample {
                     Ending.CHECKED,
                     "",
                     List.of(),
-                    List.of()),
-                new Attempt(name, 4, half, half, ending, detail, List.of(notes), List.of())),
+                    Goals.NONE),
+                new Attempt(name, 4, half, half, ending, detail, List.of(notes), Goals.NONE)),
             ""));
     return list(name, Optional.empty());
   }

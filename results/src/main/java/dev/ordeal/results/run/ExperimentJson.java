@@ -1,5 +1,8 @@
 package dev.ordeal.results.run;
 
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.Exclusion;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
@@ -10,6 +13,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.experiments.Shard;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.names.NamePattern;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -107,7 +112,25 @@ public final class ExperimentJson {
     json.put("ending", PlainFields.word(attempt.ending()));
     json.put("detail", Secrets.redact(attempt.detail()));
     json.put("notes", attempt.notes().stream().map(Secrets::redact).toList());
-    json.put("reached", attempt.reached());
+    if (!attempt.goals().equals(Goals.NONE)) {
+      json.put("goals", plain(attempt.goals()));
+    }
+    return json;
+  }
+
+  private static Map<String, Object> plain(Goals goals) {
+    var json = new LinkedHashMap<String, Object>();
+    json.put("service", goals.service());
+    json.put("declared", goals.declared().stream().map(PlainFields::word).toList());
+    json.put("reactions", goals.seen().stream().map(ExperimentJson::plain).toList());
+    return json;
+  }
+
+  private static Map<String, Object> plain(Reaction reaction) {
+    var json = new LinkedHashMap<String, Object>();
+    json.put("kind", PlainFields.word(reaction.kind()));
+    json.put("node", reaction.node());
+    json.put("time_ns", reaction.time().toNanos());
     return json;
   }
 
@@ -161,7 +184,27 @@ public final class ExperimentJson {
         fields.nanos("duration_ns"),
         fields.constant("ending", Ending.class),
         fields.text("detail"),
-        fields.texts("notes"),
-        fields.maybeTexts("reached").orElse(List.of()));
+        // Format 19 has the reactions only as text.
+        Stream.concat(
+                fields.texts("notes").stream(),
+                fields.maybeTexts("reached").orElse(List.of()).stream())
+            .toList(),
+        fields.maybeObject("goals").map(ExperimentJson::goals).orElse(Goals.NONE));
+  }
+
+  private static Goals goals(PlainFields fields) {
+    String service = fields.text("service");
+    return new Goals(
+        service,
+        fields.constants("declared", Goal.class),
+        fields.objects(
+            "reactions",
+            one ->
+                new Reaction(
+                    InjectionId.NONE,
+                    one.constant("kind", Reaction.Kind.class),
+                    service,
+                    one.text("node"),
+                    one.nanos("time_ns"))));
   }
 }

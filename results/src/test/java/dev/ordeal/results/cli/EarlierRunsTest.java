@@ -103,7 +103,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 19,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 20,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -122,7 +122,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 19,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 20,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -155,7 +155,7 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 19,", "obligations", text)
+          .contains("\"version\": 20,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
@@ -220,7 +220,7 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 20,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
-        .contains("its version is 20", "versions 1 to 19: use a newer Ordeal");
+        .contains("its version is 21", "versions 1 to 20: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Run;
@@ -101,6 +102,21 @@ class HttpDependenciesTrial {
 
       assertThat(finding(run, "link-unplanned:app->pay")).contains("declare pay with .http()");
       assertThat(run.verdict().evidence().causes()).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_list_ends_after_its_baseline_if_http_is_undeclared(Trial trial) throws IOException {
+    try (var stub = Payments.start("http")) {
+      Run run =
+          stub.trial(trial, stub.checkout(stub.running(), Mode.CORRECT)).allExperiments().run();
+
+      assertThat(run.text())
+          .contains("is INCONCLUSIVE", "declare pay with .http()")
+          .containsPattern("(?m)findings: +link-unplanned:app->pay$");
+      assertThat(run.experiments().stream().skip(1))
+          .isNotEmpty()
+          .allMatch(one -> one.status() == ExperimentResult.Status.NOT_RUN);
     }
   }
 

@@ -28,6 +28,7 @@ import dev.ordeal.systems.port.Host;
 import dev.ordeal.systems.port.Message;
 import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.systems.ring.RingClient;
+import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
 import java.lang.ref.WeakReference;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +119,32 @@ class ClusterListTest {
         .noneMatch(name -> name.contains("leader"));
   }
 
+  private List<String> namesOfRing(int nodes, Trial list) {
+    var backend = Clusters.simulated(nodes, Systems.named("ring-atomic", Map.of()));
+    Run run =
+        ExampleCluster.simulated("ring-atomic", list).on(backend).exclude("*", "listed").run();
+    return run.experiments().stream().skip(1).map(ExperimentResult::name).toList();
+  }
+
+  @Test
+  void equal_nodes_add_only_their_isolations_and_the_split_to_the_list() {
+    assertThat(namesOfRing(6, trial)).hasSize(namesOfRing(3, trial).size() + 3 + 1);
+  }
+
+  @Test
+  void an_experiment_for_which_an_equal_node_stands_is_listed_if_the_trial_names_it() {
+    var listed = namesOfRing(6, trial);
+    String other =
+        Stream.of("n1", "n2")
+            .map(node -> "cluster: isolate " + node + " for 65 s")
+            .filter(name -> !listed.contains(name))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(namesOfRing(6, trial.accept(other, "stale-read", "known"))).contains(other);
+    assertThat(ExperimentSelection.only(other, () -> namesOfRing(6, trial))).contains(other);
+  }
+
   @Test
   void without_a_leader_several_sets_of_links_are_slowed() {
     Trial list = ExampleCluster.simulated("ring-atomic", trial.pace(0.05));
@@ -167,7 +195,7 @@ class ClusterListTest {
 
   @Test
   void one_session_tests_the_expiry_of_a_lease_for_the_whole_list() {
-    Trial list = ExampleCluster.simulated("lock-fenced", trial);
+    Trial list = ExampleCluster.simulated("lock-fenced", trial).reactionTime(ofSeconds(1));
     String bridge = "cluster: partition with a bridge";
 
     Run without = only("lock-fenced", list, bridge).run();

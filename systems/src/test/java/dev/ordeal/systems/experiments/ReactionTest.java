@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
@@ -24,6 +25,7 @@ import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.testing.ExperimentSelection;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -145,7 +147,7 @@ class ReactionTest {
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(with(Status.INCONCLUSIVE, run)).containsExactly(ISOLATION);
-    assertThat(run.text()).contains("goal-missed:cluster", ".neverFailsOver()");
+    assertThat(run.text()).contains("goal-missed:cluster/successor", ".neverFailsOver()");
     assertThat(with(Status.PASSED, declared.assertValid())).containsExactly(ISOLATION);
     assertThat(length(declared, ISOLATION)).isLessThan(ofSeconds(20));
   }
@@ -159,10 +161,49 @@ class ReactionTest {
   }
 
   @Test
-  void the_verdict_says_if_the_measurement_was_excluded() {
-    Run run = named("cluster: isolate n1 for 12 s", raft(300, false).exclude(PAUSES, "unwanted"));
+  void without_a_measurement_a_fault_that_needs_a_reaction_has_not_passed() {
+    String isolation = "cluster: isolate n1 for 12 s";
+    Trial list = raft(300, false).exclude(PAUSES, "unwanted");
 
-    assertThat(run.assertValid().text()).contains("the reaction time was not measured");
+    Run run = named(isolation, list);
+    Run waived = named(isolation, list.waive("goal-missed:cluster/reaction"));
+
+    assertThat(with(Status.INCONCLUSIVE, run)).containsExactly(isolation);
+    assertThat(run.text()).contains("goal-missed:cluster/reaction", ".reactionTime(...)");
+    assertThat(with(Status.PASSED, waived)).isEmpty();
+    assertThat(with(Status.INCONCLUSIVE, waived)).isEmpty();
+  }
+
+  @Test
+  void a_list_with_a_time_limit_measures_too() {
+    Run run = raft(15_000, false).time(ofSeconds(5)).run().assertValid();
+
+    assertThat(with(Status.PASSED, run)).startsWith(PAUSES).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void an_isolation_needs_clients_on_both_sides() {
+    var outcomes = new HashSet<String>();
+    for (int seed = 1; seed <= 6; seed++) {
+      Run run = named(ISOLATION, list("raft").concurrency(1).seed(seed));
+      run.verdict().evidence().causes().stream().map(Gap::code).forEach(outcomes::add);
+      assertThat(with(Status.INCONCLUSIVE, run)).as("seed %d", seed).containsExactly(ISOLATION);
+    }
+
+    // The only client is either at the old leader, or at another node.
+    assertThat(outcomes)
+        .contains("goal-missed:cluster/service", "goal-missed:cluster/deposed-clients");
+  }
+
+  @Test
+  void a_failover_that_a_safe_system_may_refuse_is_neither_a_pass_nor_a_finding() {
+    String overlap = "cluster: kill the leader while the others lag";
+    Trial pair = list("raft").on(Clusters.simulated(2, Systems.named("raft", Map.of())));
+
+    Run run = named(overlap, pair);
+
+    assertThat(with(Status.PASSED, run)).isEmpty();
+    assertThat(run.text()).contains("it missed its goal").doesNotContain("goal-missed");
   }
 
   @Test

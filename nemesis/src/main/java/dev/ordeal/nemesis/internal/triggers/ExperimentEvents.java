@@ -35,7 +35,7 @@ public final class ExperimentEvents {
 
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
   private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
-  private volatile int claimants;
+  private volatile List<String> claimants = List.of();
   private volatile Holds holds = new Holds();
   private volatile Optional<PointSweeper> sweeper = Optional.empty();
 
@@ -111,13 +111,13 @@ public final class ExperimentEvents {
                         : LEADER_POLL.multipliedBy(1 + polls / POLLS_PER_STEP),
                 () -> {
                   List<Node> all = Leaders.of(cluster).among(service).orElseThrow().get();
-                  claimants = all.size();
+                  claimants = all.stream().map(Node::name).toList();
                   return all.stream().filter(node -> candidates.contains(node.name())).findFirst();
                 }));
   }
 
-  /** Returns how many nodes claimed to lead in the latest query. */
-  public int claimants() {
+  /** Returns the nodes that claimed to lead in the latest query. */
+  public List<String> claimants() {
     return claimants;
   }
 

@@ -84,6 +84,8 @@ final class EventReader {
       case "step-missed" ->
           new RunEvent.Missed(id, in.text("fault"), in.text("link"), in.text("saw"));
       case "cluster-reaction" -> reaction(in);
+      case "step-goals" ->
+          new RunEvent.Goals(id, in.text("service"), in.constants("goals", Goal.class));
       case "recovered" -> new Recovered(id);
       case "unrecovered" -> new Unrecovered(id);
       case "release-hangs" -> isResult ? released(in) : release(in);

@@ -90,6 +90,9 @@ final class EventWriter {
     } else if (event instanceof RunEvent.Reaction reaction) {
       id(reaction.id()).put("saw", word(reaction.kind())).put("service", reaction.service());
       put("node", reaction.node()).put("time-ms", reaction.time().toMillis());
+    } else if (event instanceof RunEvent.Goals goals) {
+      id(goals.id()).put("service", goals.service());
+      put("goals", goals.goals().stream().map(goal -> word(goal)).toList());
     } else if (event instanceof Recovered recovered) {
       id(recovered.id());
     } else if (event instanceof Unrecovered unrecovered) {

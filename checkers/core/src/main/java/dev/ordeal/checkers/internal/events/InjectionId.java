@@ -17,7 +17,7 @@ public record InjectionId(String name) {
   /** Precedes the number of an experiment in a position. */
   public static final String EXPERIMENT = "experiment";
 
-  /** The text of a watch for a new leader, after a fault that the old one cannot survive. */
+  /** Up to run format 19, the text of a watch for a successor that the old leader must get. */
   public static final String FAILOVER_WATCH = "failover";
 
   /** The text of a watch during which the clients read their data instead of running the load. */

@@ -177,8 +177,14 @@ public sealed interface RunEvent {
     public enum Kind {
       /** The node became the leader, this long after the fault. */
       SUCCESSOR,
-      /** No other node became the leader within the time, although that was the goal. */
+      /** No other node became the leader within the time. */
       NO_SUCCESSOR,
+      /** Each frequent function then succeeded at the other nodes, this long after the fault. */
+      SERVED,
+      /** A client of the node, which no longer led, then had an operation in flight. */
+      DEPOSED_CLIENTS,
+      /** The crashed nodes were ready, this long after their restart under a partition. */
+      RESTARTED,
       /** The clients of the other nodes were served again, this long after the node's pause. */
       TAKEOVER,
       /** They were not served again within the time. */
@@ -191,6 +197,9 @@ public sealed interface RunEvent {
       OUTLASTED
     }
   }
+
+  /** The goals of the experiment with this id. This follows its {@link Reaction}s. */
+  record Goals(InjectionId id, String service, List<Goal> goals) implements Request {}
 
   /**
    * The harness begins to check the recovery from a step. Its result is a {@link CheckBegun}.

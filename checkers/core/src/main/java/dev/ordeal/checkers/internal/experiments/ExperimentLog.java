@@ -101,8 +101,7 @@ public record ExperimentLog(
    * @param position where it begins in the history of its session; it lasts until a later one.
    *     Experiments that shared a check have the same position.
    * @param start the time of that position
-   * @param detail why its fault had no effect, or which goal it missed; otherwise empty
-   * @param reached what its cluster did, as clauses for display
+   * @param detail why its fault had no effect; otherwise empty
    */
   public record Attempt(
       String experiment,
@@ -112,14 +111,14 @@ public record ExperimentLog(
       Ending ending,
       String detail,
       List<String> notes,
-      List<String> reached) {}
+      Goals goals) {}
 
   /** How an attempt ended. */
   public enum Ending {
     /** It is still running, or the system did not pass its check. */
     UNFINISHED,
     CHECKED,
-    /** Its fault did not take effect, or it missed its goal. */
+    /** Its fault did not take effect. */
     UNCONFIRMED,
     /** Its event did not occur, or it is unconfirmed and the user has waived that. */
     SKIPPED

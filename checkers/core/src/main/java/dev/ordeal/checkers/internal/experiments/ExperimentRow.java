@@ -27,7 +27,7 @@ public record ExperimentRow(
 
   /** Returns what its cluster did, such as {@code etcd-2 led after 1.4 s}. */
   public List<String> reached() {
-    return attempt.map(Attempt::reached).orElse(List.of());
+    return attempt.map(one -> one.goals().clauses()).orElse(List.of());
   }
 
   /** Returns the distinct symptoms of the anomalies. */

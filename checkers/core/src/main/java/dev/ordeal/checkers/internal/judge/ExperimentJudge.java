@@ -19,6 +19,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
@@ -323,6 +324,8 @@ public final class ExperimentJudge {
       return passed.as(
           attempt.ending() == Ending.SKIPPED ? Status.NOT_RUN : Status.INCONCLUSIVE,
           attempt.detail());
+    } else if (attempt.goals().missed().isPresent()) {
+      return missed(passed, attempt.goals(), session);
     }
     var pointless =
         verdict(session).stream()
@@ -355,6 +358,16 @@ public final class ExperimentJudge {
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
+  }
+
+  /** A verdict lacks the finding of a required goal if the user has waived it. */
+  private ExperimentRow missed(ExperimentRow row, Goals goals, Session session) {
+    var codes = findings(session).stream().map(Gap::code).toList();
+    return goals
+        .finding()
+        .filter(gap -> verdict(session).isEmpty() || codes.contains(gap.code()))
+        .map(gap -> row.as(Status.INCONCLUSIVE, gap.text()))
+        .orElse(row.as(Status.NOT_RUN, "it missed its goal"));
   }
 
   /** An experiment that leaves damage has a session of its own, whose final phase is its check. */

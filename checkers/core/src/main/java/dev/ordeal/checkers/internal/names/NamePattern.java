@@ -20,7 +20,11 @@ public record NamePattern(String text) {
 
   /** Returns whether this matches a whole name. */
   public boolean matches(String name) {
-    return name.matches(
-        Stream.of(text.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+    return isExact()
+        ? text.equals(name)
+        : name.matches(
+            Stream.of(text.split("\\*+", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(".*")));
   }
 }

@@ -369,15 +369,17 @@ public final class LinkRule {
             && subject.faults.stream().noneMatch(fault -> fault.kind().equals("http-error"));
     return Optional.ofNullable(links.undeclaredHttp().get(receiver))
         .filter(any -> lacksErrors)
-        .map(
-            scheme ->
-                scheme.equals("http")
-                    ? "The link %s carried HTTP, but met no error status: declare %s with .http()."
-                    : "The link %s carried TLS, and met no error status: declare %s with .https(),"
-                        + " or waive this finding if it is not HTTPS.")
-        .map(
-            text ->
-                Gap.of(Cause.LINK_UNPLANNED, subject.name, text.formatted(subject.name, receiver)));
+        .map(scheme -> undeclaredHttp(link, scheme));
+  }
+
+  /** Returns the finding about a link whose receiver is not declared with its scheme. */
+  public static Gap undeclaredHttp(Link link, String scheme) {
+    String text =
+        scheme.equals("http")
+            ? "The link %s carried HTTP, but met no error status: declare %s with .http()."
+            : "The link %s carried TLS, and met no error status: declare %s with .https(),"
+                + " or waive this finding if it is not HTTPS.";
+    return Gap.of(Cause.LINK_UNPLANNED, link.name(), text.formatted(link.name(), link.to()));
   }
 
   private Gap hung(LinkFacts.Silenced link) {

@@ -69,7 +69,7 @@ public final class StepRule {
     }
     return Evidence.missing(gaps)
         .and(Evidence.noting(NoteKind.UNTESTED, notes))
-        .and(ReactionRule.check(history));
+        .and(GoalRule.check(history));
   }
 
   /**

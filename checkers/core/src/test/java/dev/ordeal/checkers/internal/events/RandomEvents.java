@@ -68,6 +68,7 @@ record RandomEvents(SplittableRandom random) {
         new Recovered(id()),
         new Unrecovered(id()),
         new RunEvent.Missed(id(), text(), text(), text()),
+        new RunEvent.Goals(id(), text(), List.of(Goal.SUCCESSOR, Goal.POSSIBLE_TAKEOVER)),
         new RunEvent.Reaction(
             id(), RunEvent.Reaction.Kind.NO_TAKEOVER, text(), text(), Duration.ofMillis(1400)),
         new Release(flag(), some(this::stall), flag()),

@@ -18,6 +18,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Session;
 import dev.ordeal.checkers.internal.experiments.ExperimentRow;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.history.Op;
@@ -52,7 +53,7 @@ class ExperimentJudgeTest {
               ending,
               "",
               List.of(),
-              List.of()));
+              Goals.NONE));
     }
     sessions.add(new Session(sessions.size() + 1, attempts, ""));
     verdicts.put(sessions.size(), verdict);
@@ -138,7 +139,7 @@ class ExperimentJudgeTest {
             host.ending(),
             "",
             List.of(),
-            List.of());
+            Goals.NONE);
     sessions.add(new Session(alone.number(), List.of(alone.attempts().get(0), guest, host), ""));
   }
 

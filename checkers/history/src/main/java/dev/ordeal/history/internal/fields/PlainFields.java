@@ -119,6 +119,13 @@ public final class PlainFields {
     return constant(name, kind.getEnumConstants()[0]);
   }
 
+  /** Returns the constants that a list of such words names. */
+  public <E extends Enum<E>> List<E> constants(String name, Class<E> kind) {
+    return texts(name).stream()
+        .map(word -> new PlainFields(Map.of(name, word), path, isStrict).constant(name, kind))
+        .toList();
+  }
+
   /** Returns the constant that a {@link #word} names, with a default for a lenient reader. */
   public <E extends Enum<E>> E constant(String name, E otherwise) {
     return Stream.of(otherwise.getDeclaringClass().getEnumConstants())

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.history.Op;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +18,14 @@ public interface LinkMonitor extends AutoCloseable {
      * @param linkFaults the functions of the nemesis that inject or heal faults of links
      */
     LinkMonitor monitor(Set<String> linkFaults);
+
+    /**
+     * Returns the services that receive HTTP, or TLS that may carry it, although they are not
+     * declared as such. The value is {@code http} or {@code https}.
+     */
+    default Map<String, String> undeclaredHttp() {
+      return Map.of();
+    }
   }
 
   /**

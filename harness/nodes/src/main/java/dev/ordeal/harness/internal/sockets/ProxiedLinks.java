@@ -41,14 +41,6 @@ public interface ProxiedLinks extends LinkMonitor.Source {
   /** Returns how often probes and test code have requested a node's direct address. */
   long lookups(String node);
 
-  /**
-   * Returns the services that receive HTTP, or TLS that may carry it, although they are not
-   * declared as such. The value is {@code http} or {@code https}.
-   */
-  default Map<String, String> undeclaredHttp() {
-    return Map.of();
-  }
-
   /** Returns whether a node is declared to serve HTTP, or has received it. */
   default boolean servesHttp(String node) {
     return false;

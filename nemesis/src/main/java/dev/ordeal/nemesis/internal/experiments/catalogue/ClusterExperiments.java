@@ -1,10 +1,12 @@
 package dev.ordeal.nemesis.internal.experiments.catalogue;
 
+import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.LONG;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.MEDIUM;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.SHORT;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.ServiceExperiments.MOMENT;
 import static java.time.Duration.ofMillis;
 
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
@@ -13,8 +15,8 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure.Category;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import java.time.Duration;
@@ -23,13 +25,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The experiments of a service whose nodes exchange traffic. If the leader is known, the first node
- * stands for it, and the second for a follower. Otherwise each node is visited. No partition cuts
- * the links of the clients.
+ * stands for it, and the second for a follower. Otherwise the experiments name nodes. No partition
+ * cuts the links of the clients.
  *
  * @param dependencies the services from which an isolated node is cut off too
  */
@@ -71,15 +74,17 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         : Stream.of();
   }
 
-  private Stream<Subject> subjects() {
+  /** Returns an experiment for each role, or else for each node. */
+  private Stream<Procedure> ofEach(Function<Subject, Procedure> experiment) {
     return service.hasRoles()
-        ? roles()
-        : nodes().stream().map(node -> new Subject(node, node, false));
+        ? roles().map(experiment)
+        : service.onEachNode(
+            ServiceExperiments.VISITED, node -> experiment.apply(new Subject(node, node, false)));
   }
 
-  /** Returns the leader, or else each node, because any may be the leader. */
-  private Stream<Subject> leaders() {
-    return service.hasRoles() ? Stream.of(first()) : subjects();
+  /** Returns an experiment for the leader, or else for each node, because any may be the leader. */
+  private Stream<Procedure> ofLeader(Function<Subject, Procedure> experiment) {
+    return service.hasRoles() ? Stream.of(experiment.apply(first())) : ofEach(experiment);
   }
 
   private String others(List<String> some) {
@@ -135,37 +140,57 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   Procedure begin(String form) {
     Procedure loaded = service.loaded(form);
     return service.hasRoles()
-        ? loaded.then(
-            new Elect(nodes(), nodes().get(0), Leader.ANY),
-            new Await(Instruction.FAILOVER, 0, true))
-        : loaded.then(new AwaitClients(Goal.FIRST_SUCCESS, Instruction.FAILOVER));
+        ? led(loaded)
+        : loaded.then(new AwaitClients(Need.FIRST_SUCCESS, Instruction.FAILOVER));
+  }
+
+  private Procedure led(Procedure begun) {
+    return begun.then(
+        new Elect(nodes(), nodes().get(0), Leader.ANY), new Await(Instruction.FAILOVER, 0, true));
   }
 
   /** Waits until the clients succeed again, and then until those of each node have tried. */
   static Procedure served(Procedure begun) {
     return begun.then(
-        new AwaitClients(Goal.SUCCESS, MEDIUM), new AwaitClients(Goal.ATTEMPT, ATTEMPTS));
+        new AwaitClients(Need.SUCCESS, MEDIUM), new AwaitClients(Need.ATTEMPT, ATTEMPTS));
   }
 
+  /** Waits for another leader, which then has the role of a node. */
   private Procedure succeeded(Procedure begun, String role, Leader wanted) {
     return begun.then(new Elect(nodes(), role, wanted), new Await(Instruction.FAILOVER, 0, false));
   }
 
-  /** Lasts until the system has done what it can about a fault of a node. */
-  private Procedure outlasted(Procedure begun, Subject subject, Leader wanted) {
-    return served(subject.leads ? succeeded(begun, nodes().get(1), wanted) : begun);
+  /** Lasts until the system has done what it can about a fault that a leader may survive. */
+  private Procedure outlasted(Procedure begun, Subject subject) {
+    return served(subject.leads ? succeeded(begun, nodes().get(1), Leader.RIVAL) : begun);
   }
 
-  private Procedure outage(String form, Subject subject, Fault fault) {
-    return outlasted(begin(form.formatted(subject.name)).inject(fault), subject, Leader.FAILOVER);
+  /** Lasts until a leader has been replaced, which a safe system may refuse after such faults. */
+  private Procedure replaced(Procedure begun, Subject subject) {
+    return served(
+        subject.leads
+            ? succeeded(begun, nodes().get(1), Leader.SUCCESSOR).reaching(Goal.POSSIBLE_SUCCESSOR)
+            : begun);
+  }
+
+  /** An outage of the leader lasts until its successor has served the clients of the others. */
+  private Procedure outage(String verb, Subject subject, Fault fault, Instruction... then) {
+    Procedure begun = begin(verb + " " + subject.name).inject(fault);
+    return !subject.leads
+        ? served(begun)
+        : succeeded(begun, nodes().get(1), Leader.SUCCESSOR)
+            .then(new AwaitClients(Need.SUCCESS_WITHOUT_DEPOSED, Instruction.FAILOVER))
+            .then(then)
+            .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS))
+            .reaching(Goal.SUCCESSOR, Goal.SERVICE)
+            .in(Category.HANDOVER);
   }
 
   private Procedure impairment(String form, Subject subject, Fault fault) {
     Procedure begun = begin(form.formatted(subject.name)).inject(fault);
     return outlasted(
-        subject.leads ? begun.lasting(MOMENT) : begun.outlastingReaction(MOMENT),
-        subject,
-        Leader.RIVAL);
+            subject.leads ? begun.lasting(MOMENT) : begun.outlastingReaction(MOMENT), subject)
+        .reaching(Goal.REACTION);
   }
 
   /**
@@ -179,9 +204,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         begin("pause each node in turn").underLoad(Duration.ZERO, awaits.get(0).sample());
     for (AwaitTakeover await : awaits) {
       Fault pause = Fault.pause(Targets.named(await.node()));
-      all = all.inject(pause).then(await).heal(pause).then(new AwaitClients(Goal.SUCCESS, MEDIUM));
+      all = all.inject(pause).then(await).heal(pause).then(new AwaitClients(Need.SUCCESS, MEDIUM));
     }
-    return Stream.of(all.in(Category.HANDOVER)).filter(any -> !service.hasRoles());
+    Goal goal = service.hasShardsWithStandbys() ? Goal.TAKEOVER : Goal.POSSIBLE_TAKEOVER;
+    return Stream.of(all.reaching(goal).in(Category.HANDOVER)).filter(any -> !service.hasRoles());
   }
 
   private Stream<Procedure> ifKeepingWrites(Stream<Procedure> crashes) {
@@ -197,65 +223,79 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         .flatMap(
             one ->
                 Stream.concat(
-                        Stream.of(
-                            one.leads
-                                ? outage("isolate %s", one, isolation(one.node))
-                                : tolerated(
-                                    begin("isolate a follower").inject(isolation(one.node))),
-                            outage("pause %s", one, Fault.pause(one.targets()))),
-                        ifKeepingWrites(
-                            Stream.of(outage("kill %s", one, Fault.kill(one.targets())))))
-                    .map(outage -> one.leads ? outage.in(Category.HANDOVER) : outage));
+                    Stream.of(isolated(one), outage("pause", one, Fault.pause(one.targets()))),
+                    ifKeepingWrites(Stream.of(outage("kill", one, Fault.kill(one.targets()))))));
+  }
+
+  private Procedure isolated(Subject subject) {
+    Fault cut = isolation(subject.node);
+    var request = new AwaitClients(Need.REQUEST_TO_DEPOSED, Instruction.FAILOVER);
+    return subject.leads
+        ? outage("isolate", subject, cut, request).reaching(Goal.DEPOSED_CLIENTS)
+        : tolerated(begin("isolate a follower").inject(cut));
   }
 
   /** Lasts for as long as a failover would take. */
   private Procedure tolerated(Procedure begun) {
     return service.hasRoles()
-        ? outlasted(begun.lasting(MOMENT), first(), Leader.RIVAL)
+        ? outlasted(begun.lasting(MOMENT), first()).reaching(Goal.REACTION)
         : served(begun.lasting(MEDIUM));
   }
 
-  /** Unlike a single node, the smaller half may take itself for a quorum. */
+  /**
+   * Unlike a single node, the smaller half may take itself for a quorum. It has one leader, if any
+   * is known. Equal halves have no majority that could elect another.
+   */
   Stream<Procedure> halves() {
-    return Stream.of(nodes().subList(0, nodes().size() / 2))
-        .filter(half -> half.size() > 1)
-        .map(
-            half -> {
-              Procedure split = begin("split into halves").inject(Fault.partition(apart(half)));
-              return service.hasRoles()
-                  ? outlasted(split, first(), Leader.SUCCESSOR)
-                  : served(split.outlastingReaction(MEDIUM));
-            })
-        .map(one -> one.in(Category.HANDOVER));
+    List<String> half = nodes().subList(0, nodes().size() / 2);
+    if (half.size() < 2) {
+      return Stream.of();
+    }
+    Procedure begun = begin("split into halves").in(Category.HANDOVER);
+    Procedure split =
+        (service.hasShardsWithStandbys() ? led(begun) : begun).inject(Fault.partition(apart(half)));
+    if (!service.hasRoles()) {
+      return Stream.of(served(split.outlastingReaction(MEDIUM)).reaching(Goal.REACTION));
+    }
+    return Stream.of(nodes().size() % 2 == 0 ? tolerated(split) : replaced(split, first()));
   }
 
-  /** Without roles, no event shows when an isolation has had its effect. A short one needs none. */
-  Stream<Procedure> isolations(Duration length) {
-    return nodes().stream()
-        .filter(any -> !service.hasRoles())
-        .map(
-            node ->
-                begin("isolate " + node + " for " + TimeText.of(length))
-                    .inject(isolation(node))
-                    .then(
-                        length.equals(SHORT)
-                            ? new Instruction.Wait(length, 0)
-                            : new Instruction.Outlast(length)))
-        .map(one -> length.equals(MEDIUM) ? one.in(Category.HANDOVER) : one);
+  /** Without roles, any node may be the one whose work the others must take over. */
+  Stream<Procedure> handovers() {
+    return isolations(MEDIUM, nodes().size(), cut -> outlasting(cut, MEDIUM).in(Category.HANDOVER));
+  }
+
+  /** Returns the isolations that end before a cluster reacts. */
+  Stream<Procedure> shortIsolations() {
+    return isolations(SHORT, ServiceExperiments.VISITED, cut -> cut.lasting(SHORT));
+  }
+
+  /** A later reaction, such as the eviction of a member, is the same for each node. */
+  Stream<Procedure> longIsolations() {
+    return isolations(LONG, 1, cut -> outlasting(cut, LONG));
+  }
+
+  private static Procedure outlasting(Procedure begun, Duration least) {
+    return begun.outlastingReaction(least).reaching(Goal.REACTION);
+  }
+
+  private Stream<Procedure> isolations(Duration length, int listed, UnaryOperator<Procedure> wait) {
+    String form = "isolate %s for " + TimeText.of(length);
+    return service.hasRoles()
+        ? Stream.of()
+        : service.onEachNode(
+            listed, node -> wait.apply(begin(form.formatted(node)).inject(isolation(node))));
   }
 
   /** Returns the pairs of faults that lose data if a write was acknowledged too early. */
   Stream<Procedure> overlaps() {
-    var cutOff =
-        leaders()
-            .flatMap(
-                one ->
-                    Stream.of(
-                        killedBehind("kill %s while the others lag", one, from(one.node)),
-                        killedBehind("kill %s while it awaits responses", one, to(one.node))));
-    var lagging = leaders().filter(any -> nodes().size() > 2).map(this::laggingQuorum);
-    var alone = leaders().filter(any -> !dependencies.isEmpty()).map(this::killedAlone);
-    return ifKeepingWrites(Stream.of(alone, lagging, cutOff).flatMap(some -> some))
+    var unheard =
+        ofLeader(one -> killedBehind("kill %s while the others lag", one, from(one.node)));
+    var unanswered =
+        ofLeader(one -> killedBehind("kill %s while it awaits responses", one, to(one.node)));
+    Stream<Procedure> lagging = nodes().size() > 2 ? ofLeader(this::laggingQuorum) : Stream.of();
+    Stream<Procedure> alone = dependencies.isEmpty() ? Stream.of() : ofLeader(this::killedAlone);
+    return ifKeepingWrites(Stream.of(alone, lagging, unheard, unanswered).flatMap(some -> some))
         .map(one -> service.hasRoles() ? one.in(Category.HANDOVER) : one);
   }
 
@@ -267,17 +307,16 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   private Procedure killedAlone(Subject subject) {
     String side = subject.node + "+" + String.join("+", dependencies);
     Fault cut = Fault.partition(Shape.pair(others(List.of(subject.node)), side));
-    var reconnected = new AwaitClients(Goal.SUCCESS, MEDIUM);
+    var reconnected = new AwaitClients(Need.SUCCESS, MEDIUM);
     return outlasted(
         begin("kill %s after it has lost its peers".formatted(subject.name))
             .inject(cut)
-            .then(reconnected, new AwaitClients(Goal.SUCCESS_IF_TOLERATED, Instruction.FAILOVER))
+            .then(reconnected, new AwaitClients(Need.SUCCESS_IF_TOLERATED, Instruction.FAILOVER))
             .lasting(MOMENT)
             .inject(Fault.kill(subject.targets()))
             .heal(cut)
             .then(reconnected),
-        subject,
-        Leader.RIVAL);
+        subject);
   }
 
   /**
@@ -285,13 +324,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
    * deliver the data that was held.
    */
   private Procedure killedBehind(String form, Subject subject, Shape links) {
-    return outlasted(
+    return replaced(
         begin(form.formatted(subject.name))
             .inject(Fault.partition(links))
             .lasting(ofMillis(300))
             .inject(Fault.kill(subject.targets())),
-        subject,
-        Leader.SUCCESSOR);
+        subject);
   }
 
   /**
@@ -309,24 +347,26 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         begin("replace %s by lagging and crashed nodes".formatted(subject.name))
             .support(service.slowSync())
             .inject(lag)
-            .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
+            .then(new AwaitClients(Need.SUCCESS, MEDIUM))
             .underLoad(MOMENT, Procedure.FEW);
-    return outlasted(
-        behind.inject(crash).inject(Fault.partition(apart(leaving))).heal(lag).heal(crash),
-        subject,
-        Leader.SUCCESSOR);
+    return replaced(
+        behind
+            .inject(crash)
+            .inject(Fault.partition(apart(leaving)))
+            .heal(lag)
+            .then(new Instruction.Heal(crash, false), new Instruction.AwaitRestart())
+            .reaching(Goal.RESTART),
+        subject);
   }
 
   /** Returns the partitions that leave the nodes partly connected, and those that change. */
   Stream<Procedure> partitions() {
     int size = nodes().size();
     var all = new ArrayList<Procedure>();
-    subjects()
-        .forEach(
-            one -> {
-              all.add(impairment("drop the data to %s", one, Fault.partition(to(one.node))));
-              all.add(impairment("drop the data from %s", one, Fault.partition(from(one.node))));
-            });
+    ofEach(one -> impairment("drop the data to %s", one, Fault.partition(to(one.node))))
+        .forEach(all::add);
+    ofEach(one -> impairment("drop the data from %s", one, Fault.partition(from(one.node))))
+        .forEach(all::add);
     if (size > 2) {
       var sides =
           Shape.pair(
@@ -337,7 +377,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
           impairment(
               "partition into a ring", first(), partial(among(nodes(), Shape.MAJORITIES_RING))));
     }
-    leaders().forEach(one -> all.add(flapping(one)));
+    ofLeader(this::flapping).forEach(all::add);
     if (service.hasRoles()) {
       all.add(turnover("isolate", this::isolation, true));
     }
@@ -376,22 +416,23 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
           all.then(
               new Elect(nodes(), role, Leader.SUCCESSOR), new Await(Instruction.FAILOVER, 0, true));
       all =
-          (mayServe ? all.then(new AwaitClients(Goal.SUCCESS, MEDIUM)) : all)
+          (mayServe ? all.then(new AwaitClients(Need.SUCCESS, MEDIUM)) : all)
               .inject(outage.apply(role))
               .heal(outage.apply(nodes().get(1 - turn % 2)));
     }
-    return served(succeeded(all, nodes().get(TURNS % 2), Leader.SUCCESSOR));
+    return served(succeeded(all, nodes().get(TURNS % 2), Leader.SUCCESSOR))
+        .reaching(Goal.POSSIBLE_SUCCESSOR);
   }
 
   /** Returns the other crashes, and the faults of latency, clocks and membership. */
   Stream<Procedure> others() {
     var all = new ArrayList<Procedure>();
-    subjects()
-        .forEach(
-            one -> {
-              Procedure slow = begin("slow down " + one.name).inject(slowPeers(one.node));
-              all.add(outlasted(slow.lasting(MOMENT), one, Leader.RIVAL));
-            });
+    ofEach(
+            one ->
+                outlasted(
+                    begin("slow down " + one.name).inject(slowPeers(one.node)).lasting(MOMENT),
+                    one))
+        .forEach(all::add);
     if (nodes().size() > 2) {
       all.add(slowLinks());
     }
@@ -436,38 +477,35 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
       all.add(
           begin("kill a majority")
               .inject(Fault.kill(Targets.named(majority)))
-              .then(new AwaitClients(Goal.ATTEMPT, ATTEMPTS)));
+              .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS)));
     }
-    // A node must also stay down until the others have noticed.
-    subjects()
-        .filter(one -> !one.leads)
-        .forEach(
+    // A node must also stay down until the others have noticed. The leader does so in any case.
+    ofEach(
             one ->
-                all.add(
-                    begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
-                        .inject(Fault.kill(one.targets()))
-                        .outlastingReaction(MEDIUM)));
+                begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
+                    .inject(Fault.kill(one.targets()))
+                    .outlastingReaction(MEDIUM))
+        .skip(service.hasRoles() ? 1 : 0)
+        .forEach(all::add);
     if (hasDisks()) {
-      subjects()
-          .forEach(
+      ofEach(
               one ->
-                  all.add(
-                      begin("cut the power of " + one.name)
-                          .support(service.slowSync())
-                          .underLoad(MOMENT, Procedure.FEW)
-                          .inject(Fault.powerLoss(one.targets()))));
+                  begin("cut the power of " + one.name)
+                      .support(service.slowSync())
+                      .underLoad(MOMENT, Procedure.FEW)
+                      .inject(Fault.powerLoss(one.targets())))
+          .forEach(all::add);
     }
     if (service.hasRoles()) {
       all.add(turnover("kill", node -> crash(List.of(node)), false));
     }
-    subjects()
-        .forEach(
+    ofEach(
             one ->
-                all.add(
-                    served(
-                        begin("advance the clock of " + one.name)
-                            .inject(advance(one.targets()))
-                            .lasting(MOMENT))));
+                served(
+                    begin("advance the clock of " + one.name)
+                        .inject(advance(one.targets()))
+                        .lasting(MOMENT)))
+        .forEach(all::add);
     roles()
         .forEach(
             one -> {

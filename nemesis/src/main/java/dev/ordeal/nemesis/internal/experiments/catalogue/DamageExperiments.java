@@ -9,7 +9,7 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.catalogue.FaultFit;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure.Category;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.util.List;
@@ -131,7 +131,7 @@ record DamageExperiments(ClusterExperiments peers, Cluster cluster, boolean hasS
   private Procedure withLaggingNodes(Procedure begun) {
     return begun
         .support(lag())
-        .then(new AwaitClients(Goal.SUCCESS, MEDIUM))
+        .then(new AwaitClients(Need.SUCCESS, MEDIUM))
         .underLoad(MOMENT, Procedure.FEW);
   }
 
@@ -142,7 +142,7 @@ record DamageExperiments(ClusterExperiments peers, Cluster cluster, boolean hasS
         down.support(cut)
             .heal(lag())
             .heal(outage)
-            .then(new AwaitClients(Goal.SUCCESS_IF_TOLERATED, MEDIUM), new Instruction.Reread())
+            .then(new AwaitClients(Need.SUCCESS_IF_TOLERATED, MEDIUM), new Instruction.Reread())
             .underLoad(MOMENT, Procedure.FEW);
     return ClusterExperiments.served(needed.heal(cut)).lasting(MOMENT);
   }

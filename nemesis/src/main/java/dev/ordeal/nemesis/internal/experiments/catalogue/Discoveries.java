@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a run has seen its system do.
@@ -19,7 +20,7 @@ import java.util.Set;
  * @param settling how long the other threads need to make their lasting changes
  * @param idleLinks the names of the links that have never carried traffic
  * @param peers the services whose nodes exchange traffic
- * @param led the services whose one leader was found
+ * @param leaders how many nodes of each service claim to lead, if any does
  * @param called the services that the clients use through their links
  * @param files the kinds of file of each service that tolerates their damage
  * @param seed that of the random experiments
@@ -32,7 +33,7 @@ public record Discoveries(
     Duration settling,
     Set<String> idleLinks,
     Set<String> peers,
-    Set<String> led,
+    Map<String, Integer> leaders,
     Set<String> called,
     Map<String, List<FileKind>> files,
     long seed,
@@ -49,7 +50,7 @@ public record Discoveries(
         Duration.ofSeconds(1),
         Set.of(),
         services,
-        services,
+        services.stream().collect(Collectors.toMap(name -> name, any -> 1)),
         services,
         Map.of(),
         0,

@@ -51,7 +51,7 @@ public sealed interface Instruction {
 
   /**
    * Begins to watch for the leader of a service. In the faults that follow, the leader then swaps
-   * names with one node.
+   * names with one node. If several nodes lead, the others get the last names.
    *
    * @param role the node whose name it gets
    */
@@ -62,11 +62,15 @@ public sealed interface Instruction {
     ANY,
     /** A new leader, under a fault that the current one may survive. */
     RIVAL,
-    /** A new leader, after an outage of the current one. The verdict reports if there is none. */
-    SUCCESSOR,
-    /** Likewise, but the experiment has missed its goal without one. */
-    FAILOVER
+    /** A new leader, after an outage of the current one. */
+    SUCCESSOR
   }
+
+  /**
+   * Waits for the restarts that are in flight, for as long as a start may take. A node may be
+   * unable to become ready under a partition, whose heal must then not wait for it.
+   */
+  record AwaitRestart() implements Instruction {}
 
   /** Lets the load run for some time, and until the cluster has had the time to react. */
   record Outlast(Duration least) implements Instruction {}
@@ -94,18 +98,27 @@ public sealed interface Instruction {
    * Waits for operations that begin from now on. If the preceding wait for an event timed out, no
    * success is awaited, and all attempts since the latest injection count.
    */
-  record AwaitClients(Goal goal, Duration timeout) implements Instruction {}
+  record AwaitClients(Need need, Duration timeout) implements Instruction {}
 
   /** What a wait for the clients needs. */
-  enum Goal {
+  enum Need {
     /** Any operation has succeeded since the cluster started. */
     FIRST_SUCCESS,
     /** Each frequent function has succeeded. */
     SUCCESS,
     /** Likewise, under a fault that a safe system may refuse to work around. */
     SUCCESS_IF_TOLERATED,
+    /** Likewise, without the clients of the leader that the experiment has deposed. */
+    SUCCESS_WITHOUT_DEPOSED,
+    /** A client of that leader has an operation in flight. */
+    REQUEST_TO_DEPOSED,
     /** At each node, each function has completed in any way. */
-    ATTEMPT
+    ATTEMPT;
+
+    /** Returns whether it treats the clients of a deposed leader differently. */
+    public boolean concernsDeposed() {
+      return this == SUCCESS_WITHOUT_DEPOSED || this == REQUEST_TO_DEPOSED;
+    }
   }
 
   /**

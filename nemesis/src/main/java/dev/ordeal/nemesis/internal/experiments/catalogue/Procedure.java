@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.experiments.catalogue;
 
 import dev.ordeal.checkers.internal.events.FaultTargets.Link;
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.nemesis.Fault;
@@ -11,11 +12,11 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClient
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.WaitAtRandom;
@@ -37,9 +38,7 @@ import java.util.stream.Stream;
  * An experiment with its instructions. The methods that add an instruction return a copy.
  *
  * @param event the request or point at which it is placed; empty if its name has none
- * @param pausesLoad whether the load waits until its main fault has been injected, or a sparse
- *     watch begins
- * @param isChosenAsQuick whether the catalogue has put it on the quick list
+ * @param goals what it must reach to pass, besides the effect of its faults
  */
 public record Procedure(
     String target,
@@ -47,8 +46,8 @@ public record Procedure(
     String form,
     String event,
     Category category,
-    boolean pausesLoad,
-    boolean isChosenAsQuick,
+    Set<Flag> flags,
+    List<Goal> goals,
     List<Instruction> instructions) {
   /** Enough operations for an event that most operations cause, and for recent writes to exist. */
   static final int FEW = 5;
@@ -59,6 +58,16 @@ public record Procedure(
     APPLICATION,
     /** Another service, the clients, or a custom fault. */
     OTHER
+  }
+
+  /** What the catalogue has decided about an experiment. */
+  public enum Flag {
+    /** The load waits until its main fault has been injected, or a sparse watch begins. */
+    PAUSES_LOAD,
+    /** The quick list has it. */
+    QUICK,
+    /** The same experiment on an equal node stands for it, unless the user names this one. */
+    UNLISTED
   }
 
   /** The parts of the catalogue. */
@@ -84,7 +93,8 @@ public record Procedure(
   }
 
   private static Procedure of(String target, TargetType type, String form, String event) {
-    return new Procedure(target, type, form, event, Category.GENERAL, false, false, List.of());
+    return new Procedure(
+        target, type, form, event, Category.GENERAL, Set.of(), List.of(), List.of());
   }
 
   /** Returns whether its target is a link between two services. */
@@ -100,19 +110,30 @@ public record Procedure(
   Procedure ofService(boolean isApplication, boolean isCluster) {
     Category own = isCluster && !isDiscovered() ? Category.CLUSTER : Category.GENERAL;
     var type = isApplication ? TargetType.APPLICATION : TargetType.OTHER;
-    return new Procedure(target, type, form, event, own, pausesLoad, isChosenAsQuick, instructions);
+    return new Procedure(target, type, form, event, own, flags, goals, instructions);
   }
 
   Procedure in(Category other) {
-    return with(other, pausesLoad, isChosenAsQuick, instructions);
+    return new Procedure(target, targetType, form, event, other, flags, goals, instructions);
+  }
+
+  Procedure flagged(Flag flag) {
+    var all = Stream.concat(flags.stream(), Stream.of(flag)).collect(Collectors.toSet());
+    return new Procedure(target, targetType, form, event, category, all, goals, instructions);
   }
 
   Procedure quick() {
-    return quickIf(true);
+    return flagged(Flag.QUICK);
   }
 
   Procedure quickIf(boolean isChosen) {
-    return with(category, pausesLoad, isChosen, instructions);
+    return isChosen ? quick() : this;
+  }
+
+  /** Adds goals. Each needs an instruction that records the reaction which shows it. */
+  Procedure reaching(Goal... more) {
+    var all = Stream.concat(goals.stream(), Stream.of(more)).distinct().toList();
+    return new Procedure(target, targetType, form, event, category, flags, all, instructions);
   }
 
   Procedure then(Instruction... more) {
@@ -120,11 +141,7 @@ public record Procedure(
   }
 
   private Procedure with(List<Instruction> all) {
-    return with(category, pausesLoad, isChosenAsQuick, all);
-  }
-
-  private Procedure with(Category own, boolean pauses, boolean isChosen, List<Instruction> all) {
-    return new Procedure(target, targetType, form, event, own, pauses, isChosen, all);
+    return new Procedure(target, targetType, form, event, category, flags, goals, all);
   }
 
   Procedure inject(Fault fault, Mode... modes) {
@@ -169,7 +186,7 @@ public record Procedure(
   }
 
   Procedure idle(Duration time) {
-    return with(category, true, isChosenAsQuick, instructions).lasting(time);
+    return flagged(Flag.PAUSES_LOAD).lasting(time);
   }
 
   Procedure times(int count, UnaryOperator<Procedure> part) {
@@ -232,7 +249,7 @@ public record Procedure(
   }
 
   private boolean measuresReaction() {
-    return awaitsTakeover() || (awaits(Leader.FAILOVER) && !restarts());
+    return awaitsTakeover() || (goals.contains(Goal.SUCCESSOR) && !restarts());
   }
 
   private boolean needsReaction() {
@@ -242,7 +259,7 @@ public record Procedure(
                 one ->
                     one instanceof Outlast
                         || (one instanceof AwaitClients await
-                            && await.goal() == Goal.SUCCESS_IF_TOLERATED));
+                            && await.need() == Need.SUCCESS_IF_TOLERATED));
   }
 
   private boolean awaits(Leader wanted) {
@@ -277,7 +294,7 @@ public record Procedure(
   }
 
   private boolean isQuick() {
-    return isChosenAsQuick
+    return flags.contains(Flag.QUICK)
         || (category == Category.HANDOVER && length().compareTo(LinkExperiments.LONG) < 0);
   }
 
@@ -304,6 +321,11 @@ public record Procedure(
     return category != Category.GENERAL;
   }
 
+  /** Returns whether the catalogue has set a flag. */
+  public boolean has(Flag flag) {
+    return flags.contains(flag);
+  }
+
   /** Returns whether it damages files for good. */
   public boolean leavesDamage() {
     return category == Category.DAMAGE;
@@ -324,8 +346,8 @@ public record Procedure(
   }
 
   /**
-   * A mix runs alone, so that shrinking sees only its faults. If all experiments of a cluster do,
-   * the mixes are the only chance to see late damage.
+   * A mix runs alone, so that shrinking sees only its faults. Late damage, such as a delayed retry,
+   * is that of an application. If all experiments of a cluster run alone, the mixes wait for it.
    */
   private boolean has(Trait trait, Checks checks) {
     boolean isMix = category == Category.MIX;
@@ -341,7 +363,7 @@ public record Procedure(
       case NEEDS_OWN_STACK -> leavesDamage();
       case PREFERS_OWN_STACK -> isMix || runAllAlone;
       case OPTIONAL -> false;
-      case DAMAGES_LATE -> !isMix || runAllAlone;
+      case DAMAGES_LATE -> isMix ? runAllAlone : !isOfCluster() || checks.awaitEffects();
     };
   }
 

@@ -9,10 +9,10 @@ import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure.Category;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ record RandomMixes(ClusterExperiments cluster, long seed) {
     Procedure round = withLeader(begun);
     round = ofLinks.map(round::inject).orElse(round).lasting(pause(random));
     if (random.nextBoolean()) {
-      round = round.then(new AwaitClients(Goal.SUCCESS, MEDIUM));
+      round = round.then(new AwaitClients(Need.SUCCESS, MEDIUM));
     }
     if (ofNodes.isPresent()) {
       // A restart may wait for a quorum, and so for the end of the partition.

@@ -14,8 +14,8 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Admit;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Release;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Strike;
 import dev.ordeal.nemesis.internal.injection.Key;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,9 @@ import java.util.stream.Stream;
  */
 record ServiceExperiments(
     Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
+  /** The nodes of a cluster that get an experiment: as many as the smallest one with a minority. */
+  static final int VISITED = 3;
+
   static final Duration MOMENT = ofSeconds(1);
   static final Duration STROBE = ofSeconds(2);
   private static final Duration PAUSE = ofSeconds(5);
@@ -65,7 +69,32 @@ record ServiceExperiments(
 
   /** Returns whether the {@link ClusterExperiments} name roles. */
   boolean hasRoles() {
-    return isCluster() && seen.led().contains(service.name()) && treatsNodesAlike();
+    return isCluster() && leaders() == 1 && treatsNodesAlike();
+  }
+
+  /** Returns whether several nodes lead a shard each, and others stand by. */
+  boolean hasShardsWithStandbys() {
+    return leaders() > 1 && leaders() < nodes.size() && treatsNodesAlike();
+  }
+
+  private int leaders() {
+    return seen.leaders().getOrDefault(service.name(), 0);
+  }
+
+  /**
+   * Returns an experiment for each node. The equal nodes of a cluster stand for each other, so only
+   * some are listed. Those differ between experiments, so that each node meets some faults.
+   */
+  Stream<Procedure> onEachNode(int listed, Function<String, Procedure> ofNode) {
+    var all = nodes.stream().map(ofNode).toList();
+    int first = Math.floorMod(all.get(0).name().hashCode(), all.size());
+    boolean areEqual = isCluster() && treatsNodesAlike();
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            i ->
+                areEqual && Math.floorMod(i - first, all.size()) >= listed
+                    ? all.get(i).flagged(Procedure.Flag.UNLISTED)
+                    : all.get(i));
   }
 
   /** Any node may get a role, so none may be spared a fault that the others meet. */
@@ -73,9 +102,9 @@ record ServiceExperiments(
     return nodes.equals(service.nodes()) && !fit.distinguishes(nodes) && !fit.hasInseparable(nodes);
   }
 
-  /** Returns the nodes that get experiments under their own names. */
-  private Stream<String> visited() {
-    return hasRoles() && keepsWrites() ? Stream.of() : nodes.stream();
+  /** Returns the experiments that name nodes, unless others name their roles. */
+  private Stream<Procedure> visiting(Function<String, Procedure> ofNode) {
+    return hasRoles() && keepsWrites() ? Stream.of() : onEachNode(VISITED, ofNode);
   }
 
   Procedure loaded(String form) {
@@ -156,7 +185,7 @@ record ServiceExperiments(
   }
 
   private Stream<Procedure> eachNode(String verb, Function<Targets, Fault> fault) {
-    return visited().map(node -> ending(on(verb, node), fault.apply(one(node))));
+    return visiting(node -> ending(on(verb, node), fault.apply(one(node))));
   }
 
   /** The state after one change is that before the next, so only one kill follows a change. */
@@ -206,7 +235,7 @@ record ServiceExperiments(
       healed = healed.heal(fault);
     }
     return healed
-        .then(new AwaitClients(Goal.SUCCESS, Instruction.FAILOVER))
+        .then(new AwaitClients(Need.SUCCESS, Instruction.FAILOVER))
         .inject(Fault.kill(all()))
         .lasting(MOMENT)
         .quick();
@@ -292,10 +321,8 @@ record ServiceExperiments(
         nodes.size() == 1
             ? pause(PAUSE).stream()
             : changes.isEmpty()
-                ? visited()
-                    .map(
-                        node ->
-                            loaded(on("pause", node)).inject(Fault.pause(one(node))).lasting(PAUSE))
+                ? visiting(
+                    node -> loaded(on("pause", node)).inject(Fault.pause(one(node))).lasting(PAUSE))
                 : changes.stream()
                     .map(
                         one ->
@@ -347,12 +374,11 @@ record ServiceExperiments(
   }
 
   Stream<Procedure> clockJumps() {
-    return visited()
-        .map(
-            node ->
-                loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
-                    .inject(strobe(one(node)))
-                    .lasting(STROBE));
+    return visiting(
+        node ->
+            loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
+                .inject(strobe(one(node)))
+                .lasting(STROBE));
   }
 
   static Fault strobe(Targets nodes) {
@@ -360,10 +386,8 @@ record ServiceExperiments(
   }
 
   Stream<Procedure> leaves() {
-    return visited()
-        .map(
-            node ->
-                loaded("remove the member " + node).inject(Fault.leave(one(node))).lasting(MOMENT));
+    return visiting(
+        node -> loaded("remove the member " + node).inject(Fault.leave(one(node))).lasting(MOMENT));
   }
 
   /** Cuts each replica off from some services in turn. */

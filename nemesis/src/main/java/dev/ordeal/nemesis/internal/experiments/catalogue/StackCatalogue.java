@@ -110,7 +110,7 @@ final class StackCatalogue {
     all.addAll(whole(ClusterExperiments::outages));
     all.addAll(whole(ClusterExperiments::takeover));
     all.addAll(whole(ClusterExperiments::halves));
-    all.addAll(all(clusters, one -> one.isolations(MEDIUM)));
+    all.addAll(all(clusters, ClusterExperiments::handovers));
     all.addAll(all(links, LinkExperiments::lostResponses));
     all.addAll(all(links, LinkExperiments::httpErrors));
     all.addAll(all(links, LinkExperiments::resets));
@@ -119,7 +119,7 @@ final class StackCatalogue {
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
     // One experiment is enough to report that a link is not in use.
     all.addAll(all(idleLinks, one -> Stream.of(one.outage(Cut.REFUSE, SHORT))));
-    all.addAll(all(clusters, one -> one.isolations(SHORT)));
+    all.addAll(all(clusters, ClusterExperiments::shortIsolations));
     all.addAll(whole(ClusterExperiments::overlaps));
     all.addAll(whole(ClusterExperiments::partitions));
     all.addAll(all(links, one -> fit.isExcluded(one.slow()) ? Stream.of() : one.races()));
@@ -144,7 +144,7 @@ final class StackCatalogue {
         all(
             links,
             one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
-    all.addAll(all(clusters, one -> one.isolations(LONG)));
+    all.addAll(all(clusters, ClusterExperiments::longIsolations));
     all.addAll(whole(one -> new RandomMixes(one, seen.seed()).all()));
     return all.isEmpty() ? ofClients() : all;
   }

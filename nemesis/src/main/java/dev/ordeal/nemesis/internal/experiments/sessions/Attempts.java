@@ -5,8 +5,8 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.judge.Waivers;
-import dev.ordeal.checkers.internal.rules.ReactionRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.experiments.planner.Group;
@@ -23,7 +23,8 @@ final class Attempts {
   private final Supplier<List<String>> notes;
   private final List<Attempt> all = new ArrayList<>();
 
-  private final List<String> reached = new ArrayList<>();
+  private final List<RunEvent.Reaction> reactions = new ArrayList<>();
+  private Goals goals = Goals.NONE;
   private Ending ending = Ending.CHECKED;
   private String detail = "";
   private Duration now = Duration.ZERO;
@@ -67,7 +68,7 @@ final class Attempts {
         Ending.UNFINISHED,
         "",
         one.notes(),
-        one.reached());
+        one.goals());
   }
 
   private static Attempt as(String name, Attempt other) {
@@ -79,7 +80,7 @@ final class Attempts {
         other.ending(),
         other.detail(),
         List.of(),
-        List.of());
+        Goals.NONE);
   }
 
   boolean hasSteps() {
@@ -99,7 +100,9 @@ final class Attempts {
       detail =
           (missed.kind().isEmpty() ? "" : "its fault did not take effect: ") + missed.observation();
     } else if (event instanceof RunEvent.Reaction reaction) {
-      record(reaction);
+      reactions.add(reaction);
+    } else if (event instanceof RunEvent.Goals declared) {
+      goals = new Goals(declared.service(), declared.goals(), List.copyOf(reactions));
     } else if (event instanceof RunEvent.Step step) {
       end(ending);
       begin(step.name(), op.index());
@@ -107,16 +110,6 @@ final class Attempts {
       end(ending);
     }
     return event instanceof RunEvent.Step || event instanceof RunEvent.AgendaEnd;
-  }
-
-  private void record(RunEvent.Reaction reaction) {
-    Optional<Gap> missed = ReactionRule.finding(reaction);
-    if (missed.isPresent()) {
-      ending = ending(missed);
-      detail = missed.get().text();
-    } else {
-      reached.add(ReactionRule.text(reaction));
-    }
   }
 
   private Ending ending(Optional<Gap> finding) {
@@ -139,8 +132,9 @@ final class Attempts {
   private void begin(String name, int position) {
     all.add(
         new Attempt(
-            name, position, now, Duration.ZERO, Ending.UNFINISHED, "", List.of(), List.of()));
-    reached.clear();
+            name, position, now, Duration.ZERO, Ending.UNFINISHED, "", List.of(), Goals.NONE));
+    reactions.clear();
+    goals = Goals.NONE;
     ending = Ending.CHECKED;
     detail = "";
   }
@@ -157,6 +151,6 @@ final class Attempts {
             how,
             detail,
             remarks,
-            List.copyOf(reached)));
+            goals));
   }
 }

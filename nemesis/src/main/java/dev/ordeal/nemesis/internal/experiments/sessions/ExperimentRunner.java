@@ -93,9 +93,7 @@ public final class ExperimentRunner implements ListRun {
     var selection = selection(options, cap);
     output = new StoredOutput(settings, Instant.now(), problems);
     folder = new ExperimentFolder(output.folder());
-    dispatcher =
-        new Dispatcher(
-            selection, new ReactionTimes(options.reaction(), selection.cap().isPresent()));
+    dispatcher = new Dispatcher(selection, new ReactionTimes(options.reaction(), false));
     var commands = new ConcurrentHashMap<String, String>();
     String again = settings.again();
     board =

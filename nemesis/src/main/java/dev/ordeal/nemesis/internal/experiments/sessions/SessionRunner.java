@@ -5,6 +5,7 @@ import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
@@ -14,6 +15,7 @@ import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.judge.Waivers;
+import dev.ordeal.checkers.internal.rules.LinkRule;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.Cluster;
@@ -25,6 +27,7 @@ import dev.ordeal.harness.internal.run.configure.ListSession;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.start.FirstStart;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
+import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.NamedPlan;
 import dev.ordeal.nemesis.StackPlan;
@@ -39,6 +42,7 @@ import dev.ordeal.results.RunFolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +59,7 @@ final class SessionRunner implements ListSession, TrialRun.Opener {
   private final UncaughtExceptions deadThreads = new UncaughtExceptions();
   private final Attempts attempts;
   private Optional<StackExperiments> list = Optional.empty();
+  private Optional<Gap> certainFinding = Optional.empty();
   private Duration startTime = Duration.ZERO;
   private long checkBegan;
   private long checkTime;
@@ -189,11 +194,41 @@ final class SessionRunner implements ListSession, TrialRun.Opener {
             checksBaseline,
             settings.workload().expected().lease(),
             settings.recovery(),
-            shared.stacks.crashes().stream().map(FirstStartCrash::describe).toList());
+            startTime,
+            shared.stacks.crashes().stream().map(FirstStartCrash::describe).toList(),
+            this::onList);
     list = StackPlan.experiments(shared.plan, cluster, leftOut, /* hasSessions= */ true);
     return list.<FaultPlan>map(
             own -> new StackPlan(shared.plan, new ScheduledList(own, Optional.of(assignment))))
         .orElseGet(() -> shared.plan.fittedTo(cluster, leftOut));
+  }
+
+  /** A list would take minutes to end with a finding that is already certain. */
+  private void onList() {
+    var waivers = new Waivers(shared.settings.waivers());
+    certainFinding =
+        list.stream()
+            .flatMap(own -> undeclaredHttp(own.cluster()))
+            .filter(gap -> !waivers.cover(gap))
+            .findFirst();
+    if (certainFinding.isPresent()) {
+      dispatcher.record(progress -> progress.stopped("the stack lacks a declaration"));
+    } else {
+      shared.onBaseline.run(startTime, Duration.ofNanos(checkTime));
+    }
+  }
+
+  private Stream<Gap> undeclaredHttp(Cluster cluster) {
+    Map<String, String> schemes =
+        cluster
+            .capability(LinkMonitor.Source.class)
+            .map(LinkMonitor.Source::undeclaredHttp)
+            .orElse(Map.of());
+    return dispatcher.planner().left().stream()
+        .filter(one -> one.has(Experiment.Trait.OF_LINK))
+        .flatMap(one -> FaultTargets.Link.parse(one.target()).stream())
+        .filter(link -> schemes.containsKey(link.to()))
+        .map(link -> LinkRule.undeclaredHttp(link, schemes.getOrDefault(link.to(), "")));
   }
 
   @Override
@@ -218,16 +253,13 @@ final class SessionRunner implements ListSession, TrialRun.Opener {
         list.stream()
             .flatMap(own -> own.events().inventories().stream())
             .flatMap(inventory -> inventory.get().stream());
-    return Inventory.withItems(facts.waiving(waivers), items.toList());
+    RecordedFacts own = certainFinding.map(facts::interruptedBy).orElse(facts);
+    return Inventory.withItems(own.waiving(waivers), items.toList());
   }
 
   @Override
   public void record(Op event) {
-    boolean isInBaseline = !attempts.hasSteps() && !isFinished();
     if (attempts.record(event)) {
-      if (isInBaseline) {
-        shared.onBaseline.run(startTime, Duration.ofNanos(checkTime));
-      }
       show(isFinished() ? "the final check" : attempts.last().experiment());
     } else if (!event.type().completes() && EventCodec.is(event, RunEvent.RecoveryCheck.class)) {
       checkBegan = event.time();

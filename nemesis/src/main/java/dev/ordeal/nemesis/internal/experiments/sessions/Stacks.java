@@ -68,9 +68,10 @@ final class Stacks {
   }
 
   Checks checks() {
+    boolean hasEffects = Resumable.is(settings.workload());
     return new Checks(
-        Resumable.is(settings.workload())
-            || Rereadable.isCoveredByChecks(settings.workload().finalGenerator()),
+        hasEffects || Rereadable.isCoveredByChecks(settings.workload().finalGenerator()),
+        hasEffects,
         isSimulated);
   }
 

@@ -1,7 +1,9 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Checks;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
 import dev.ordeal.nemesis.internal.experiments.planner.Selection;
@@ -19,7 +21,9 @@ import java.util.stream.Stream;
  * @param checksBaseline false if the system is known to fail a check even without faults
  * @param lease the one that the workload declares, if it is known
  * @param recovery how long the load continues for damage that comes late
+ * @param startTime how long the stack took to start
  * @param ofFirstStart the experiments that precede a history, and so have no procedure
+ * @param onList runs when the baseline has ended, and the list is known
  */
 public record Assignment(
     Dispatcher dispatcher,
@@ -28,17 +32,27 @@ public record Assignment(
     boolean checksBaseline,
     Optional<Lease> lease,
     Duration recovery,
-    List<Experiment> ofFirstStart) {
+    Duration startTime,
+    List<Experiment> ofFirstStart,
+    Runnable onList) {
   /** Returns the only session of a list that is a part of another plan. */
   static Assignment nested(Scope scope) {
     var dispatcher =
         new Dispatcher(
             Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun())),
-            ReactionTimes.nested());
+            new ReactionTimes(ExperimentOptions.Declared.NOTHING, true));
     int session = dispatcher.beginSession(List.of(), false).orElseThrow().number();
     dispatcher.record(progress -> progress.withoutFreshStacks("it is a part of another plan"));
     return new Assignment(
-        dispatcher, session, Checks.UNKNOWN, true, Optional.empty(), Duration.ZERO, List.of());
+        dispatcher,
+        session,
+        Checks.UNKNOWN,
+        true,
+        Optional.empty(),
+        Duration.ZERO,
+        Instruction.FAILOVER,
+        List.of(),
+        () -> {});
   }
 
   /** Returns how far the session has got. */

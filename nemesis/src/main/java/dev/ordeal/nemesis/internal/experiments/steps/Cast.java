@@ -20,6 +20,7 @@ final class Cast {
   private final Map<String, String> nodes = new HashMap<>();
 
   private Optional<String> leader = Optional.empty();
+  private Optional<String> deposed = Optional.empty();
 
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
@@ -28,10 +29,28 @@ final class Cast {
         .toList();
   }
 
-  /** Gives the leader its role. */
-  void elect(Elect watch, String node) {
-    assign(watch.nodes(), watch.role(), node);
+  /**
+   * Gives the leader its role.
+   *
+   * @param claimants all nodes that claimed to lead with it
+   */
+  void elect(Elect watch, String node, List<String> claimants) {
+    List<String> all = watch.nodes();
+    if (watch.wanted() == Leader.ANY) {
+      int last = all.size();
+      for (String other : claimants.stream().filter(one -> !one.equals(node)).toList()) {
+        assign(all, all.get(--last), other);
+      }
+    } else {
+      deposed = leader;
+    }
+    assign(all, watch.role(), node);
     leader = Optional.of(node);
+  }
+
+  /** Returns the predecessor of the latest leader. */
+  Optional<String> deposed() {
+    return deposed;
   }
 
   /** Gives a node of a service a role, and its former role to the node that had that. */

@@ -9,7 +9,7 @@ import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.harness.internal.phases.LeaseHolder;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,8 +45,14 @@ final class ClientWatch {
   private final Set<List<Object>> usualEnds = new HashSet<>();
 
   private final Map<Integer, Long> invoked = new HashMap<>();
+  private final Set<Integer> busy = new HashSet<>();
+
+  /** The index of the deposed leader of the current wait, or -1. */
+  private int deposed = -1;
+
   private long usualLatency;
   private boolean hasMetFault;
+  private boolean hasDeposedRequest;
   private Consumer<Op> measurement = any -> {};
   private LeaseHolder holder;
 
@@ -64,8 +70,20 @@ final class ClientWatch {
         .findFirst();
   }
 
+  /** Returns whether a node is one of those that clients use. */
+  boolean serves(String node) {
+    return serving.contains(node);
+  }
+
   /** Begins a wait. */
   void begin() {
+    begin(Optional.empty());
+  }
+
+  /** Begins a wait in which the successes of a deposed leader's clients do not count. */
+  void begin(Optional<String> leader) {
+    deposed = leader.map(serving::indexOf).orElse(-1);
+    hasDeposedRequest = busy.stream().anyMatch(this::isOfDeposed);
     fresh.clear();
     unserved.clear();
     unserved.addAll(successes.frequent(Thresholds.FREQUENT_SUCCESSES));
@@ -116,10 +134,22 @@ final class ClientWatch {
     }
   }
 
-  boolean hasReached(Goal goal) {
-    return switch (goal) {
+  private boolean isOfDeposed(int process) {
+    return nodes.indexOf(process) == deposed;
+  }
+
+  /** Returns whether a wait cannot end, because the nodes that it needs have never had a client. */
+  boolean lacksClients(Need need) {
+    return need == Need.REQUEST_TO_DEPOSED
+        ? !called.contains(deposed)
+        : need == Need.SUCCESS_WITHOUT_DEPOSED && called.equals(Set.of(deposed));
+  }
+
+  boolean hasReached(Need need) {
+    return switch (need) {
       case FIRST_SUCCESS -> !known.isEmpty();
-      case SUCCESS, SUCCESS_IF_TOLERATED -> unserved.isEmpty();
+      case SUCCESS, SUCCESS_IF_TOLERATED, SUCCESS_WITHOUT_DEPOSED -> unserved.isEmpty();
+      case REQUEST_TO_DEPOSED -> hasDeposedRequest;
       case ATTEMPT -> untried.isEmpty();
     };
   }
@@ -135,9 +165,12 @@ final class ClientWatch {
     holder = holder.after(event);
     if (!event.type().completes()) {
       fresh.add(event.process());
+      busy.add(event.process());
+      hasDeposedRequest |= isOfDeposed(event.process());
       called.add(nodes.indexOf(event.process()));
       return;
     }
+    busy.remove(event.process());
     boolean isOk = event.type() == Op.Type.OK;
     List<Object> attempt = List.of(nodes.indexOf(event.process()), event.f());
     if (isOk) {
@@ -146,7 +179,7 @@ final class ClientWatch {
     }
     if (fresh.remove(event.process())) {
       untried.remove(attempt);
-      unserved.removeIf(f -> isOk && f.equals(event.f()));
+      unserved.removeIf(f -> isOk && f.equals(event.f()) && !isOfDeposed(event.process()));
     }
   }
 }

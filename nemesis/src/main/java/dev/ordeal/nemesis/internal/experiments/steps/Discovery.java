@@ -68,7 +68,7 @@ final class Discovery {
   private int kinds = -1;
   private final Set<String> peers = new HashSet<>();
   private final Set<String> searched = new HashSet<>();
-  private final Set<String> led = new HashSet<>();
+  private final Map<String, Integer> leaders = new HashMap<>();
 
   /** Only the latest round counts, because a client may use its link just to find the others. */
   private Set<String> called = Set.of();
@@ -182,6 +182,8 @@ final class Discovery {
    */
   boolean endRound(long now) {
     recurring = requests(2, now);
+    // A second claim may have been a stale one, so each round counts those again.
+    searched.removeIf(service -> leaders.getOrDefault(service, 0) > 1);
     innerWrites =
         byService().entrySet().stream()
             .filter(one -> one.getKey().role() == Role.WRITE)
@@ -220,6 +222,13 @@ final class Discovery {
     }
     return byService.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, one -> FileKind.of(one.getValue())));
+  }
+
+  /** Returns whether a longer baseline can show further requests, points or files. */
+  boolean mayFindMore() {
+    return plan.sweep().isPresent()
+        || stack.all().stream().anyMatch(one -> !one.dependencies().isEmpty())
+        || !ClusterNames.toleratingDamage(cluster).isEmpty();
   }
 
   /** Takes note that an experiment begins. */
@@ -287,14 +296,14 @@ final class Discovery {
         Collections.min(List.of(settling, LONGEST_SETTLING)),
         idleLinks(),
         Set.copyOf(peers),
-        Set.copyOf(led),
+        Map.copyOf(leaders),
         called,
         files,
         seed,
         lease);
   }
 
-  /** Returns a cluster whose leader can be queried, unless this method has returned it before. */
+  /** Returns a cluster whose leader can be queried, unless this round has no need to. */
   Optional<Member> nextToSearch() {
     return stack.all().stream()
         .filter(one -> !one.isExempt() && Discoveries.isCluster(one, peers))
@@ -303,8 +312,8 @@ final class Discovery {
         .findFirst();
   }
 
-  void foundLeaderOf(Member service) {
-    led.add(service.name());
+  void foundLeaders(Member service, int count) {
+    leaders.put(service.name(), count);
   }
 
   private Set<String> idleLinks() {

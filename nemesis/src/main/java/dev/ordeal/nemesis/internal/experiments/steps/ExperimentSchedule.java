@@ -154,9 +154,8 @@ final class ExperimentSchedule {
     return sequels.then(
         search,
         later -> {
-          // Among the leaders of several shards, no query shows which has succeeded which.
-          if (!search.lacksEvent() && plan.events().claimants() < 2) {
-            discovery.foundLeaderOf(service);
+          if (!search.lacksEvent()) {
+            discovery.foundLeaders(service, Math.max(1, plan.events().claimants().size()));
           }
           return findLeaders(later, sequel);
         });
@@ -164,6 +163,8 @@ final class ExperimentSchedule {
 
   private Generator firstGroup(long now) {
     countedUntil = mayOverrun ? now : start;
+    listing.offer(now);
+    assignment.onList().run();
     return nextGroup(now);
   }
 
@@ -200,7 +201,7 @@ final class ExperimentSchedule {
   }
 
   private ProcedureRun run(Place at, Instruction... instructions) {
-    var reactions = new Reactions("", at.step(), dispatcher.reactionTimes());
+    var reactions = new Reactions("", List.of(), at.step(), assignment);
     return new ProcedureRun(
         List.of(instructions), plan, at, clients, reactions, fault -> fault, Guests.NONE);
   }
@@ -209,7 +210,9 @@ final class ExperimentSchedule {
     Procedure host = dispatcher.procedure(group.host());
     Place at = scope.place().at(InjectionId.EXPERIMENT).at(begun++);
     discovery.begin(host);
-    var idle = Optional.of(host.mainFaults().get(0).words()).filter(any -> host.pausesLoad());
+    var idle =
+        Optional.of(host.mainFaults().get(0).words())
+            .filter(any -> host.has(Procedure.Flag.PAUSES_LOAD));
     return sequels.then(
         mark(new RunEvent.Step(at.step(), host.name(), Optional.empty(), idle)),
         now -> discovery.lacksEventOf(host) ? unreached(host, at) : attempt(group, at, 1, now));
@@ -220,7 +223,7 @@ final class ExperimentSchedule {
     var candidates = group.candidates().stream().map(dispatcher::procedure).toList();
     Guests guests =
         number == 1 && group.sharesFault() ? guestsOf(procedure, candidates) : Guests.NONE;
-    var reactions = new Reactions(procedure.target(), at.step(), dispatcher.reactionTimes());
+    var reactions = new Reactions(procedure.target(), procedure.goals(), at.step(), assignment);
     var run =
         new ProcedureRun(
             procedure.instructions(),
@@ -236,12 +239,12 @@ final class ExperimentSchedule {
           if (run.hasTakenEffect()) {
             guests.struck().forEach(assignment::join);
           }
-          if (procedure.restarts() && mayOverrun) {
+          if ((procedure.restarts() || procedure.awaitsTakeover()) && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
           var lacking = run.unconfirmedKind().filter(any -> procedure.needsAllFaults());
           if (run.hasTakenEffect() && lacking.isEmpty()) {
-            var marks = reactions.seen().stream().map(Sequels::mark);
+            var marks = reactions.events().stream().map(Sequels::mark);
             // A damaged node may fail any check, so the final phase, which knows that, follows.
             return sequels.then(
                 Generators.sequence(marks.toArray(Generator[]::new)),
@@ -257,7 +260,7 @@ final class ExperimentSchedule {
             return unreached(procedure, at);
           }
           return number < ATTEMPTS
-                  && !procedure.pausesLoad()
+                  && !procedure.has(Procedure.Flag.PAUSES_LOAD)
                   && procedure.length().compareTo(LONGEST_REPEATED) < 0
               ? attempt(group, at, number + 1, now)
               : unconfirmed(procedure, at, run, lacking.orElse(procedure.kind()));
@@ -290,8 +293,8 @@ final class ExperimentSchedule {
           return chain(candidates.subList(1, candidates.size()), at, number + 1);
         };
     return sequels.then(
-        run(own, new Instruction.AwaitClients(Instruction.Goal.SUCCESS, Instruction.BRIEFLY)),
-        now -> clients.hasReached(Instruction.Goal.SUCCESS) ? sequels.then(run, rest) : check(at));
+        run(own, new Instruction.AwaitClients(Instruction.Need.SUCCESS, Instruction.BRIEFLY)),
+        now -> clients.hasReached(Instruction.Need.SUCCESS) ? sequels.then(run, rest) : check(at));
   }
 
   private Generator unreached(Procedure procedure, Place at) {

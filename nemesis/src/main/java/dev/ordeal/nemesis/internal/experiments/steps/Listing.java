@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.internal.experiments.planner.FormerNames;
 import dev.ordeal.nemesis.internal.experiments.planner.Selection;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +21,10 @@ final class Listing {
   /** How long the baseline looks for an experiment that the user has named. */
   private static final Duration SEARCH = Duration.ofSeconds(30);
 
-  /** The shortest baseline. It sees the work of a timer of 5 s, however fast the machine is. */
+  /**
+   * The shortest search for events. It sees the work of a timer of 5 s, however fast the machine
+   * is.
+   */
   private static final Duration DISCOVERY = Duration.ofMillis(5500);
 
   private final StackExperiments plan;
@@ -58,10 +62,15 @@ final class Listing {
       catalogue = plan.experiments(latest);
     }
     Selection selection = dispatcher.selection();
+    Predicate<Procedure> isListed =
+        one -> !one.has(Procedure.Flag.UNLISTED) && !discovery.isRedundant(one);
+    var further =
+        selection.unmatched(catalogue.stream().filter(isListed).map(Procedure::name).toList());
     return Stream.concat(
             withoutEvents.stream().filter(one -> selection.names(one.name())),
             catalogue.stream()
-                .filter(one -> !discovery.isRedundant(one) || selection.names(one.name())))
+                .filter(
+                    isListed.or(one -> further.stream().anyMatch(any -> any.matches(one.name())))))
         .filter(one -> !one.awaitsTakeover() || dispatcher.reactionTimes().needsMeasurement())
         .toList();
   }
@@ -79,7 +88,9 @@ final class Listing {
     boolean isSearching =
         selection.isMissingFrom(found)
             && found.stream().filter(selection::mayShareTarget).anyMatch(Listing::mayHaveEvents);
-    return (isSettled && elapsed.compareTo(isSearching ? SEARCH : DISCOVERY) >= 0)
+    boolean isLongEnough =
+        !discovery.mayFindMore() || elapsed.compareTo(isSearching ? SEARCH : DISCOVERY) >= 0;
+    return (isSettled && isLongEnough)
         || found.stream().anyMatch(one -> selection.names(one.name()));
   }
 

@@ -1,9 +1,11 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.events.RunEvent.Unwatch;
 import dev.ordeal.checkers.internal.events.RunEvent.Watch;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
@@ -24,12 +26,12 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitHolder
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Goal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
@@ -42,6 +44,7 @@ import dev.ordeal.nemesis.internal.schedule.Timetable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -175,8 +178,8 @@ final class ProcedureRun implements Generator {
       if (since < 0) {
         since = context.time();
         completions = 0;
-        if (todo.element() instanceof AwaitClients && !hasTimedOut) {
-          clients.begin();
+        if (todo.element() instanceof AwaitClients await && !hasTimedOut) {
+          clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
         } else if (todo.element() instanceof AwaitTakeover await) {
           takeover = clients.awaitTakeover(await.node(), await.sample(), since);
         }
@@ -185,8 +188,9 @@ final class ProcedureRun implements Generator {
       if (due > context.time()) {
         return new Pending(due, this);
       }
+      Duration waited = Duration.ofNanos(context.time() - since);
       since = -1;
-      execute(todo.remove(), context);
+      execute(todo.remove(), waited, context);
     }
     return context.free().contains(Op.NEMESIS)
         ? new Emit(Timetable.due(offered, context.time(), context), this)
@@ -217,13 +221,16 @@ final class ProcedureRun implements Generator {
       return inFlight.isEmpty() ? after(timeout, await.operations()) : Long.MAX_VALUE;
     } else if (next instanceof AwaitClients await) {
       Duration timeout =
-          await.goal() == Goal.SUCCESS_IF_TOLERATED
+          await.need() == Need.SUCCESS_IF_TOLERATED
               ? reactions.toleration(await.timeout())
               : await.timeout();
-      boolean isHopeless = hasTimedOut && await.goal() != Goal.ATTEMPT;
-      return isHopeless || clients.hasReached(await.goal()) ? 0 : after(timeout, 0);
+      boolean isHopeless =
+          (hasTimedOut && await.need() != Need.ATTEMPT) || clients.lacksClients(await.need());
+      return isHopeless || clients.hasReached(await.need()) ? 0 : after(timeout, 0);
     } else if (next instanceof AwaitHolder await) {
       return clients.holder().isPresent() ? 0 : after(await.timeout(), 0);
+    } else if (next instanceof Instruction.AwaitRestart) {
+      return inFlight.isEmpty() ? 0 : after(reactions.restart(), 0);
     } else if (next instanceof Join) {
       return inFlight.isEmpty() ? 0 : Long.MAX_VALUE;
     }
@@ -244,7 +251,7 @@ final class ProcedureRun implements Generator {
     return active.keySet().stream().filter(id -> fault.equals(active.get(id))).toList();
   }
 
-  private void execute(Instruction next, Context context) {
+  private void execute(Instruction next, Duration waited, Context context) {
     hasTimedOut =
         next instanceof AwaitClients ? hasTimedOut : next instanceof Await && !watch.isEmpty();
     if (next instanceof Inject inject) {
@@ -282,6 +289,12 @@ final class ProcedureRun implements Generator {
           .holder()
           .filter(await.nodes()::contains)
           .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
+    } else if (next instanceof AwaitClients await) {
+      awaited(await.need(), Duration.ofNanos(context.time() - injected));
+    } else if (next instanceof Instruction.AwaitRestart) {
+      if (inFlight.isEmpty() && Collections.disjoint(obstructed.keySet(), main.keySet())) {
+        reactions.add(Reaction.Kind.RESTARTED, "", waited);
+      }
     } else if (next instanceof Outlast) {
       reactions.outlasted();
     } else if (next instanceof AwaitTakeover await) {
@@ -289,11 +302,7 @@ final class ProcedureRun implements Generator {
         todo.clear();
       }
     } else if (next instanceof Elect elect) {
-      watch(
-          reactions.expected(elect.wanted()) == Leader.SUCCESSOR
-              ? InjectionId.FAILOVER_WATCH
-              : EVENT,
-          elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
+      watch(EVENT, elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
       plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
       election = elect;
     } else if (next instanceof Instruction.Reread) {
@@ -310,6 +319,22 @@ final class ProcedureRun implements Generator {
         lacksEvent = true;
         todo.clear();
       }
+    }
+  }
+
+  /** Records the end of a wait for the clients. */
+  private void awaited(Need need, Duration sinceFault) {
+    String deposed = cast.deposed().orElse("");
+    boolean isReached = !hasTimedOut && clients.hasReached(need);
+    if (need == Need.FIRST_SUCCESS && !isReached) {
+      lacksEvent = true;
+      todo.clear();
+    } else if (need == Need.SUCCESS_WITHOUT_DEPOSED && isReached) {
+      reactions.add(Reaction.Kind.SERVED, "", sinceFault);
+    } else if (need == Need.REQUEST_TO_DEPOSED && !clients.serves(deposed)) {
+      reactions.drop(Goal.DEPOSED_CLIENTS);
+    } else if (need == Need.REQUEST_TO_DEPOSED && isReached) {
+      reactions.add(Reaction.Kind.DEPOSED_CLIENTS, deposed, Duration.ZERO);
     }
   }
 
@@ -348,7 +373,7 @@ final class ProcedureRun implements Generator {
         watch = InjectionId.NONE;
         node = hit.node().orElse(null);
         if (election != null && node != null) {
-          cast.elect(election, node);
+          cast.elect(election, node, plan.events().claimants());
           Duration after = Duration.ofNanos(event.time() - injected);
           reactions.elected(election.wanted(), node, after, !followsCrashOrHeal);
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
 import java.time.Duration;
 import java.util.Map;
@@ -12,49 +13,50 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ReactionTimes {
   private final Declared declared;
-  private final boolean isTimeLimited;
+  private final boolean isNested;
+
+  /** Empty for a service whose measurement has shown no reaction to outlast. */
   private final Map<String, Optional<Duration>> measured = new ConcurrentHashMap<>();
 
   /**
    * Begins without a measurement.
    *
-   * @param isTimeLimited whether the trial's time caps the list
+   * @param isNested whether the list is a part of another plan, which can neither declare a time,
+   *     nor wait for a measurement that takes a minute
    */
-  public ReactionTimes(Declared declared, boolean isTimeLimited) {
+  public ReactionTimes(Declared declared, boolean isNested) {
     this.declared = declared;
-    this.isTimeLimited = isTimeLimited;
-  }
-
-  /** Returns those of a list that is a part of another plan. */
-  static ReactionTimes nested() {
-    return new ReactionTimes(Declared.NOTHING, true);
+    this.isNested = isNested;
   }
 
   /** Returns whether another node must replace a lost leader. */
-  public boolean expectsFailover() {
+  boolean expectsFailover() {
     return declared.failsOver();
   }
 
-  /** Returns whether an experiment may run only to measure, which can take a minute. */
-  public boolean needsMeasurement() {
-    return declared.equals(Declared.NOTHING) && !isTimeLimited;
+  /** Returns whether an experiment may run only to measure. */
+  boolean needsMeasurement() {
+    return declared.equals(Declared.NOTHING) && !isNested;
+  }
+
+  /** Returns false for a goal that a service is declared or measured not to have. */
+  boolean asksFor(Goal goal, String service) {
+    boolean hasReaction = of(service).isPresent() || (isUnmeasured(service) && !isNested);
+    return goal == Goal.REACTION ? hasReaction : goal == Goal.RESTART || expectsFailover();
   }
 
   /** Records the result of a measurement, unless the service already has a time. */
-  public void record(String service, Optional<Duration> time) {
+  void record(String service, Optional<Duration> time) {
     measured.merge(service, time, (earlier, later) -> earlier.or(() -> later));
   }
 
-  /**
-   * Returns whether a service has neither a declaration nor a measurement, even one without a
-   * result.
-   */
-  public boolean isUnmeasured(String service) {
+  /** Returns whether a service has neither a declaration nor a measurement. */
+  boolean isUnmeasured(String service) {
     return declared.equals(Declared.NOTHING) && !measured.containsKey(service);
   }
 
   /** Returns the reaction time of a service, if it is known. */
-  public Optional<Duration> of(String service) {
+  Optional<Duration> of(String service) {
     return declared.time().or(() -> measured.getOrDefault(service, Optional.empty()));
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
@@ -24,18 +26,37 @@ final class Reactions {
   private final String service;
   private final InjectionId step;
   private final ReactionTimes times;
+  private final Duration startTime;
+  private final List<Goal> goals;
   private final List<Reaction> seen = new ArrayList<>();
   private final List<Reaction> takeovers = new ArrayList<>();
 
-  Reactions(String service, InjectionId step, ReactionTimes times) {
+  Reactions(String service, List<Goal> goals, InjectionId step, Assignment assignment) {
     this.service = service;
+    this.goals = new ArrayList<>(goals);
     this.step = step;
-    this.times = times;
+    times = assignment.dispatcher().reactionTimes();
+    startTime = assignment.startTime();
   }
 
-  /** Returns the events for the history. */
-  List<Reaction> seen() {
-    return seen;
+  /** Returns the events for the history: the reactions, and then the goals that apply. */
+  List<RunEvent.Request> events() {
+    var asked = goals.stream().filter(goal -> times.asksFor(goal, service)).toList();
+    var events = new ArrayList<RunEvent.Request>(seen);
+    if (!seen.isEmpty() || !asked.isEmpty()) {
+      events.add(new RunEvent.Goals(step, service, asked));
+    }
+    return events;
+  }
+
+  /** Drops a goal that does not apply to the node which the experiment has hit. */
+  void drop(Goal goal) {
+    goals.remove(goal);
+  }
+
+  /** Returns how long a restarted node gets to become ready under a partition. */
+  Duration restart() {
+    return startTime.multipliedBy(MARGIN).plus(toleration(Duration.ZERO));
   }
 
   /** Returns a time that outlasts the reaction, or a default if the reaction time is unknown. */
@@ -65,7 +86,7 @@ final class Reactions {
   }
 
   /** Returns the leader to wait for. A cluster that never fails over owes no successor. */
-  Leader expected(Leader wanted) {
+  private Leader expected(Leader wanted) {
     return wanted == Leader.ANY || times.expectsFailover() ? wanted : Leader.RIVAL;
   }
 
@@ -74,7 +95,7 @@ final class Reactions {
     return switch (expected(wanted)) {
       case ANY -> limit;
       case RIVAL -> outlasting(Instruction.UNKNOWN_REACTION);
-      case SUCCESSOR, FAILOVER -> atLeast(limit);
+      case SUCCESSOR -> atLeast(limit);
     };
   }
 
@@ -87,16 +108,15 @@ final class Reactions {
     if (wanted != Leader.ANY) {
       add(Kind.SUCCESSOR, node, after);
     }
-    if (wanted == Leader.FAILOVER && isOfSilence) {
+    if (wanted == Leader.SUCCESSOR && isOfSilence) {
       times.record(service, Optional.of(after));
     }
   }
 
   /** Records that the wait for a leader has timed out. */
   void notElected(Leader wanted, Duration limit) {
-    if (expected(wanted) == Leader.FAILOVER) {
+    if (expected(wanted) == Leader.SUCCESSOR) {
       add(Kind.NO_SUCCESSOR, "", timeout(wanted, limit));
-      times.record(service, Optional.empty());
     } else if (expected(wanted) == Leader.RIVAL) {
       outlasted();
     }
@@ -115,7 +135,9 @@ final class Reactions {
       return false;
     }
     Optional<Reaction> slowest = takeovers.stream().max(Comparator.comparing(Reaction::time));
-    times.record(service, slowest.map(Reaction::time));
+    if (hasRecovered || slowest.isPresent() || !goals.contains(Goal.TAKEOVER)) {
+      times.record(service, slowest.map(Reaction::time));
+    }
     slowest.ifPresent(seen::add);
     if (!hasRecovered) {
       add(Kind.NO_TAKEOVER, await.node(), Instruction.FAILOVER);
@@ -125,7 +147,8 @@ final class Reactions {
     return true;
   }
 
-  private void add(Kind kind, String node, Duration time) {
+  /** Records a reaction. */
+  void add(Kind kind, String node, Duration time) {
     seen.add(new Reaction(step, kind, service, node, time));
   }
 }

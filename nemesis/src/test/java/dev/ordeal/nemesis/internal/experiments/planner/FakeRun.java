@@ -8,6 +8,7 @@ import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Ending;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Entry;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -124,7 +125,7 @@ final class FakeRun {
 
   private static Attempt attempt(String name, int index, Ending ending) {
     return new Attempt(
-        name, SPAN * index, Duration.ZERO, Duration.ZERO, ending, "", List.of(), List.of());
+        name, SPAN * index, Duration.ZERO, Duration.ZERO, ending, "", List.of(), Goals.NONE);
   }
 
   private Verdict failure(int position) {

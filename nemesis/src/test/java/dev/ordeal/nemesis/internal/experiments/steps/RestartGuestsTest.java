@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -131,8 +132,8 @@ class RestartGuestsTest {
         "kill before",
         name,
         Procedure.Category.GENERAL,
-        false,
-        false,
+        Set.of(),
+        List.of(),
         instructions);
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests.Role;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the inventory has every write, whenever and wherever it was sent. */
@@ -50,8 +51,8 @@ class SurveyTest {
                 "kill before",
                 "INSERT orders to db",
                 Procedure.Category.GENERAL,
-                false,
-                false,
+                Set.of(),
+                List.of(),
                 List.of())));
     send("app-1", "INSERT errors", Role.COMMIT, 9, "errors");
 

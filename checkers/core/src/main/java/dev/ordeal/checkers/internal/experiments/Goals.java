@@ -1,0 +1,95 @@
+package dev.ordeal.checkers.internal.experiments;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
+import dev.ordeal.history.internal.fields.PlainFields;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The goals of one experiment, and what its cluster did.
+ *
+ * @param service the name of that cluster
+ */
+public record Goals(String service, List<Goal> declared, List<Reaction> seen) {
+  /** Those of an experiment that only needs its fault to take effect. */
+  public static final Goals NONE = new Goals("", List.of(), List.of());
+
+  private static final String DECLARE =
+      "If it reacts later, add .reactionTime(...) to the trial. If it has no failover, add"
+          + " .neverFailsOver().";
+
+  /** Returns the first goal that no reaction shows. */
+  public Optional<Goal> missed() {
+    var kinds = seen.stream().map(Reaction::kind).toList();
+    return declared.stream().filter(goal -> !goal.isShownBy(kinds)).findFirst();
+  }
+
+  /** Returns the finding if a required goal was missed. */
+  public Optional<Gap> finding() {
+    return missed()
+        .filter(Goal::isRequired)
+        .map(
+            goal ->
+                Gap.of(Gap.Cause.GOAL_MISSED, service + "/" + PlainFields.word(goal), text(goal)));
+  }
+
+  /** Returns what a missed goal has left untested, and what to declare. */
+  public String text(Goal goal) {
+    return switch (goal) {
+      case SUCCESSOR ->
+          "No other node became the leader of %s, so no failover was tested. Check the leader query. %s"
+              .formatted(service, DECLARE);
+      case SERVICE ->
+          ("The new leader of %s served no clients during the fault, so it acknowledged no write"
+                  + " that the old one lacks. Check that the other nodes have clients, and that"
+                  + " those time out and find the new leader.")
+              .formatted(service);
+      case DEPOSED_CLIENTS ->
+          ("The old leader of %s had no clients, so it could not return stale data. Set the"
+                  + " concurrency to at least the number of nodes.")
+              .formatted(service);
+      case TAKEOVER ->
+          "No other node of %s did the work of a paused one, so no failover was tested. %s"
+              .formatted(service, DECLARE);
+      case REACTION ->
+          ("The reaction time of %s was not measured, so a fault may have ended before any node"
+                  + " noticed it. Add .reactionTime(...) to the trial, or .neverFailsOver() if it"
+                  + " has no failover.")
+              .formatted(service);
+      case POSSIBLE_SUCCESSOR ->
+          "A failover of %s after several faults: it had none, which may be its safe choice."
+              .formatted(service);
+      case POSSIBLE_TAKEOVER ->
+          "A failover of %s: no other node did the work of a paused one. %s"
+              .formatted(service, DECLARE);
+      case RESTART ->
+          "A restart of a node of %s under a partition: it was not ready until the heal."
+              .formatted(service);
+    };
+  }
+
+  /** Returns a clause for each reaction, such as {@code etcd-2 led after 1.4 s}. */
+  public List<String> clauses() {
+    return seen.stream().map(Goals::clause).toList();
+  }
+
+  /** Returns the clause for one reaction. */
+  public static String clause(Reaction one) {
+    String time = String.format(Locale.ROOT, "%.1f s", one.time().toMillis() / 1e3);
+    return switch (one.kind()) {
+      case SUCCESSOR -> one.node() + " led after " + time;
+      case NO_SUCCESSOR -> "no other node led within " + time;
+      case SERVED -> "served after " + time;
+      case DEPOSED_CLIENTS -> one.node() + " had clients";
+      case RESTARTED -> "ready after " + time;
+      case TAKEOVER -> "the other nodes did the work of " + one.node() + " after " + time;
+      case NO_TAKEOVER -> "no other node did the work of " + one.node() + " within " + time;
+      case UNNOTICED -> "the clients of the other nodes noticed no pause of a node";
+      case UNMEASURED -> "the reaction time was not measured";
+      case OUTLASTED -> "outlasted the reaction time of " + time;
+    };
+  }
+}

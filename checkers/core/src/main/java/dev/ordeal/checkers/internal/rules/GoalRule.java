@@ -1,0 +1,52 @@
+package dev.ordeal.checkers.internal.rules;
+
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
+import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
+import dev.ordeal.checkers.internal.experiments.Goals;
+import dev.ordeal.history.History;
+import java.util.stream.Stream;
+
+/** Compares the goals of the experiments with the recorded reactions of their clusters. */
+final class GoalRule {
+  private GoalRule() {}
+
+  /** Returns a finding for each required goal that was missed, and notes about the others. */
+  static Evidence check(History history) {
+    var seen = Events.all(history, Reaction.class).map(Events.Recorded::event).toList();
+    var all =
+        Events.all(history, RunEvent.Goals.class)
+            .map(Events.Recorded::event)
+            .map(
+                one ->
+                    new Goals(
+                        one.service(),
+                        one.goals(),
+                        seen.stream().filter(own -> own.id().equals(one.id())).toList()))
+            .toList();
+    var findings = all.stream().flatMap(one -> one.finding().stream()).distinct().toList();
+    var optional =
+        all.stream()
+            .flatMap(
+                one -> one.missed().filter(goal -> !goal.isRequired()).map(one::text).stream());
+    var unknownTimes =
+        seen.stream()
+            .filter(
+                one ->
+                    one.kind() == Reaction.Kind.UNNOTICED
+                        || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
+            .map(GoalRule::unknownTime);
+    return Evidence.missing(findings)
+        .and(
+            Evidence.noting(
+                NoteKind.UNTESTED, Stream.concat(optional, unknownTimes).distinct().toList()));
+  }
+
+  private static String unknownTime(Reaction one) {
+    return ("A failover of %s: %s, so most of its faults last at most 12 s. If it reacts later, add"
+            + " .reactionTime(...) to the trial.")
+        .formatted(one.service(), Goals.clause(one));
+  }
+}
