@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * A situation that an experiment is meant to cause. It is reached only if the history has a {@link
- * RunEvent.Reaction} that shows it.
+ * RunEvent.Reaction} that shows it. A new goal thus needs a kind of reaction, a message in {@code
+ * Goals}, and an instruction for which {@code ProcedureRun} records that reaction.
  */
 public enum Goal {
   /** Another node became the leader. */

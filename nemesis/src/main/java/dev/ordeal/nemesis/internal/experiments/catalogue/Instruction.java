@@ -88,9 +88,9 @@ public sealed interface Instruction {
       return OPERATIONS_PER_NODE * nodes.size();
     }
 
-    /** Returns whether no further node follows. */
-    public boolean isLast() {
-      return node.equals(nodes.get(nodes.size() - 1));
+    /** Returns whether no further node follows. A few takeovers stand for those of equal nodes. */
+    public boolean isLast(int takeovers) {
+      return takeovers >= ServiceExperiments.VISITED || node.equals(nodes.get(nodes.size() - 1));
     }
   }
 

@@ -57,15 +57,17 @@ final class Backlog {
   }
 
   /**
-   * Returns those that may run now, in order. Under a cap, only the earliest round is due.
+   * Returns those that may run now, in order. Under a cap, only the earliest round is due. No
+   * round waits for an experiment that itself waits for a measurement.
    *
-   * @param isDeferred selects the experiments for which no round waits
+   * @param isDeferred selects the other experiments for which no round waits
    */
   List<Experiment> due(Predicate<Experiment> isDeferred) {
     var fitting = left.stream().filter(this::hasTimeFor).toList();
     Round last =
         fitting.stream()
             .filter(one -> list.selection().cap().isPresent() && !isDeferred.test(one))
+            .filter(one -> !awaitsMeasurement(one))
             .map(this::round)
             .findFirst()
             .orElse(Round.RANDOM);

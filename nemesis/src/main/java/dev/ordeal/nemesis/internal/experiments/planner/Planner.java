@@ -22,9 +22,11 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A new session first looks for the cause of a failure; see {@link Repetitions}.
  *   <li>The experiments are due in the order of their {@link Round}s; see {@link Backlog}.
+ *   <li>If the checks can miss a dead thread, the restarts come first, so that they hide none.
  *   <li>An experiment that needs the reaction time waits until its measurement has ended.
  *   <li>An experiment that runs alone waits for a new session. So does one whose acceptances differ
  *       from those of the running session, so that no late damage passes as an accepted anomaly.
+ *   <li>Experiments without acceptances precede those with some.
  *   <li>A copy prefers long faults and restarts, so that all copies finish at about the same time.
  *   <li>The due experiments that can share the restart or the check of the chosen one join it.
  * </ol>
@@ -42,7 +44,7 @@ public record Planner(SelectedList list, Progress progress) {
       return Optional.empty();
     } else if (list.all().isEmpty()) {
       return Optional.of(Session.of(number, Purpose.LIST, isCopy, List.of()))
-          .filter(any -> progress.stop().isEmpty());
+          .filter(any -> progress.stop().isEmpty() && progress.counted().findAny().isEmpty());
     }
     Backlog backlog = backlog();
     boolean hasTime = progress.stop().isEmpty() && backlog.fits(Duration.ZERO);
@@ -201,12 +203,16 @@ public record Planner(SelectedList list, Progress progress) {
   private Omission reason(Experiment one, boolean hasTime, boolean needsAll) {
     if (progress.stop().isPresent()) {
       return new Omission(Reason.STOPPED, progress.stop().get());
-    } else if (progress.whyNoFreshStack().isPresent() && hasTime) {
-      return new Omission(
-          needsAll && !one.has(Trait.OPTIONAL) ? Reason.STOPPED : Reason.UNSUPPORTED,
-          "it needs a fresh stack, but " + progress.whyNoFreshStack().get());
+    } else if (!hasTime) {
+      return new Omission(Reason.TIME, "the trial's time was used up");
     }
-    return new Omission(Reason.TIME, "the trial's time was used up");
+    boolean isDispensable = !progress.hasFreshStacks() && (!needsAll || one.has(Trait.OPTIONAL));
+    return new Omission(
+        isDispensable ? Reason.UNSUPPORTED : Reason.STOPPED,
+        progress
+            .whyNoFreshStack()
+            .map("it needs a fresh stack, but "::concat)
+            .orElse("no session could run it"));
   }
 
   private Backlog backlog() {

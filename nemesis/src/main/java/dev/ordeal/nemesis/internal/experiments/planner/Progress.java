@@ -46,12 +46,18 @@ public record Progress(
     return new Progress(sessions, stop, whyNoFreshStack.or(() -> Optional.of(why)));
   }
 
+  /** Returns whether a running session may still release work for a further one. */
+  public boolean mayChange() {
+    return hasFreshStacks() && stop.isEmpty() && sessions.stream().anyMatch(Session::isRunning);
+  }
+
   /** Returns whether a further session can begin. */
   public boolean hasFreshStacks() {
     return whyNoFreshStack.isEmpty();
   }
 
-  private Stream<Session> counted() {
+  /** Returns the sessions that were not discarded. */
+  Stream<Session> counted() {
     return sessions.stream().filter(one -> one.state() != Session.State.DISCARDED);
   }
 
@@ -75,7 +81,7 @@ public record Progress(
   }
 
   /** Returns the links and services that have had an experiment, or are about to. */
-  public Set<String> tested() {
+  Set<String> tested() {
     return Stream.concat(begun(), open())
         .filter(Group::isReached)
         .flatMap(group -> group.members().stream())

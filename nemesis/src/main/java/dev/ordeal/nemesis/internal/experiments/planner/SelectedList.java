@@ -98,6 +98,6 @@ public final class SelectedList {
   /** Returns the experiment that must end before this one, to measure the time that it needs. */
   Optional<Experiment> measurement(Experiment one) {
     return Optional.ofNullable(measurements.get(one.target()))
-        .filter(any -> one.has(Trait.NEEDS_REACTION));
+        .filter(own -> one.has(Trait.NEEDS_REACTION) && !own.is(one));
   }
 }

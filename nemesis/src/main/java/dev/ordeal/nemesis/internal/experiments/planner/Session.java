@@ -42,7 +42,7 @@ public record Session(
     /** No group was left for it, but its load may continue. */
     TRAILING,
     ENDED,
-    /** It has ended, and does not count, so its experiments are due again. */
+    /** It has ended, and does not count, so its experiments are due again. A repetition is not. */
     DISCARDED
   }
 
@@ -92,7 +92,7 @@ public record Session(
     return new Session(number, purpose, isCopy, state, groups, planned, times);
   }
 
-  /** Returns a copy that has ended. Its first group counts in any case, so that every list ends. */
+  /** Returns a copy that has ended. Its first group counts as begun, so that no repetition recurs. */
   public Session ended(boolean counts) {
     Session tried = begun.isEmpty() ? running(planned.stream().findFirst()) : this;
     return tried.in(counts ? State.ENDED : State.DISCARDED);

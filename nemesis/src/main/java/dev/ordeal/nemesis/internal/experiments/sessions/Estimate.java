@@ -65,10 +65,12 @@ record Estimate(
               && one.sharing().filter(what -> !what.isOfFault() && !checks.add(what)).isPresent();
       lengths.add(one.length().plus(EVENTS).plus(follows ? Duration.ZERO : check));
     }
+    long freshStacks =
+        rounds.stream().filter(one -> one.has(Experiment.Trait.PREFERS_OWN_STACK)).count();
     Duration share = lengths.stream().reduce(Duration.ZERO, Duration::plus).dividedBy(copies);
     return lengths.stream()
         .reduce(share, BinaryOperator.maxBy(Duration::compareTo))
-        .plus(start.multipliedBy(restarts(rounds) + copies - 1))
+        .plus(start.multipliedBy(restarts(rounds) + freshStacks + copies - 1))
         .plus(trailing)
         .toSeconds();
   }

@@ -287,12 +287,15 @@ public final class ExperimentRunner implements ListRun {
   private void work(boolean isCopy) {
     try {
       Optional<Session> next;
-      while ((next = dispatcher.beginSession(board.judge().unresolved(), isCopy)).isPresent()) {
+      while ((next = dispatcher.beginSession(() -> board.judge().unresolved(), isCopy)).isPresent()) {
         runSession(next.get());
         if (Thread.currentThread().isInterrupted()) {
           abort(new InterruptedException());
         }
       }
+    } catch (InterruptedException interrupt) {
+      abort(interrupt);
+      Thread.currentThread().interrupt();
     } catch (RuntimeException | Error failure) {
       abort(failure);
     }
@@ -320,7 +323,6 @@ public final class ExperimentRunner implements ListRun {
     board.awaitHaltIfAbandoned();
     Optional<String> failedControl = oldState.failedControl(session, sessions);
     board.end(session.facts(failedControl), session.result().map(TrialRun.Result::verdict));
-    session.end(failedControl.isEmpty() && !session.hasFailedBaseline());
     if (failedControl.isPresent()) {
       String why = "state outlives a stack: reset stubs and running services in Trial.setup";
       problems.add(
@@ -330,6 +332,8 @@ public final class ExperimentRunner implements ListRun {
     } else {
       count(session);
     }
+    // Only now may another copy take its experiments, because the run may just have stopped.
+    session.end(failedControl.isEmpty() && !session.hasFailedBaseline());
   }
 
   /** Each further session would wait for the same observer in vain. */

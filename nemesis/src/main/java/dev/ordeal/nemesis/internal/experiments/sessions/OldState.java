@@ -17,8 +17,8 @@ record OldState(Stacks stacks, Control control) {
   /** Returns the folder of a control that ran after a doubtful session, and failed too. */
   Optional<String> failedControl(SessionRunner session, List<SessionRunner> earlier) {
     if (!isDoubtful(session)
-        || earlier.isEmpty()
-        || isUnusable(earlier.get(0))
+        || session.number() == 1
+        || earlier.stream().anyMatch(one -> one.number() == 1 && isUnusable(one))
         || Thread.currentThread().isInterrupted()) {
       return Optional.empty();
     }

@@ -41,12 +41,11 @@ public record Assignment(
         new Dispatcher(
             Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun())),
             new ReactionTimes(ExperimentOptions.Declared.NOTHING, true));
-    int session = dispatcher.beginSession(List.of(), false).orElseThrow().number();
-    dispatcher.record(progress -> progress.withoutFreshStacks("it is a part of another plan"));
+    Session only = dispatcher.planner().nextSession(List.of(), false).orElseThrow();
+    dispatcher.record(
+        progress -> progress.with(only).withoutFreshStacks("it is a part of another plan"));
     return new Assignment(
-        dispatcher,
-        session,
-        Checks.UNKNOWN,
+        dispatcher, only.number(), Checks.UNKNOWN,
         true,
         Optional.empty(),
         Duration.ZERO,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -92,6 +93,7 @@ public final class Dispatcher {
   /** Records a change of the progress. */
   public synchronized void record(UnaryOperator<Progress> change) {
     planner = new Planner(planner.list(), change.apply(planner.progress()));
+    notifyAll();
   }
 
   /** Records a change of one session. */
@@ -99,9 +101,17 @@ public final class Dispatcher {
     record(progress -> progress.with(change.apply(progress.session(session))));
   }
 
-  /** Begins the session that {@link Planner#nextSession} chooses, and returns it. */
-  public synchronized Optional<Session> beginSession(List<String> suspects, boolean isCopy) {
-    Optional<Session> next = planner.nextSession(suspects, isCopy);
+  /**
+   * Begins the session that {@link Planner#nextSession} chooses, and returns it. If there is none,
+   * this waits for as long as the running sessions may change that.
+   */
+  public synchronized Optional<Session> beginSession(
+      Supplier<List<String>> suspects, boolean isCopy) throws InterruptedException {
+    Optional<Session> next;
+    while ((next = planner.nextSession(suspects.get(), isCopy)).isEmpty()
+        && planner.progress().mayChange()) {
+      wait();
+    }
     next.ifPresent(session -> record(progress -> progress.with(session)));
     return next;
   }

@@ -244,7 +244,7 @@ final class ExperimentSchedule {
           }
           var lacking = run.unconfirmedKind().filter(any -> procedure.needsAllFaults());
           if (run.hasTakenEffect() && lacking.isEmpty()) {
-            var marks = reactions.events().stream().map(Sequels::mark);
+            var marks = reactions.conclude().stream().map(Sequels::mark);
             // A damaged node may fail any check, so the final phase, which knows that, follows.
             return sequels.then(
                 Generators.sequence(marks.toArray(Generator[]::new)),
@@ -277,6 +277,8 @@ final class ExperimentSchedule {
   /**
    * Runs the candidates that share the check of the current experiment, for as long as each takes
    * effect, and clients succeed between them.
+   *
+   * @param number the position of the next one in the step, after those of the host's attempts
    */
   private Generator chain(List<Procedure> candidates, Place at, int number) {
     if (candidates.isEmpty()) {

@@ -31,6 +31,9 @@ final class Reactions {
   private final List<Reaction> seen = new ArrayList<>();
   private final List<Reaction> takeovers = new ArrayList<>();
 
+  /** Shares a reaction time with the run, which must wait until the fault is confirmed. */
+  private Runnable measurement = () -> {};
+
   Reactions(String service, List<Goal> goals, InjectionId step, Assignment assignment) {
     this.service = service;
     this.goals = new ArrayList<>(goals);
@@ -39,8 +42,12 @@ final class Reactions {
     startTime = assignment.startTime();
   }
 
-  /** Returns the events for the history: the reactions, and then the goals that apply. */
-  List<RunEvent.Request> events() {
+  /**
+   * Ends an experiment whose faults took effect, and returns the events for the history: the
+   * reactions, and then the goals that apply.
+   */
+  List<RunEvent.Request> conclude() {
+    measurement.run();
     var asked = goals.stream().filter(goal -> times.asksFor(goal, service)).toList();
     var events = new ArrayList<RunEvent.Request>(seen);
     if (!seen.isEmpty() || !asked.isEmpty()) {
@@ -109,7 +116,7 @@ final class Reactions {
       add(Kind.SUCCESSOR, node, after);
     }
     if (wanted == Leader.SUCCESSOR && isOfSilence) {
-      times.record(service, Optional.of(after));
+      measurement = () -> times.record(service, Optional.of(after));
     }
   }
 
@@ -131,12 +138,12 @@ final class Reactions {
     if (hasRecovered && takeover.wasNoticed(usualLatency)) {
       takeovers.add(new Reaction(step, Kind.TAKEOVER, service, await.node(), takeover.time()));
     }
-    if (hasRecovered && !await.isLast()) {
+    if (hasRecovered && !await.isLast(takeovers.size())) {
       return false;
     }
     Optional<Reaction> slowest = takeovers.stream().max(Comparator.comparing(Reaction::time));
     if (hasRecovered || slowest.isPresent() || !goals.contains(Goal.TAKEOVER)) {
-      times.record(service, slowest.map(Reaction::time));
+      measurement = () -> times.record(service, slowest.map(Reaction::time));
     }
     slowest.ifPresent(seen::add);
     if (!hasRecovered) {

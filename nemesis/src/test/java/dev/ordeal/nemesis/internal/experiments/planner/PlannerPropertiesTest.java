@@ -28,12 +28,6 @@ class PlannerPropertiesTest {
       Trait[] traits =
           Stream.of(Trait.values())
               .filter(one -> random.nextInt(one == Trait.QUICK ? 2 : 8) == 0)
-              .filter(
-                  one ->
-                      one
-                          != (name.startsWith("cut")
-                              ? Trait.NEEDS_REACTION
-                              : Trait.MEASURES_REACTION))
               .toArray(Trait[]::new);
       boolean shares = random.nextBoolean() && !List.of(traits).contains(Trait.NEEDS_REACTION);
       all.add(
@@ -87,7 +81,8 @@ class PlannerPropertiesTest {
   void each_selected_experiment_of_a_correct_system_runs_once_and_passes() {
     forEachSeed(
         random -> {
-          SelectedList list = wishes(random).of(catalogue(random));
+          Wishes wishes = wishes(random);
+          SelectedList list = (random.nextBoolean() ? wishes.cap(10_000) : wishes).of(catalogue(random));
           FakeRun run = run(list, Set.of(), random);
 
           assertThat(ran(run)).containsExactlyInAnyOrderElementsOf(names(list.selected()));

@@ -155,6 +155,18 @@ class PlannerTest {
   }
 
   @Test
+  void under_a_cap_no_round_waits_for_an_experiment_whose_measurement_is_in_a_later_one() {
+    var catalogue =
+        List.of(
+            Listed.of("db", "cut a", 1),
+            Listed.of("db", "cut b", 1, MEASURES_REACTION),
+            Listed.of("db", "slow", 1, NEEDS_REACTION));
+    list = new Wishes().cap(100).of(catalogue);
+
+    assertThat(session()).containsExactly("cut a", "cut b", "slow");
+  }
+
+  @Test
   void a_rerun_makes_the_measurement_that_it_needs() {
     list =
         new Wishes()
