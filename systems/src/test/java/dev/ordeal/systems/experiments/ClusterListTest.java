@@ -28,7 +28,6 @@ import dev.ordeal.systems.port.Host;
 import dev.ordeal.systems.port.Message;
 import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.systems.ring.RingClient;
-import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
 import java.lang.ref.WeakReference;
@@ -37,7 +36,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,32 +115,6 @@ class ClusterListTest {
     assertThat(names("ring-atomic", trial))
         .contains("cluster: isolate n4 for 12 s", "cluster: split into halves")
         .noneMatch(name -> name.contains("leader"));
-  }
-
-  private List<String> namesOfRing(int nodes, Trial list) {
-    var backend = Clusters.simulated(nodes, Systems.named("ring-atomic", Map.of()));
-    Run run =
-        ExampleCluster.simulated("ring-atomic", list).on(backend).exclude("*", "listed").run();
-    return run.experiments().stream().skip(1).map(ExperimentResult::name).toList();
-  }
-
-  @Test
-  void equal_nodes_add_only_their_isolations_and_the_split_to_the_list() {
-    assertThat(namesOfRing(6, trial)).hasSize(namesOfRing(3, trial).size() + 3 + 1);
-  }
-
-  @Test
-  void an_experiment_for_which_an_equal_node_stands_is_listed_if_the_trial_names_it() {
-    var listed = namesOfRing(6, trial);
-    String other =
-        Stream.of("n1", "n2")
-            .map(node -> "cluster: isolate " + node + " for 65 s")
-            .filter(name -> !listed.contains(name))
-            .findFirst()
-            .orElseThrow();
-
-    assertThat(namesOfRing(6, trial.accept(other, "stale-read", "known"))).contains(other);
-    assertThat(ExperimentSelection.only(other, () -> namesOfRing(6, trial))).contains(other);
   }
 
   @Test

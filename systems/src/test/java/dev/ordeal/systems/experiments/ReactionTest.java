@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,12 +153,90 @@ class ReactionTest {
     assertThat(length(declared, ISOLATION)).isLessThan(ofSeconds(20));
   }
 
+  /** A node that always or never claims to lead, as the fixed owner of a shard would. */
+  private record Claiming(NodeProgram program, AtomicReference<String> name, List<String> leaders)
+      implements NodeProgram {
+    @Override
+    public void start(Host host) {
+      name.set(host.name());
+      program.start(host);
+    }
+
+    @Override
+    public void receive(Message message) {
+      program.receive(message);
+    }
+
+    @Override
+    public boolean leads() {
+      return leaders.contains(name.get());
+    }
+  }
+
+  private Trial sharded(String system, int nodes, String... leaders) {
+    var programs = Systems.named(system, Map.of());
+    return list(system)
+        .on(
+            Clusters.simulated(
+                nodes,
+                () -> new Claiming(programs.get(), new AtomicReference<>(), List.of(leaders))));
+  }
+
+  private static List<String> names(Trial list) {
+    var all = list.exclude("*", "only listed").run().experiments();
+    return all.stream().map(ExperimentResult::name).toList();
+  }
+
   @Test
-  void with_several_leaders_the_experiments_name_nodes() {
-    assertThat(list("2pc-replicated").exclude("*", "only listed").run().experiments())
-        .extracting(ExperimentResult::name)
-        .contains("cluster: isolate n3 for 12 s")
-        .doesNotContain(ISOLATION);
+  void with_several_leaders_only_the_isolations_visit_each_node() {
+    var ofThree = names(sharded("raft", 3, "n1", "n2"));
+    var ofSix = names(sharded("raft", 6, "n1", "n2", "n3"));
+
+    assertThat(ofThree).contains(PAUSES, ISOLATION, FOLLOWER);
+    assertThat(ofSix)
+        .filteredOn(name -> !ofThree.contains(name))
+        .containsExactly(
+            "cluster: split into halves",
+            "cluster: isolate n4 for 12 s",
+            "cluster: isolate n5 for 12 s",
+            "cluster: isolate n6 for 12 s");
+    assertThat(names(sharded("raft", 3, "n1", "n2", "n3")))
+        .contains(ISOLATION)
+        .doesNotContain(FOLLOWER);
+  }
+
+  @Test
+  void the_first_half_of_a_split_has_one_of_the_leaders() {
+    String split = "cluster: split into halves";
+    Trial list = sharded("raft", 6, "n1", "n2", "n3").reactionTime(ofSeconds(1));
+
+    AppliedFault cut = FaultTimeline.inferred(history(named(split, list), split)).faults().get(0);
+
+    String half = String.valueOf(cut.request().parameters().get("shape")).split("\\|", -1)[0];
+    assertThat(half).contains("n1").doesNotContain("n2", "n3");
+  }
+
+  @Test
+  void shards_whose_followers_never_take_over_miss_the_goal() {
+    Run run = named(PAUSES, sharded("storage-striped", 5, "n1", "n2"));
+
+    assertThat(run.text()).contains("goal-missed:cluster/takeover");
+  }
+
+  @Test
+  void a_declared_time_prolongs_the_isolation_of_the_leader() {
+    Run run = named(ISOLATION, raft(300, true).reactionTime(ofSeconds(20))).assertValid();
+
+    assertThat(length(run, ISOLATION)).isGreaterThan(ofSeconds(40));
+  }
+
+  @Test
+  void a_deposed_leader_that_still_claims_to_lead_is_no_successor() {
+    String turnover = "cluster: isolate each new leader";
+
+    assertThat(reactions(named(turnover, raft(3_000, true)), turnover))
+        .hasSize(4)
+        .allMatch(one -> one.time().toMillis() > 1_000);
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,8 +98,14 @@ public final class ExperimentEvents {
     byId.put(id, (cluster, watch) -> {});
   }
 
-  /** Registers the event that one of some nodes of a service claims to lead it. */
-  public void expectLeader(InjectionId id, List<String> service, List<String> candidates) {
+  /**
+   * Registers the event that one of some nodes of a service claims to lead it.
+   *
+   * @param earlier the nodes whose claim counts only after a query has shown that it has ended
+   */
+  public void expectLeader(
+      InjectionId id, List<String> service, List<String> candidates, List<String> earlier) {
+    var stale = new HashSet<>(earlier);
     byId.put(
         id,
         (cluster, watch) ->
@@ -112,7 +119,11 @@ public final class ExperimentEvents {
                 () -> {
                   List<Node> all = Leaders.of(cluster).among(service).orElseThrow().get();
                   claimants = all.stream().map(Node::name).toList();
-                  return all.stream().filter(node -> candidates.contains(node.name())).findFirst();
+                  stale.retainAll(claimants);
+                  return all.stream()
+                      .filter(
+                          node -> candidates.contains(node.name()) && !stale.contains(node.name()))
+                      .findFirst();
                 }));
   }
 

@@ -10,30 +10,26 @@ import java.util.List;
  */
 public enum Goal {
   /** Another node became the leader. */
-  SUCCESSOR(true, Kind.SUCCESSOR),
+  SUCCESSOR(true),
   /** The clients of the other nodes were then served, while the fault was still active. */
-  SERVICE(true, Kind.SERVED),
+  SERVICE(true),
   /** The old leader still had clients by then. */
-  DEPOSED_CLIENTS(true, Kind.DEPOSED_CLIENTS),
-  /** The other nodes did the work of each silent one that the clients missed. */
-  TAKEOVER(true, Kind.TAKEOVER, Kind.UNNOTICED),
+  DEPOSED_CLIENTS(true),
+  /** Other nodes did the work of a silent one, as the leader query or the clients show. */
+  TAKEOVER(true),
   /** The fault lasted until the cluster had reacted, or had had the time to. */
-  REACTION(true, Kind.OUTLASTED, Kind.SUCCESSOR),
+  REACTION(true),
   /** Like {@link #SUCCESSOR}, after faults under which a safe system may refuse to elect one. */
-  POSSIBLE_SUCCESSOR(false, Kind.SUCCESSOR),
-  /** Like {@link #TAKEOVER}, in a cluster that is not known to have a failover. */
-  POSSIBLE_TAKEOVER(false, Kind.TAKEOVER, Kind.UNNOTICED),
+  POSSIBLE_SUCCESSOR(false),
+  /** Like {@link #TAKEOVER}, in a cluster that is not known to have or to need a failover. */
+  POSSIBLE_TAKEOVER(false),
   /** A crashed node became ready under a partition, which a safe node may refuse. */
-  RESTART(false, Kind.RESTARTED);
+  RESTART(false);
 
   private final boolean isRequired;
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-  private final List<Kind> shownBy;
-
-  Goal(boolean isRequired, Kind... shownBy) {
+  Goal(boolean isRequired) {
     this.isRequired = isRequired;
-    this.shownBy = List.of(shownBy);
   }
 
   /**
@@ -44,9 +40,18 @@ public enum Goal {
     return isRequired;
   }
 
-  /** Returns whether the reactions to one experiment show it. No wait for it may have timed out. */
+  /** Returns whether the reactions to one experiment show it. */
   public boolean isShownBy(List<Kind> seen) {
-    return seen.stream().anyMatch(shownBy::contains)
-        && seen.stream().noneMatch(one -> one == Kind.NO_SUCCESSOR || one == Kind.NO_TAKEOVER);
+    boolean hasTakenOver = seen.contains(Kind.TAKEOVER) && !seen.contains(Kind.NO_TAKEOVER);
+    return switch (this) {
+      case SUCCESSOR, POSSIBLE_SUCCESSOR ->
+          seen.contains(Kind.SUCCESSOR) && !seen.contains(Kind.NO_SUCCESSOR);
+      case SERVICE -> seen.contains(Kind.SERVED);
+      case DEPOSED_CLIENTS -> seen.contains(Kind.DEPOSED_CLIENTS);
+      case TAKEOVER -> hasTakenOver || seen.contains(Kind.SUCCESSOR);
+      case POSSIBLE_TAKEOVER -> hasTakenOver || seen.contains(Kind.UNNOTICED);
+      case REACTION -> seen.contains(Kind.OUTLASTED) || seen.contains(Kind.SUCCESSOR);
+      case RESTART -> seen.contains(Kind.RESTARTED);
+    };
   }
 }

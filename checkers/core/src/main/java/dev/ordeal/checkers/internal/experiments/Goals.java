@@ -44,8 +44,8 @@ public record Goals(String service, List<Goal> declared, List<Reaction> seen) {
               .formatted(service, DECLARE);
       case SERVICE ->
           ("The new leader of %s served no clients during the fault, so it acknowledged no write"
-                  + " that the old one lacks. Check that the other nodes have clients, and that"
-                  + " those time out and find the new leader.")
+               + " that the old one lacks. Check that the other nodes have clients, and that those"
+               + " find the new leader. If it needs over a minute, add .reactionTime(...).")
               .formatted(service);
       case DEPOSED_CLIENTS ->
           ("The old leader of %s had no clients, so it could not return stale data. Set the"

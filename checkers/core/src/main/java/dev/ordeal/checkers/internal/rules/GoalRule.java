@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.history.History;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Compares the goals of the experiments with the recorded reactions of their clusters. */
@@ -35,13 +36,18 @@ final class GoalRule {
         seen.stream()
             .filter(
                 one ->
-                    one.kind() == Reaction.Kind.UNNOTICED
+                    (one.kind() == Reaction.Kind.UNNOTICED && !hasSuccessor(one, seen))
                         || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
             .map(GoalRule::unknownTime);
     return Evidence.missing(findings)
         .and(
             Evidence.noting(
                 NoteKind.UNTESTED, Stream.concat(optional, unknownTimes).distinct().toList()));
+  }
+
+  private static boolean hasSuccessor(Reaction one, List<Reaction> all) {
+    return all.stream()
+        .anyMatch(other -> other.id().equals(one.id()) && other.kind() == Reaction.Kind.SUCCESSOR);
   }
 
   private static String unknownTime(Reaction one) {

@@ -30,9 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The experiments of a service whose nodes exchange traffic. If the leader is known, the first node
- * stands for it, and the second for a follower. Otherwise the experiments name nodes. No partition
- * cuts the links of the clients.
+ * The experiments of a service whose nodes exchange traffic. If its leaders are known, the first
+ * node stands for one of them, and the second for a follower. Otherwise each node is visited,
+ * because any may be special. No partition cuts the links of the clients.
  *
  * @param dependencies the services from which an isolated node is cut off too
  */
@@ -47,7 +47,11 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   private static final Duration LATENCY = ofMillis(200);
   private static final int TURNS = 4;
 
-  /** A node, or the role for which it stands. */
+  /**
+   * A node, or the role for which it stands.
+   *
+   * @param leads whether it is the only leader, so that the query shows its successor
+   */
   private record Subject(String name, String node, boolean leads) {
     Targets targets() {
       return Targets.named(node);
@@ -65,21 +69,18 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   private Subject first() {
     String node = nodes().get(0);
-    return new Subject(service.hasRoles() ? "the leader" : node, node, service.hasRoles());
+    return new Subject(service.hasRoles() ? "the leader" : node, node, service.hasOneLeader());
   }
 
   private Stream<Subject> roles() {
-    return service.hasRoles()
-        ? Stream.of(first(), new Subject("a follower", nodes().get(1), false))
-        : Stream.of();
+    return Stream.of(first(), new Subject("a follower", nodes().get(1), false))
+        .limit(service.hasFollowers() ? 2 : service.hasRoles() ? 1 : 0);
   }
 
   /** Returns an experiment for each role, or else for each node. */
   private Stream<Procedure> ofEach(Function<Subject, Procedure> experiment) {
-    return service.hasRoles()
-        ? roles().map(experiment)
-        : service.onEachNode(
-            ServiceExperiments.VISITED, node -> experiment.apply(new Subject(node, node, false)));
+    var byName = nodes().stream().map(node -> new Subject(node, node, false));
+    return (service.hasRoles() ? roles() : byName).map(experiment);
   }
 
   /** Returns an experiment for the leader, or else for each node, because any may be the leader. */
@@ -138,15 +139,17 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /** A fresh cluster may take as long to form as to fail over. */
   Procedure begin(String form) {
-    Procedure loaded = service.loaded(form);
     return service.hasRoles()
-        ? led(loaded)
-        : loaded.then(new AwaitClients(Need.FIRST_SUCCESS, Instruction.FAILOVER));
+        ? service
+            .loaded(form)
+            .then(
+                new Elect(nodes(), nodes().get(0), Leader.ANY),
+                new Await(Instruction.FAILOVER, 0, true))
+        : beginWithoutRoles(form);
   }
 
-  private Procedure led(Procedure begun) {
-    return begun.then(
-        new Elect(nodes(), nodes().get(0), Leader.ANY), new Await(Instruction.FAILOVER, 0, true));
+  private Procedure beginWithoutRoles(String form) {
+    return service.loaded(form).then(new AwaitClients(Need.FIRST_SUCCESS, Instruction.FAILOVER));
   }
 
   /** Waits until the clients succeed again, and then until those of each node have tried. */
@@ -167,23 +170,28 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /** Lasts until a leader has been replaced, which a safe system may refuse after such faults. */
   private Procedure replaced(Procedure begun, Subject subject) {
+    if (!subject.leads) {
+      return served(service.hasRoles() ? begun.outlastingReaction(Duration.ZERO) : begun);
+    }
     return served(
-        subject.leads
-            ? succeeded(begun, nodes().get(1), Leader.SUCCESSOR).reaching(Goal.POSSIBLE_SUCCESSOR)
-            : begun);
+        succeeded(begun, nodes().get(1), Leader.SUCCESSOR).reaching(Goal.POSSIBLE_SUCCESSOR));
   }
 
-  /** An outage of the leader lasts until its successor has served the clients of the others. */
+  /**
+   * An outage of the only leader lasts until its successor has served the clients of the others.
+   * One of a shard's leader lasts until the cluster has had the time to react.
+   */
   private Procedure outage(String verb, Subject subject, Fault fault, Instruction... then) {
     Procedure begun = begin(verb + " " + subject.name).inject(fault);
-    return !subject.leads
-        ? served(begun)
-        : succeeded(begun, nodes().get(1), Leader.SUCCESSOR)
-            .then(new AwaitClients(Need.SUCCESS_WITHOUT_DEPOSED, Instruction.FAILOVER))
-            .then(then)
-            .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS))
-            .reaching(Goal.SUCCESSOR, Goal.SERVICE)
-            .in(Category.HANDOVER);
+    if (!subject.leads) {
+      return served(subject.equals(first()) ? begun.outlastingReaction(MOMENT) : begun);
+    }
+    return succeeded(begun, nodes().get(1), Leader.SUCCESSOR)
+        .then(new AwaitClients(Need.SUCCESS_WITHOUT_DEPOSED, Instruction.FAILOVER))
+        .then(then)
+        .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS))
+        .reaching(Goal.SUCCESSOR, Goal.SERVICE)
+        .in(Category.HANDOVER);
   }
 
   private Procedure impairment(String form, Subject subject, Fault fault) {
@@ -194,20 +202,28 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   }
 
   /**
-   * Returns the measurement of the reaction time without roles. An isolated node may keep serving
-   * its clients, so only a pause shows when the others do its work.
+   * Returns the measurement of the reaction time, unless there is only one leader. An isolated node
+   * may keep serving its clients, so only a pause shows when the others do its work. The clients
+   * may miss that, so the promotion of a follower counts too.
    */
   Stream<Procedure> takeover() {
     var awaits = nodes().stream().map(node -> new AwaitTakeover(node, nodes())).toList();
+    var recovered = new AwaitClients(Need.SUCCESS, MEDIUM);
     // One sample without faults shows which failures are ordinary.
     Procedure all =
         begin("pause each node in turn").underLoad(Duration.ZERO, awaits.get(0).sample());
+    if (service.hasFollowers()) {
+      Fault pause = Fault.pause(first().targets());
+      all =
+          succeeded(all.inject(pause), nodes().get(1), Leader.PROMOTED).heal(pause).then(recovered);
+    }
     for (AwaitTakeover await : awaits) {
       Fault pause = Fault.pause(Targets.named(await.node()));
-      all = all.inject(pause).then(await).heal(pause).then(new AwaitClients(Need.SUCCESS, MEDIUM));
+      all = all.inject(pause).then(await).heal(pause).then(recovered);
     }
-    Goal goal = service.hasShardsWithStandbys() ? Goal.TAKEOVER : Goal.POSSIBLE_TAKEOVER;
-    return Stream.of(all.reaching(goal).in(Category.HANDOVER)).filter(any -> !service.hasRoles());
+    Goal goal = service.hasFollowers() ? Goal.TAKEOVER : Goal.POSSIBLE_TAKEOVER;
+    return Stream.of(all.reaching(goal).in(Category.HANDOVER))
+        .filter(any -> !service.hasOneLeader());
   }
 
   private Stream<Procedure> ifKeepingWrites(Stream<Procedure> crashes) {
@@ -227,19 +243,30 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                     ifKeepingWrites(Stream.of(outage("kill", one, Fault.kill(one.targets()))))));
   }
 
+  /**
+   * The isolation of the leader also outlasts a declared time, which may be that of a later step.
+   */
   private Procedure isolated(Subject subject) {
     Fault cut = isolation(subject.node);
     var request = new AwaitClients(Need.REQUEST_TO_DEPOSED, Instruction.FAILOVER);
     return subject.leads
-        ? outage("isolate", subject, cut, request).reaching(Goal.DEPOSED_CLIENTS)
-        : tolerated(begin("isolate a follower").inject(cut));
+        ? outage("isolate", subject, cut, request, new Instruction.Outlast(Duration.ZERO))
+            .reaching(Goal.DEPOSED_CLIENTS)
+        : tolerated(begin("isolate " + subject.name).inject(cut));
   }
 
   /** Lasts for as long as a failover would take. */
   private Procedure tolerated(Procedure begun) {
-    return service.hasRoles()
+    if (!service.hasRoles()) {
+      return served(begun.lasting(MEDIUM));
+    }
+    return service.hasOneLeader()
         ? outlasted(begun.lasting(MOMENT), first()).reaching(Goal.REACTION)
-        : served(begun.lasting(MEDIUM));
+        : served(outlasting(begun, MOMENT));
+  }
+
+  private static Procedure outlasting(Procedure begun, Duration least) {
+    return begun.outlastingReaction(least).reaching(Goal.REACTION);
   }
 
   /**
@@ -251,40 +278,34 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     if (half.size() < 2) {
       return Stream.of();
     }
-    Procedure begun = begin("split into halves").in(Category.HANDOVER);
     Procedure split =
-        (service.hasShardsWithStandbys() ? led(begun) : begun).inject(Fault.partition(apart(half)));
-    if (!service.hasRoles()) {
-      return Stream.of(served(split.outlastingReaction(MEDIUM)).reaching(Goal.REACTION));
+        begin("split into halves").inject(Fault.partition(apart(half))).in(Category.HANDOVER);
+    if (!service.hasOneLeader()) {
+      return Stream.of(served(outlasting(split, MEDIUM)));
     }
     return Stream.of(nodes().size() % 2 == 0 ? tolerated(split) : replaced(split, first()));
   }
 
-  /** Without roles, any node may be the one whose work the others must take over. */
+  /** Isolates each node, so that each shard and any unknown leader has a failover. */
   Stream<Procedure> handovers() {
-    return isolations(MEDIUM, nodes().size(), cut -> outlasting(cut, MEDIUM).in(Category.HANDOVER));
+    return isolations(MEDIUM, cut -> outlasting(cut, MEDIUM).in(Category.HANDOVER))
+        .filter(any -> !service.hasOneLeader());
   }
 
-  /** Returns the isolations that end before a cluster reacts. */
+  /** Returns the isolations that end before a cluster without roles reacts. */
   Stream<Procedure> shortIsolations() {
-    return isolations(SHORT, ServiceExperiments.VISITED, cut -> cut.lasting(SHORT));
+    return isolations(SHORT, cut -> cut.lasting(SHORT)).filter(any -> !service.hasRoles());
   }
 
-  /** A later reaction, such as the eviction of a member, is the same for each node. */
+  /** Returns the isolations that outlast a reaction which the clients do not notice. */
   Stream<Procedure> longIsolations() {
-    return isolations(LONG, 1, cut -> outlasting(cut, LONG));
+    return isolations(LONG, cut -> outlasting(cut, LONG)).filter(any -> !service.hasRoles());
   }
 
-  private static Procedure outlasting(Procedure begun, Duration least) {
-    return begun.outlastingReaction(least).reaching(Goal.REACTION);
-  }
-
-  private Stream<Procedure> isolations(Duration length, int listed, UnaryOperator<Procedure> wait) {
+  private Stream<Procedure> isolations(Duration length, UnaryOperator<Procedure> wait) {
     String form = "isolate %s for " + TimeText.of(length);
-    return service.hasRoles()
-        ? Stream.of()
-        : service.onEachNode(
-            listed, node -> wait.apply(begin(form.formatted(node)).inject(isolation(node))));
+    return nodes().stream()
+        .map(node -> wait.apply(beginWithoutRoles(form.formatted(node)).inject(isolation(node))));
   }
 
   /** Returns the pairs of faults that lose data if a write was acknowledged too early. */
@@ -296,7 +317,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     Stream<Procedure> lagging = nodes().size() > 2 ? ofLeader(this::laggingQuorum) : Stream.of();
     Stream<Procedure> alone = dependencies.isEmpty() ? Stream.of() : ofLeader(this::killedAlone);
     return ifKeepingWrites(Stream.of(alone, lagging, unheard, unanswered).flatMap(some -> some))
-        .map(one -> service.hasRoles() ? one.in(Category.HANDOVER) : one);
+        .map(one -> service.hasOneLeader() ? one.in(Category.HANDOVER) : one);
   }
 
   /**
@@ -378,7 +399,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
               "partition into a ring", first(), partial(among(nodes(), Shape.MAJORITIES_RING))));
     }
     ofLeader(this::flapping).forEach(all::add);
-    if (service.hasRoles()) {
+    if (service.hasOneLeader()) {
       all.add(turnover("isolate", this::isolation, true));
     }
     return all.stream();
@@ -386,7 +407,9 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /** Two followers need not exchange traffic, and without roles, any nodes may be followers. */
   private Fault partial(Shape links) {
-    return service.hasRoles() ? Fault.partition(links) : Fault.partition(links).withoutTraffic();
+    return service.hasOneLeader()
+        ? Fault.partition(links)
+        : Fault.partition(links).withoutTraffic();
   }
 
   private Procedure flapping(Subject subject) {
@@ -451,7 +474,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     var order = new ArrayList<>(nodes());
     Fault slow = Fault.slow(among(order, Shape.MAJORITIES_RING), LATENCY);
     Procedure all = tolerated(begin("slow down some links").inject(slow));
-    for (int turn = 1; turn < TURNS && !service.hasRoles(); turn++) {
+    for (int turn = 1; turn < TURNS && !service.hasOneLeader(); turn++) {
       Collections.swap(order, 0, 1 + turn % (order.size() - 1));
       all = all.heal(slow);
       slow = Fault.slow(among(order, Shape.MAJORITIES_RING), LATENCY);
@@ -496,7 +519,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
                       .inject(Fault.powerLoss(one.targets())))
           .forEach(all::add);
     }
-    if (service.hasRoles()) {
+    if (service.hasOneLeader()) {
       all.add(turnover("kill", node -> crash(List.of(node)), false));
     }
     ofEach(

@@ -63,7 +63,9 @@ public sealed interface Instruction {
     /** A new leader, under a fault that the current one may survive. */
     RIVAL,
     /** A new leader, after an outage of the current one. */
-    SUCCESSOR
+    SUCCESSOR,
+    /** Likewise, but the leader of another shard may take over instead, which no query shows. */
+    PROMOTED
   }
 
   /**
@@ -83,6 +85,9 @@ public sealed interface Instruction {
     /** A sample then hardly ever lacks the work of a node, even if that has less than its share. */
     private static final int OPERATIONS_PER_NODE = 50;
 
+    /** As many as the smallest cluster with a minority can have. */
+    private static final int TAKEOVERS = 3;
+
     /** Returns how many operations show that the clients are served. */
     public int sample() {
       return OPERATIONS_PER_NODE * nodes.size();
@@ -90,7 +95,7 @@ public sealed interface Instruction {
 
     /** Returns whether no further node follows. A few takeovers stand for those of equal nodes. */
     public boolean isLast(int takeovers) {
-      return takeovers >= ServiceExperiments.VISITED || node.equals(nodes.get(nodes.size() - 1));
+      return takeovers >= TAKEOVERS || node.equals(nodes.get(nodes.size() - 1));
     }
   }
 

@@ -65,9 +65,7 @@ public record Procedure(
     /** The load waits until its main fault has been injected, or a sparse watch begins. */
     PAUSES_LOAD,
     /** The quick list has it. */
-    QUICK,
-    /** The same experiment on an equal node stands for it, unless the user names this one. */
-    UNLISTED
+    QUICK
   }
 
   /** The parts of the catalogue. */

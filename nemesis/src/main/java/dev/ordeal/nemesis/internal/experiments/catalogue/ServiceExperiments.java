@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +38,6 @@ import java.util.stream.Stream;
  */
 record ServiceExperiments(
     Member service, List<String> nodes, boolean isApplication, Discoveries seen, FaultFit fit) {
-  /** The nodes of a cluster that get an experiment: as many as the smallest one with a minority. */
-  static final int VISITED = 3;
-
   static final Duration MOMENT = ofSeconds(1);
   static final Duration STROBE = ofSeconds(2);
   private static final Duration PAUSE = ofSeconds(5);
@@ -67,34 +63,24 @@ record ServiceExperiments(
     return nodes.size() > 1 && Discoveries.isCluster(service, seen.peers());
   }
 
-  /** Returns whether the {@link ClusterExperiments} name roles. */
+  /** Returns whether the {@link ClusterExperiments} name roles, for which equal nodes stand. */
   boolean hasRoles() {
-    return isCluster() && leaders() == 1 && treatsNodesAlike();
+    return isCluster() && leaders() > 0 && treatsNodesAlike();
   }
 
-  /** Returns whether several nodes lead a shard each, and others stand by. */
-  boolean hasShardsWithStandbys() {
-    return leaders() > 1 && leaders() < nodes.size() && treatsNodesAlike();
+  /**
+   * Returns whether a query shows each successor. Several leaders may take over from each other.
+   */
+  boolean hasOneLeader() {
+    return hasRoles() && leaders() == 1;
+  }
+
+  boolean hasFollowers() {
+    return hasRoles() && leaders() < nodes.size();
   }
 
   private int leaders() {
     return seen.leaders().getOrDefault(service.name(), 0);
-  }
-
-  /**
-   * Returns an experiment for each node. The equal nodes of a cluster stand for each other, so only
-   * some are listed. Those differ between experiments, so that each node meets some faults.
-   */
-  Stream<Procedure> onEachNode(int listed, Function<String, Procedure> ofNode) {
-    var all = nodes.stream().map(ofNode).toList();
-    int first = Math.floorMod(all.get(0).name().hashCode(), all.size());
-    boolean areEqual = isCluster() && treatsNodesAlike();
-    return IntStream.range(0, all.size())
-        .mapToObj(
-            i ->
-                areEqual && Math.floorMod(i - first, all.size()) >= listed
-                    ? all.get(i).flagged(Procedure.Flag.UNLISTED)
-                    : all.get(i));
   }
 
   /** Any node may get a role, so none may be spared a fault that the others meet. */
@@ -104,7 +90,7 @@ record ServiceExperiments(
 
   /** Returns the experiments that name nodes, unless others name their roles. */
   private Stream<Procedure> visiting(Function<String, Procedure> ofNode) {
-    return hasRoles() && keepsWrites() ? Stream.of() : onEachNode(VISITED, ofNode);
+    return hasRoles() && keepsWrites() ? Stream.of() : nodes.stream().map(ofNode);
   }
 
   Procedure loaded(String form) {

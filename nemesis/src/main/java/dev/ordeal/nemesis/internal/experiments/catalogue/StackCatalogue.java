@@ -107,8 +107,8 @@ final class StackCatalogue {
   List<Procedure> experiments(boolean hasSessions) {
     var all = new ArrayList<Procedure>();
     all.addAll(offered(leases.stream().flatMap(LeaseExperiments::all)));
-    all.addAll(whole(ClusterExperiments::outages));
     all.addAll(whole(ClusterExperiments::takeover));
+    all.addAll(whole(ClusterExperiments::outages));
     all.addAll(whole(ClusterExperiments::halves));
     all.addAll(all(clusters, ClusterExperiments::handovers));
     all.addAll(all(links, LinkExperiments::lostResponses));

@@ -94,8 +94,8 @@ public record StackExperiments(
     var leaderless = catalogue.withoutLeader();
     if (!leaderless.isEmpty()) {
       leftOut.accept(
-          ("Faults at the leader of %s were left out, and its nodes are targeted by name instead."
-                  + " If it has leaders, declare them with .leaderWhen(...).")
+          ("Faults at the leader of %s were left out, and each node is targeted in turn instead."
+                  + " If it has a leader, .leaderWhen(...) shortens the list.")
               .formatted(String.join(", ", leaderless)));
     }
     catalogue.withoutDamage(hasSessions).forEach(leftOut);

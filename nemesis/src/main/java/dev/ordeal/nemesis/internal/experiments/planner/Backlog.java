@@ -57,8 +57,8 @@ final class Backlog {
   }
 
   /**
-   * Returns those that may run now, in order. Under a cap, only the earliest round is due. No
-   * round waits for an experiment that itself waits for a measurement.
+   * Returns those that may run now, in order. Under a cap, only the earliest round is due. No round
+   * waits for an experiment that itself waits for a measurement.
    *
    * @param isDeferred selects the other experiments for which no round waits
    */

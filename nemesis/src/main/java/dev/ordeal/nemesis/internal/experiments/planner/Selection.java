@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the user wants of a list.
@@ -63,17 +62,6 @@ public record Selection(
   public boolean mayShareTarget(Experiment one) {
     return only.filter(name -> !name.isExact() || name.text().startsWith(one.target() + ": "))
         .isPresent();
-  }
-
-  /** Returns the user's patterns that match none of some names. */
-  public List<NamePattern> unmatched(List<String> names) {
-    return Stream.of(
-            only.stream(),
-            acceptances.stream().map(Acceptance::experiments),
-            exclusions.stream().map(Exclusion::experiments))
-        .flatMap(patterns -> patterns)
-        .filter(pattern -> names.stream().noneMatch(pattern::matches))
-        .toList();
   }
 
   /** Returns the anomalies that the user accepts for an experiment. */

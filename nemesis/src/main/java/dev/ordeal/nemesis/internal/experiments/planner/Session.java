@@ -92,7 +92,9 @@ public record Session(
     return new Session(number, purpose, isCopy, state, groups, planned, times);
   }
 
-  /** Returns a copy that has ended. Its first group counts as begun, so that no repetition recurs. */
+  /**
+   * Returns a copy that has ended. Its first group counts as begun, so that no repetition recurs.
+   */
   public Session ended(boolean counts) {
     Session tried = begun.isEmpty() ? running(planned.stream().findFirst()) : this;
     return tried.in(counts ? State.ENDED : State.DISCARDED);

@@ -287,7 +287,8 @@ public final class ExperimentRunner implements ListRun {
   private void work(boolean isCopy) {
     try {
       Optional<Session> next;
-      while ((next = dispatcher.beginSession(() -> board.judge().unresolved(), isCopy)).isPresent()) {
+      while ((next = dispatcher.beginSession(() -> board.judge().unresolved(), isCopy))
+          .isPresent()) {
         runSession(next.get());
         if (Thread.currentThread().isInterrupted()) {
           abort(new InterruptedException());

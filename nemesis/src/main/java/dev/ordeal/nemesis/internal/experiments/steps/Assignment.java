@@ -45,7 +45,9 @@ public record Assignment(
     dispatcher.record(
         progress -> progress.with(only).withoutFreshStacks("it is a part of another plan"));
     return new Assignment(
-        dispatcher, only.number(), Checks.UNKNOWN,
+        dispatcher,
+        only.number(),
+        Checks.UNKNOWN,
         true,
         Optional.empty(),
         Duration.ZERO,

@@ -48,6 +48,11 @@ final class Cast {
     leader = Optional.of(node);
   }
 
+  /** Returns the node that has the role of another. */
+  String actor(String role) {
+    return nodes.getOrDefault(role, role);
+  }
+
   /** Returns the predecessor of the latest leader. */
   Optional<String> deposed() {
     return deposed;

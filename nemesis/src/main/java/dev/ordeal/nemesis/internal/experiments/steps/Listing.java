@@ -10,7 +10,6 @@ import dev.ordeal.nemesis.internal.experiments.planner.FormerNames;
 import dev.ordeal.nemesis.internal.experiments.planner.Selection;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -62,15 +61,10 @@ final class Listing {
       catalogue = plan.experiments(latest);
     }
     Selection selection = dispatcher.selection();
-    Predicate<Procedure> isListed =
-        one -> !one.has(Procedure.Flag.UNLISTED) && !discovery.isRedundant(one);
-    var further =
-        selection.unmatched(catalogue.stream().filter(isListed).map(Procedure::name).toList());
     return Stream.concat(
             withoutEvents.stream().filter(one -> selection.names(one.name())),
             catalogue.stream()
-                .filter(
-                    isListed.or(one -> further.stream().anyMatch(any -> any.matches(one.name())))))
+                .filter(one -> !discovery.isRedundant(one) || selection.names(one.name())))
         .filter(one -> !one.awaitsTakeover() || dispatcher.reactionTimes().needsMeasurement())
         .toList();
   }

@@ -181,7 +181,7 @@ final class ProcedureRun implements Generator {
         if (todo.element() instanceof AwaitClients await && !hasTimedOut) {
           clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
         } else if (todo.element() instanceof AwaitTakeover await) {
-          takeover = clients.awaitTakeover(await.node(), await.sample(), since);
+          takeover = clients.awaitTakeover(cast.actor(await.node()), await.sample(), since);
         }
       }
       long due = due(todo.element(), context);
@@ -208,7 +208,7 @@ final class ProcedureRun implements Generator {
     if (next instanceof Wait wait) {
       return after(wait.time(), wait.operations());
     } else if (next instanceof Outlast wait) {
-      return after(reactions.atLeast(wait.least()), 0);
+      return hasTimedOut ? 0 : after(reactions.atLeast(wait.least()), 0);
     } else if (next instanceof AwaitTakeover) {
       return Objects.requireNonNull(takeover).due();
     } else if (next instanceof WaitAtRandom wait) {
@@ -223,7 +223,9 @@ final class ProcedureRun implements Generator {
       Duration timeout =
           await.need() == Need.SUCCESS_IF_TOLERATED
               ? reactions.toleration(await.timeout())
-              : await.timeout();
+              : await.need() == Need.SUCCESS_WITHOUT_DEPOSED
+                  ? reactions.atLeast(await.timeout())
+                  : await.timeout();
       boolean isHopeless =
           (hasTimedOut && await.need() != Need.ATTEMPT) || clients.lacksClients(await.need());
       return isHopeless || clients.hasReached(await.need()) ? 0 : after(timeout, 0);
@@ -252,6 +254,7 @@ final class ProcedureRun implements Generator {
   }
 
   private void execute(Instruction next, Duration waited, Context context) {
+    boolean hadTimedOut = hasTimedOut;
     hasTimedOut =
         next instanceof AwaitClients ? hasTimedOut : next instanceof Await && !watch.isEmpty();
     if (next instanceof Inject inject) {
@@ -295,15 +298,24 @@ final class ProcedureRun implements Generator {
       if (inFlight.isEmpty() && Collections.disjoint(obstructed.keySet(), main.keySet())) {
         reactions.add(Reaction.Kind.RESTARTED, "", waited);
       }
-    } else if (next instanceof Outlast) {
+    } else if (next instanceof Outlast && !hadTimedOut) {
       reactions.outlasted();
     } else if (next instanceof AwaitTakeover await) {
-      if (reactions.paused(await, Objects.requireNonNull(takeover), clients.usualLatency())) {
+      if (reactions.paused(
+          await,
+          cast.actor(await.node()),
+          Objects.requireNonNull(takeover),
+          clients.usualLatency())) {
         todo.clear();
       }
     } else if (next instanceof Elect elect) {
       watch(EVENT, elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
-      plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect));
+      plan.events()
+          .expectLeader(
+              watch,
+              elect.nodes(),
+              cast.candidates(elect),
+              elect.wanted() == Leader.ANY ? List.of() : plan.events().claimants());
       election = elect;
     } else if (next instanceof Instruction.Reread) {
       watch(InjectionId.READS_WATCH, "the clients have read their data");

@@ -31,8 +31,10 @@ final class Reactions {
   private final List<Reaction> seen = new ArrayList<>();
   private final List<Reaction> takeovers = new ArrayList<>();
 
-  /** Shares a reaction time with the run, which must wait until the fault is confirmed. */
-  private Runnable measurement = () -> {};
+  /** Whether the experiment has shown a reaction time, or that there is none to outlast. */
+  private boolean hasMeasured;
+
+  private Optional<Duration> slowest = Optional.empty();
 
   Reactions(String service, List<Goal> goals, InjectionId step, Assignment assignment) {
     this.service = service;
@@ -47,7 +49,9 @@ final class Reactions {
    * reactions, and then the goals that apply.
    */
   List<RunEvent.Request> conclude() {
-    measurement.run();
+    if (hasMeasured) {
+      times.record(service, slowest);
+    }
     var asked = goals.stream().filter(goal -> times.asksFor(goal, service)).toList();
     var events = new ArrayList<RunEvent.Request>(seen);
     if (!seen.isEmpty() || !asked.isEmpty()) {
@@ -87,7 +91,7 @@ final class Reactions {
   /** Records that a fault has outlasted the reaction, or that its time is unknown. */
   void outlasted() {
     times.of(service).ifPresent(known -> add(Kind.OUTLASTED, "", known));
-    if (times.isUnmeasured(service)) {
+    if (times.isUnmeasured(service) && !hasMeasured) {
       add(Kind.UNMEASURED, "", Duration.ZERO);
     }
   }
@@ -102,7 +106,7 @@ final class Reactions {
     return switch (expected(wanted)) {
       case ANY -> limit;
       case RIVAL -> outlasting(Instruction.UNKNOWN_REACTION);
-      case SUCCESSOR -> atLeast(limit);
+      case SUCCESSOR, PROMOTED -> atLeast(limit);
     };
   }
 
@@ -115,9 +119,14 @@ final class Reactions {
     if (wanted != Leader.ANY) {
       add(Kind.SUCCESSOR, node, after);
     }
-    if (wanted == Leader.SUCCESSOR && isOfSilence) {
-      measurement = () -> times.record(service, Optional.of(after));
+    if ((wanted == Leader.SUCCESSOR || wanted == Leader.PROMOTED) && isOfSilence) {
+      measured(after);
     }
+  }
+
+  private void measured(Duration time) {
+    hasMeasured = true;
+    slowest = slowest.filter(other -> other.compareTo(time) > 0).or(() -> Optional.of(time));
   }
 
   /** Records that the wait for a leader has timed out. */
@@ -133,22 +142,20 @@ final class Reactions {
    * Records the end of the pause of one node, and returns whether that ends the measurement. The
    * slowest takeover counts.
    */
-  boolean paused(AwaitTakeover await, Takeover takeover, long usualLatency) {
+  boolean paused(AwaitTakeover await, String node, Takeover takeover, long usualLatency) {
     boolean hasRecovered = takeover.hasRecovered();
     if (hasRecovered && takeover.wasNoticed(usualLatency)) {
-      takeovers.add(new Reaction(step, Kind.TAKEOVER, service, await.node(), takeover.time()));
+      takeovers.add(new Reaction(step, Kind.TAKEOVER, service, node, takeover.time()));
+      measured(takeover.time());
     }
     if (hasRecovered && !await.isLast(takeovers.size())) {
       return false;
     }
-    Optional<Reaction> slowest = takeovers.stream().max(Comparator.comparing(Reaction::time));
-    if (hasRecovered || slowest.isPresent() || !goals.contains(Goal.TAKEOVER)) {
-      measurement = () -> times.record(service, slowest.map(Reaction::time));
-    }
-    slowest.ifPresent(seen::add);
+    hasMeasured |= !goals.contains(Goal.TAKEOVER);
+    takeovers.stream().max(Comparator.comparing(Reaction::time)).ifPresent(seen::add);
     if (!hasRecovered) {
-      add(Kind.NO_TAKEOVER, await.node(), Instruction.FAILOVER);
-    } else if (slowest.isEmpty()) {
+      add(Kind.NO_TAKEOVER, node, Instruction.FAILOVER);
+    } else if (takeovers.isEmpty()) {
       add(Kind.UNNOTICED, "", Duration.ZERO);
     }
     return true;

@@ -82,7 +82,8 @@ class PlannerPropertiesTest {
     forEachSeed(
         random -> {
           Wishes wishes = wishes(random);
-          SelectedList list = (random.nextBoolean() ? wishes.cap(10_000) : wishes).of(catalogue(random));
+          SelectedList list =
+              (random.nextBoolean() ? wishes.cap(10_000) : wishes).of(catalogue(random));
           FakeRun run = run(list, Set.of(), random);
 
           assertThat(ran(run)).containsExactlyInAnyOrderElementsOf(names(list.selected()));
