@@ -84,23 +84,6 @@ public final class ExperimentFolder {
     }
   }
 
-  /** Writes the text and the reports of a run that will not finish, and returns that text. */
-  public synchronized Optional<String> interrupted() {
-    try {
-      var stored = StoredExperiments.in(root.directory());
-      if (root.writesReport()) {
-        stored.ifPresent(StoredExperiments::writeReports);
-      }
-      var text = stored.map(all -> ExperimentText.render(all.view()));
-      text.ifPresent(
-          all -> AtomicFiles.write(root.directory().resolve(RunFolder.VERDICT_TEXT), all));
-      return text;
-    } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
-      LOG.log(System.Logger.Level.WARNING, "the run could not be stored: " + lost.getMessage());
-      return Optional.empty();
-    }
-  }
-
   /** Returns the verdict text of the concluded run, with all notes and the whole list. */
   public synchronized String details() {
     return ExperimentText.detailed(Objects.requireNonNull(concluded, "the run has no verdict"));

@@ -1,5 +1,9 @@
 package dev.ordeal.results;
 
+import dev.ordeal.results.run.CorruptRunException;
+import org.apiguardian.api.API;
+import java.util.Optional;
+import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
@@ -114,6 +118,34 @@ public final class RunFolder {
       history.forEach(journal::add);
     }
     return true;
+  }
+
+  /**
+   * Writes {@code verdict.txt} and the reports of a run that will not finish, from what is stored so
+   * far. Returns that text, unless the files cannot be read or written.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  public Optional<String> interrupted() {
+    try {
+      StoredRun run = StoredRun.open(directory);
+      String text = run.text();
+      AtomicFiles.write(directory.resolve(VERDICT_TEXT), text);
+      if (writesReport) {
+        run.draw(
+            () ->
+                StoredExperiments.in(directory)
+                    .ifPresentOrElse(
+                        StoredExperiments::writeReports,
+                        () -> AtomicFiles.write(directory.resolve(ReportPage.FILE), run.page())));
+      }
+      return Optional.of(text);
+    } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
+      System.getLogger(RunFolder.class.getName())
+          .log(System.Logger.Level.WARNING, "the run could not be stored: " + lost.getMessage());
+      return Optional.empty();
+    }
   }
 
   /**

@@ -87,7 +87,7 @@ public final class Run {
   static Run of(Trial trial, TrialSettings settings) {
     var run =
         new TrialRun(settings, problems -> new StoredOutput(settings, Instant.now(), problems));
-    return observed(trial, observer -> run.run(one -> observer.accept(new Run(trial, one))));
+    return observed(trial, observer -> run.runAlone(one -> observer.accept(new Run(trial, one))));
   }
 
   static Run of(Trial trial, ListRun list) {

@@ -217,7 +217,7 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", CORRECT)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 20,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 21,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
         .contains("its version is 21", "versions 1 to 20: use a newer Ordeal");

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.trials;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.ordeal.results.RunStore;
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.clock.NeedsFaketime;
 import dev.ordeal.harness.internal.disks.Fuse;
@@ -37,8 +39,14 @@ public abstract class KilledTrials {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM"})
-  void a_terminated_trial_leaves_nothing(String signal) throws Exception {
+  void a_terminated_trial_leaves_only_its_report(String signal) throws Exception {
     assertNothingIsLeftAfter(signal);
+
+    Path run = RunStore.at(folder.resolve("runs")).find("latest");
+    assertThat(run.resolve("verdict.txt")).content().contains("is UNFINISHED", "ordeal recheck");
+    assertThat(run.resolve("report.html")).isNotEmptyFile();
+    // The nodes ended with the JVM, which is no failure of theirs.
+    assertThat(run.resolve("verdict.json")).doesNotExist();
   }
 
   /** Starts a trial, ends it with this signal, and asserts that all its resources are released. */

@@ -172,6 +172,14 @@ public final class TrialRun {
     }
   }
 
+  /** Like {@link #run}, for a run that stores what it has so far if the JVM shuts down. */
+  public Result runAlone(Consumer<Result> observer) {
+    var hook = new ShutdownHook(output::abandon);
+    try (hook) {
+      return run(observer);
+    }
+  }
+
   private FirstStart open() {
     try {
       if (settings.cluster().isPresent()) {

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.sessions;
 
+import dev.ordeal.harness.internal.run.ShutdownHook;
 import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
 import dev.ordeal.checkers.ExperimentResult;
@@ -194,16 +195,13 @@ public final class ExperimentRunner implements ListRun {
             .orElseGet(() -> Describe.open(settings.cluster().orElseThrow(), "services")));
     settings.backend().ifPresent(own -> output.dropData());
     boolean isInterrupted;
-    Thread atExit = new Thread(() -> abandon(), "ordeal-verdict-so-far");
-    Runtime.getRuntime().addShutdownHook(atExit);
-    try (var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
+    var hook = new ShutdownHook(this::abandon);
+    try (hook; var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
       if (!settings.isQuiet()) {
         line.start();
       }
       work(false);
       isInterrupted = awaitCopies();
-    } finally {
-      remove(atExit);
     }
     try {
       hasEnded = true;
@@ -217,15 +215,7 @@ public final class ExperimentRunner implements ListRun {
 
   private void abandon() {
     board.abandon();
-    folder.interrupted().ifPresent(this::print);
-  }
-
-  private static void remove(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException shuttingDown) {
-      // The hook is running.
-    }
+    output.abandon();
   }
 
   @Override
@@ -385,7 +375,7 @@ public final class ExperimentRunner implements ListRun {
     }
     if (!errors.isEmpty() && verdict.anomalies().isEmpty()) {
       if (errors.get(0) instanceof InterruptedException) {
-        folder.interrupted().ifPresent(this::print);
+        output.folder().interrupted().ifPresent(this::print);
       }
       throw concluded(errors.get(0));
     }

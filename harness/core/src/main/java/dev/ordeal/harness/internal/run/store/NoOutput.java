@@ -109,6 +109,9 @@ public final class NoOutput implements RunOutput {
   }
 
   @Override
+  public void abandon() {}
+
+  @Override
   public Optional<Path> directory() {
     return Optional.empty();
   }

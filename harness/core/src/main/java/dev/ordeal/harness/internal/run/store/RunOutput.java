@@ -65,6 +65,12 @@ public interface RunOutput {
   /** Concludes a run that has a verdict, and announces it to the observer and on the console. */
   Report finish(Conclusion conclusion, History history, Consumer<Report> observer);
 
+  /**
+   * Stores and prints what the run has so far, for a JVM that is shutting down. The nodes end now,
+   * which must not be taken for a failure, so any later conclusion waits until the JVM halts.
+   */
+  void abandon();
+
   /** Returns the directory of the run, if it has one. */
   Optional<Path> directory();
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.store;
 
+import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
@@ -47,6 +48,8 @@ public final class StoredOutput implements RunOutput {
   private @Nullable RunInfo info;
   private @Nullable RecordedFacts facts;
   private Optional<Duration> stoppedBefore = Optional.empty();
+  private boolean isConcluded;
+  private boolean isAbandoned;
 
   private record Stored(Path directory, String text, Supplier<String> detailed) implements Report {
     @Override
@@ -220,7 +223,23 @@ public final class StoredOutput implements RunOutput {
   }
 
   @Override
-  public Report conclude(Conclusion conclusion, History history) {
+  public synchronized void abandon() {
+    isAbandoned = true;
+    if (!isConcluded) {
+      folder.interrupted().filter(any -> !settings.isQuiet()).ifPresent(ProgressLine::printAbove);
+    }
+  }
+
+  @Override
+  public synchronized Report conclude(Conclusion conclusion, History history) {
+    while (isAbandoned) {
+      try {
+        wait();
+      } catch (InterruptedException irrelevant) {
+        // The JVM halts when its shutdown hooks have ended.
+      }
+    }
+    isConcluded = true;
     String text;
     try {
       text = write(conclusion, history);
