@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.Trial;
+import java.util.function.UnaryOperator;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
@@ -130,10 +132,15 @@ final class SimulatedServices {
   /** Runs a plan on a cluster in a new world, and stores the run in the folder. */
   static Run run(Path folder, Plan plan, int seconds, Function<Testbed, Cluster> cluster)
       throws IOException {
+    return run(folder, plan, seconds, cluster, trial -> trial);
+  }
+
+  /** Runs a plan in a trial with further settings. */
+  static Run run(Path folder, Plan plan, int seconds, Function<Testbed, Cluster> cluster, UnaryOperator<Trial> settings)
+      throws IOException {
     try (var testbed = new Testbed(folder.resolve("world"))) {
       var store = RunStore.at(folder.resolve("runs")).withoutReports();
-      return Rehearsal.in(folder)
-          .trial(plan)
+      return settings.apply(Rehearsal.in(folder).trial(plan))
           .time(Duration.ofSeconds(seconds))
           .on(cluster.apply(testbed), store.create("plan", Instant.now()))
           .run();

@@ -74,6 +74,25 @@ class StackPlanTest {
         .contains("did not fit", "app->pay: drop all data for 65 s");
   }
 
+  @Test
+  void as_a_part_of_another_plan_it_outlasts_a_declared_reaction_time() throws IOException {
+    var ofPeers = Optional.of(new BusyTraffic(Map.of(), Map.of()));
+    Run run =
+        SimulatedServices.run(
+            folder,
+            Plan.parse("everything; and bump-clock n1 1500 ms, once for 1 s"),
+            150,
+            testbed ->
+                new Lacking(
+                    SimulatedServices.of(testbed, Duration.ZERO), Map.of(Traffic.class, ofPeers)),
+            trial -> trial.reactionTime(ofSeconds(20)));
+
+    assertThat(Events.all(run.history(), RunEvent.Reaction.class).map(Events.Recorded::event))
+        .filteredOn(one -> one.kind() == RunEvent.Reaction.Kind.OUTLASTED)
+        .isNotEmpty()
+        .allMatch(one -> one.time().equals(ofSeconds(20)));
+  }
+
   /** Returns the list of an application with one transaction. */
   private List<Procedure> listOfTransaction() throws IOException {
     var requests =

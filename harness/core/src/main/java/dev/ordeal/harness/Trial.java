@@ -568,7 +568,7 @@ public final class Trial {
         standbys,
         forbiddenLines,
         ConfiguredWaivers.addedTo(waivers),
-        experiments.accepted(),
+        experiments,
         store,
         quiet,
         this::again,

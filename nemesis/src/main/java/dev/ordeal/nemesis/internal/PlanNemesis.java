@@ -164,6 +164,11 @@ public final class PlanNemesis
   }
 
   @Override
+  public void declare(ExperimentOptions.Declared reaction) {
+    compiled.lists().forEach(list -> list.events().declare(reaction));
+  }
+
+  @Override
   public Optional<List<Inventory.Item>> nestedInventory() {
     var all = compiled.lists().stream().flatMap(list -> list.events().inventories().stream());
     return all.map(Supplier::get)

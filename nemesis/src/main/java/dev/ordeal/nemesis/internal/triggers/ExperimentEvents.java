@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.triggers;
 
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
@@ -23,8 +24,8 @@ import java.util.function.Supplier;
 
 /**
  * The events for which the experiments of one run wait. The schedule registers each under the id of
- * its watch, and the nemesis then watches for it. A list that is a part of another plan leaves its
- * inventory here too. Thread-safe.
+ * its watch, and the nemesis then watches for it. A list that is a part of another plan finds the
+ * trial's declarations here, and leaves its inventory. Thread-safe.
  */
 public final class ExperimentEvents {
   private static final Duration POLL = Duration.ofMillis(20);
@@ -37,6 +38,7 @@ public final class ExperimentEvents {
   private final Map<InjectionId, BiConsumer<Cluster, Watch>> byId = new ConcurrentHashMap<>();
   private final List<Supplier<List<Inventory.Item>>> inventories = new CopyOnWriteArrayList<>();
   private volatile List<String> claimants = List.of();
+  private volatile Declared declared = Declared.NOTHING;
   private volatile Holds holds = new Holds();
   private volatile Optional<PointSweeper> sweeper = Optional.empty();
 
@@ -48,6 +50,16 @@ public final class ExperimentEvents {
     holds = ofRun;
     sweeper = points;
     inventories.clear();
+  }
+
+  /** Sets what the trial declares about the reaction of its clusters. */
+  public void declare(Declared reaction) {
+    declared = reaction;
+  }
+
+  /** Returns what the trial declares about the reaction of its clusters. */
+  public Declared declared() {
+    return declared;
   }
 
   /** Registers the source of an inventory, which is read when the run has ended. */

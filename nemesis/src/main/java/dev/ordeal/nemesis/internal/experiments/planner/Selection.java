@@ -41,9 +41,9 @@ public record Selection(
   public record Cap(Duration time, boolean isStrict) {}
 
   /** Returns the selection of all experiments that fit into some time. */
-  public static Selection within(Cap cap) {
+  public static Selection within(Cap cap, boolean measuresReaction) {
     return new Selection(
-        Optional.empty(), false, Optional.empty(), List.of(), List.of(), Optional.of(cap), true);
+        Optional.empty(), false, Optional.empty(), List.of(), List.of(), Optional.of(cap), measuresReaction);
   }
 
   /** Returns whether the user has asked for exactly the experiment with a name. */

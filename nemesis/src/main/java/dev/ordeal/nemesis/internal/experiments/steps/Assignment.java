@@ -36,11 +36,11 @@ public record Assignment(
     List<Experiment> ofFirstStart,
     Runnable onList) {
   /** Returns the only session of a list that is a part of another plan. */
-  static Assignment nested(Scope scope) {
+  static Assignment nested(Scope scope, ExperimentOptions.Declared reaction) {
     var dispatcher =
         new Dispatcher(
-            Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun())),
-            new ReactionTimes(ExperimentOptions.Declared.NOTHING, true));
+            Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun()), reaction.equals(ExperimentOptions.Declared.NOTHING)),
+            new ReactionTimes(reaction, true));
     Session only = dispatcher.planner().nextSession(List.of(), false).orElseThrow();
     dispatcher.record(
         progress -> progress.with(only).withoutFreshStacks("it is a part of another plan"));

@@ -74,7 +74,7 @@ final class ExperimentSchedule {
     this.scope = scope;
     plan = list.experiments();
     isNested = list.assignment().isEmpty();
-    assignment = list.assignment().orElseGet(() -> Assignment.nested(scope));
+    assignment = list.assignment().orElseGet(() -> Assignment.nested(scope, plan.events().declared()));
     dispatcher = assignment.dispatcher();
     start = context.time();
     countedUntil = start;

@@ -152,14 +152,17 @@ public record ExperimentOptions(
     return acceptances.stream().map(Acceptance::symptom).collect(Collectors.toSet());
   }
 
-  /** Throws an {@code IllegalStateException} if a trial without experiments has set any option. */
+  /**
+   * Throws an {@code IllegalStateException} if a trial that is no list has set an option of one. A
+   * declared reaction describes the cluster, and also applies to a list within another plan.
+   */
   public void requireUnset(String trial) {
-    if (!equals(DEFAULT)) {
+    if (!reacting(Declared.NOTHING).equals(DEFAULT)) {
       throw new IllegalStateException(
           "trial "
               + trial
               + " has no list of experiments, which allExperiments, quick, accept, exclude,"
-              + " failFast, copies, reactionTime and neverFailsOver need: add allExperiments(), and"
+              + " failFast and copies need: add allExperiments(), and"
               + " use no plan other than Plan.everything()");
     }
   }

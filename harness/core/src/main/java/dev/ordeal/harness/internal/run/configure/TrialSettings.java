@@ -40,7 +40,6 @@ import java.util.function.UnaryOperator;
  * @param standbys the nodes that may reject every request, if the user has declared them
  * @param forbiddenLines the lines that no node may log
  * @param waivers the codes of the findings that the user accepts
- * @param accepted the anomalies that the user accepts, and that must therefore hide no other
  * @param command builds the command that reruns the trial
  * @param onStart receives the directory of the run when it starts
  */
@@ -65,7 +64,7 @@ public record TrialSettings(
     Optional<List<String>> standbys,
     List<ForbiddenLine> forbiddenLines,
     List<String> waivers,
-    Set<Symptom> accepted,
+    ExperimentOptions experiments,
     RunStore store,
     boolean isQuiet,
     Supplier<String> command,
@@ -74,6 +73,11 @@ public record TrialSettings(
   public interface Hook {
     /** Prepares these nodes. */
     void run(List<Node> nodes) throws Exception;
+  }
+
+  /** Returns the anomalies that the user accepts, and that must therefore hide no other. */
+  public Set<Symptom> accepted() {
+    return experiments.accepted();
   }
 
   /** Returns the command that reruns the trial. */
@@ -104,7 +108,7 @@ public record TrialSettings(
         standbys,
         forbiddenLines,
         waivers,
-        accepted,
+        experiments,
         store,
         true,
         command,
@@ -140,7 +144,7 @@ public record TrialSettings(
         standbys,
         List.of(),
         waivers,
-        accepted,
+        experiments,
         store,
         true,
         command,
@@ -170,7 +174,7 @@ public record TrialSettings(
         standbys,
         forbiddenLines,
         waivers,
-        accepted,
+        experiments,
         store,
         isQuiet,
         command,
@@ -208,7 +212,7 @@ public record TrialSettings(
         standbys,
         List.of(),
         waivers,
-        accepted,
+        experiments,
         store,
         isQuiet,
         command,

@@ -50,6 +50,9 @@ public final class Executor {
     if (!start.isUsable()) {
       return FailedFirstStart.record(start.report().orElseThrow(), output);
     }
+    if (nemesis instanceof NestedLists plan) {
+      plan.declare(settings.experiments().reaction());
+    }
     var driver = new Driver(settings, nemesis, output, cluster, diagnostics);
     start.report().ifPresent(driver::recordFirst);
     var facts = RecordedFacts.NONE;
