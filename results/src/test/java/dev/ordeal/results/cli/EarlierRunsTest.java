@@ -208,6 +208,23 @@ class EarlierRunsTest {
     assertThat(run.resolve("report.html")).content().contains(text, "custom: mark");
   }
 
+  /** Commit fcfca9c49 stored both runs, whose histories have reactions, but no goals. */
+  @ParameterizedTest
+  @CsvSource({"failover, 0, n2 led after 0.3 s", "no-failover, 2, No other node became the leader"})
+  void a_run_of_format_19_keeps_what_it_reached_and_missed(String trial, int code, String text)
+      throws IOException {
+    copy(STORED.resolveSibling("format-19"));
+    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("show", run.toString())).isEqualTo(code);
+    // The second recheck reads what the first one wrote.
+    for (int times = 0; times < 2; times++) {
+      assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isEqualTo(code);
+      assertThat(run.resolve("report.html")).content().contains(text);
+    }
+    assertThat(out.toString()).doesNotContain("DIFFER");
+  }
+
   @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");

@@ -40,7 +40,8 @@ public record Goals(String service, List<Goal> declared, List<Reaction> seen) {
   public String text(Goal goal) {
     return switch (goal) {
       case SUCCESSOR ->
-          "No other node became the leader of %s, so no failover was tested. Check the leader query. %s"
+          ("No other node became the leader of %s, so no failover was tested. Check the leader"
+                  + " query. %s")
               .formatted(service, DECLARE);
       case SERVICE ->
           ("The new leader of %s served no clients during the fault, so it acknowledged no write"

@@ -1,5 +1,7 @@
 package dev.ordeal.checkers.internal.rules;
 
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.internal.events.Events;
@@ -27,7 +29,7 @@ final class GoalRule {
                         one.goals(),
                         seen.stream().filter(own -> own.id().equals(one.id())).toList()))
             .toList();
-    var findings = all.stream().flatMap(one -> one.finding().stream()).distinct().toList();
+    var findings = (all.isEmpty() ? ofFormat19(seen) : all.stream().flatMap(one -> one.finding().stream())).distinct().toList();
     var optional =
         all.stream()
             .flatMap(
@@ -43,6 +45,14 @@ final class GoalRule {
         .and(
             Evidence.noting(
                 NoteKind.UNTESTED, Stream.concat(optional, unknownTimes).distinct().toList()));
+  }
+
+  /** Such a history declares no goals, and records a missing successor only if it required one. */
+  private static Stream<Gap> ofFormat19(List<Reaction> seen) {
+    return seen.stream()
+        .filter(one -> one.kind() == Reaction.Kind.NO_SUCCESSOR)
+        .map(one -> new Goals(one.service(), List.of(Goal.SUCCESSOR), List.of(one)))
+        .map(one -> Gap.of(Gap.Cause.GOAL_MISSED, one.service(), one.text(Goal.SUCCESSOR)));
   }
 
   private static boolean hasSuccessor(Reaction one, List<Reaction> all) {
