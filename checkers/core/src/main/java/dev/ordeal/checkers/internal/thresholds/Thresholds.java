@@ -379,6 +379,32 @@ public final class Thresholds {
    */
   public static final Duration SHORTEST_DOUBT = Duration.ofSeconds(1);
 
+  // The reaction time of a cluster.
+
+  /**
+   * A fault lasts this many times the reaction, because election timeouts are commonly chosen at
+   * random, up to twice their minimum. Can cause a pass without a failover.
+   */
+  public static final int REACTION_MARGIN = 2;
+
+  /**
+   * A sample of this many operations for each node hardly ever lacks the work of one, even if that
+   * has less than its share. Can cause a reaction time that is too short.
+   */
+  public static final int SAMPLE_PER_NODE = 50;
+
+  /**
+   * Failures may be rare, so a sample is this many times as long as their longest interval. Can
+   * cause a reaction time that is too short.
+   */
+  public static final int SAMPLE_INTERVALS = 10;
+
+  /**
+   * The measurement ends after as many takeovers as the smallest cluster with a minority can have.
+   * Can cause a reaction time that is too short for a slower node.
+   */
+  public static final int TAKEOVERS = 3;
+
   // Exploration.
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.catalogue;
 
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.triggers.PointFault;
 import java.time.Duration;
@@ -82,20 +83,14 @@ public sealed interface Instruction {
    * they are not.
    */
   record AwaitTakeover(String node, List<String> nodes) implements Instruction {
-    /** A sample then hardly ever lacks the work of a node, even if that has less than its share. */
-    private static final int OPERATIONS_PER_NODE = 50;
-
-    /** As many as the smallest cluster with a minority can have. */
-    private static final int TAKEOVERS = 3;
-
     /** Returns how many operations show that the clients are served. */
     public int sample() {
-      return OPERATIONS_PER_NODE * nodes.size();
+      return Thresholds.SAMPLE_PER_NODE * nodes.size();
     }
 
     /** Returns whether no further node follows. A few takeovers stand for those of equal nodes. */
     public boolean isLast(int takeovers) {
-      return takeovers >= TAKEOVERS || node.equals(nodes.get(nodes.size() - 1));
+      return takeovers >= Thresholds.TAKEOVERS || node.equals(nodes.get(nodes.size() - 1));
     }
   }
 

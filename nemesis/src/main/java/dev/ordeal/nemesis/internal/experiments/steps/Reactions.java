@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
@@ -20,9 +21,6 @@ import java.util.Optional;
  * did. This class is mutable.
  */
 final class Reactions {
-  /** Election timeouts are commonly chosen at random, up to twice their minimum. */
-  static final int MARGIN = 2;
-
   private final String service;
   private final InjectionId step;
   private final ReactionTimes times;
@@ -67,12 +65,12 @@ final class Reactions {
 
   /** Returns how long a restarted node gets to become ready under a partition. */
   Duration restart() {
-    return startTime.multipliedBy(MARGIN).plus(toleration(Duration.ZERO));
+    return startTime.multipliedBy(Thresholds.REACTION_MARGIN).plus(toleration(Duration.ZERO));
   }
 
   /** Returns a time that outlasts the reaction, or a default if the reaction time is unknown. */
   private Duration outlasting(Duration otherwise) {
-    return times.of(service).map(known -> known.multipliedBy(MARGIN)).orElse(otherwise);
+    return times.of(service).map(known -> known.multipliedBy(Thresholds.REACTION_MARGIN)).orElse(otherwise);
   }
 
   /** Returns a time that outlasts both the reaction and a minimum. */

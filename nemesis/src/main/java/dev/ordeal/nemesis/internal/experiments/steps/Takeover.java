@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
@@ -17,9 +18,6 @@ import java.util.function.Predicate;
  * class is mutable.
  */
 final class Takeover {
-  /** Failures may be rare, so a sample is this many times as long as their longest interval. */
-  private static final int INTERVALS = 10;
-
   private static final long TIMEOUT = Instruction.FAILOVER.toNanos();
 
   private final long began;
@@ -68,7 +66,7 @@ final class Takeover {
     } else if (!isUsual.test(event)) {
       // A rare rejection may be ordinary, and would then prolong the sample without end.
       boolean isRejection = event.cause() == null || event.cause() == FailureCause.REJECTED;
-      size = isRejection ? size : Math.max(size, INTERVALS * served);
+      size = isRejection ? size : Math.max(size, Thresholds.SAMPLE_INTERVALS * served);
       restart(event.time());
       return;
     }
@@ -114,6 +112,6 @@ final class Takeover {
 
   /** Returns whether an operation failed, or took twice as long as any without faults. */
   boolean wasNoticed(long usualLatency) {
-    return hasFailures || longest > Reactions.MARGIN * usualLatency;
+    return hasFailures || longest > Thresholds.REACTION_MARGIN * usualLatency;
   }
 }
