@@ -130,8 +130,6 @@ public final class RunFolder {
   public Optional<String> interrupted() {
     try {
       StoredRun run = StoredRun.open(directory);
-      String text = run.text();
-      AtomicFiles.write(directory.resolve(VERDICT_TEXT), text);
       if (writesReport) {
         run.draw(
             () ->
@@ -140,6 +138,9 @@ public final class RunFolder {
                         StoredExperiments::writeReports,
                         () -> AtomicFiles.write(directory.resolve(ReportPage.FILE), run.page())));
       }
+      // The text names the report only if that exists.
+      String text = run.text();
+      AtomicFiles.write(directory.resolve(VERDICT_TEXT), text);
       return Optional.of(text);
     } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
       System.getLogger(RunFolder.class.getName())
