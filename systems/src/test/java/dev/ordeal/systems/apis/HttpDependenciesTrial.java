@@ -111,9 +111,12 @@ class HttpDependenciesTrial {
       Run run =
           stub.trial(trial, stub.checkout(stub.running(), Mode.CORRECT)).allExperiments().run();
 
-      assertThat(run.text())
-          .contains("is INCONCLUSIVE", "declare pay with .http()")
-          .containsPattern("(?m)findings: +link-unplanned:app->pay$");
+      assertThatThrownBy(run::assertValid)
+          .isInstanceOf(InconclusiveError.class)
+          .hasMessageContaining("declare pay with .http()");
+      assertThat(run.verdict().evidence().causes())
+          .extracting(Gap::code)
+          .containsExactly("link-unplanned:app->pay");
       assertThat(run.experiments().stream().skip(1))
           .isNotEmpty()
           .allMatch(one -> one.status() == ExperimentResult.Status.NOT_RUN);
