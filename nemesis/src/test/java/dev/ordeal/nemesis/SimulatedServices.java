@@ -1,8 +1,7 @@
 package dev.ordeal.nemesis;
 
-import dev.ordeal.harness.Trial;
-import java.util.function.UnaryOperator;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -136,11 +136,17 @@ final class SimulatedServices {
   }
 
   /** Runs a plan in a trial with further settings. */
-  static Run run(Path folder, Plan plan, int seconds, Function<Testbed, Cluster> cluster, UnaryOperator<Trial> settings)
+  static Run run(
+      Path folder,
+      Plan plan,
+      int seconds,
+      Function<Testbed, Cluster> cluster,
+      UnaryOperator<Trial> settings)
       throws IOException {
     try (var testbed = new Testbed(folder.resolve("world"))) {
       var store = RunStore.at(folder.resolve("runs")).withoutReports();
-      return settings.apply(Rehearsal.in(folder).trial(plan))
+      return settings
+          .apply(Rehearsal.in(folder).trial(plan))
           .time(Duration.ofSeconds(seconds))
           .on(cluster.apply(testbed), store.create("plan", Instant.now()))
           .run();

@@ -1,11 +1,9 @@
 package dev.ordeal.results;
 
-import dev.ordeal.results.run.CorruptRunException;
-import org.apiguardian.api.API;
-import java.util.Optional;
-import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.history.History;
+import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunJson;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,8 +121,8 @@ public final class RunFolder {
   }
 
   /**
-   * Writes {@code verdict.txt} and the reports of a run that will not finish, from what is stored so
-   * far. Returns that text, unless the files cannot be read or written.
+   * Writes {@code verdict.txt} and the reports of a run that will not finish, from what is stored
+   * so far. Returns that text, unless the files cannot be read or written.
    *
    * @hidden
    */

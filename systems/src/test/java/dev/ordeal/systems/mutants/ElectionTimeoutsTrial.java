@@ -1,9 +1,5 @@
 package dev.ordeal.systems.mutants;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.ordeal.systems.ring.RingClient;
-import dev.ordeal.systems.port.NodeProgram;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +10,8 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
+import dev.ordeal.systems.port.NodeProgram;
+import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the quick list does not depend on the election timeout of a simulated Raft. */
 @Tag("long")
@@ -83,7 +83,10 @@ class ElectionTimeoutsTrial {
     for (int millis : MILLIS) {
       Run run = quickList(mutant.programs(folder.resolve("of" + millis), options(millis)), millis);
 
-      assertThat(with(Status.FAILED, run)).as("%d ms", millis).hasSize(1).doesNotContain("baseline");
+      assertThat(with(Status.FAILED, run))
+          .as("%d ms", millis)
+          .hasSize(1)
+          .doesNotContain("baseline");
     }
   }
 }

@@ -1,10 +1,11 @@
 package dev.ordeal.harness.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.ordeal.results.RunStore;
+
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.clock.NeedsFaketime;
 import dev.ordeal.harness.internal.disks.Fuse;
+import dev.ordeal.results.RunStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

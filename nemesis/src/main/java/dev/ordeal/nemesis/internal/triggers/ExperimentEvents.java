@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.internal.triggers;
 
-import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
+import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.ordeal.checkers.internal.rules;
 
-import dev.ordeal.checkers.internal.events.Goal;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.experiments.Goals;
@@ -29,7 +29,10 @@ final class GoalRule {
                         one.goals(),
                         seen.stream().filter(own -> own.id().equals(one.id())).toList()))
             .toList();
-    var findings = (all.isEmpty() ? ofFormat19(seen) : all.stream().flatMap(one -> one.finding().stream())).distinct().toList();
+    var findings =
+        (all.isEmpty() ? ofFormat19(seen) : all.stream().flatMap(one -> one.finding().stream()))
+            .distinct()
+            .toList();
     var optional =
         all.stream()
             .flatMap(

@@ -43,7 +43,13 @@ public record Selection(
   /** Returns the selection of all experiments that fit into some time. */
   public static Selection within(Cap cap, boolean measuresReaction) {
     return new Selection(
-        Optional.empty(), false, Optional.empty(), List.of(), List.of(), Optional.of(cap), measuresReaction);
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Optional.of(cap),
+        measuresReaction);
   }
 
   /** Returns whether the user has asked for exactly the experiment with a name. */

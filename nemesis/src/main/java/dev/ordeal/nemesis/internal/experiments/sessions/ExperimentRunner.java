@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.internal.experiments.sessions;
 
-import dev.ordeal.harness.internal.run.ShutdownHook;
 import static dev.ordeal.checkers.internal.experiments.ExperimentLog.BASELINE;
 
 import dev.ordeal.checkers.ExperimentResult;
@@ -22,6 +21,7 @@ import dev.ordeal.harness.internal.ConfiguredShard;
 import dev.ordeal.harness.internal.platform.QuickCompilation;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.ListRun;
+import dev.ordeal.harness.internal.run.ShutdownHook;
 import dev.ordeal.harness.internal.run.TrialRun;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -196,7 +196,8 @@ public final class ExperimentRunner implements ListRun {
     settings.backend().ifPresent(own -> output.dropData());
     boolean isInterrupted;
     var hook = new ShutdownHook(this::abandon);
-    try (hook; var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
+    try (hook;
+        var line = ProgressLine.of(() -> settings.name() + ": " + board.progress())) {
       if (!settings.isQuiet()) {
         line.start();
       }

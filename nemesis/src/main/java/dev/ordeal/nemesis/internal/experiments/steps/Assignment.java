@@ -39,7 +39,9 @@ public record Assignment(
   static Assignment nested(Scope scope, ExperimentOptions.Declared reaction) {
     var dispatcher =
         new Dispatcher(
-            Selection.within(new Selection.Cap(scope.longest(), !scope.mayOverrun()), reaction.equals(ExperimentOptions.Declared.NOTHING)),
+            Selection.within(
+                new Selection.Cap(scope.longest(), !scope.mayOverrun()),
+                reaction.equals(ExperimentOptions.Declared.NOTHING)),
             new ReactionTimes(reaction, true));
     Session only = dispatcher.planner().nextSession(List.of(), false).orElseThrow();
     dispatcher.record(

@@ -74,7 +74,8 @@ final class ExperimentSchedule {
     this.scope = scope;
     plan = list.experiments();
     isNested = list.assignment().isEmpty();
-    assignment = list.assignment().orElseGet(() -> Assignment.nested(scope, plan.events().declared()));
+    assignment =
+        list.assignment().orElseGet(() -> Assignment.nested(scope, plan.events().declared()));
     dispatcher = assignment.dispatcher();
     start = context.time();
     countedUntil = start;

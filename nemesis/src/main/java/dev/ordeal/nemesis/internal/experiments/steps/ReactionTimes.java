@@ -21,7 +21,8 @@ public final class ReactionTimes {
   /**
    * Begins without a measurement.
    *
-   * @param isNested whether the list is a part of another plan, which cannot wait for a measurement that takes a minute
+   * @param isNested whether the list is a part of another plan, which cannot wait for a measurement
+   *     that takes a minute
    */
   public ReactionTimes(Declared declared, boolean isNested) {
     this.declared = declared;

@@ -1,11 +1,11 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
@@ -70,7 +70,10 @@ final class Reactions {
 
   /** Returns a time that outlasts the reaction, or a default if the reaction time is unknown. */
   private Duration outlasting(Duration otherwise) {
-    return times.of(service).map(known -> known.multipliedBy(Thresholds.REACTION_MARGIN)).orElse(otherwise);
+    return times
+        .of(service)
+        .map(known -> known.multipliedBy(Thresholds.REACTION_MARGIN))
+        .orElse(otherwise);
   }
 
   /** Returns a time that outlasts both the reaction and a minimum. */

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.internal.run.store;
 
-import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
