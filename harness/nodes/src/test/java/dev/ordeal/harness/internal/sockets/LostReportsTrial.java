@@ -20,16 +20,26 @@ class LostReportsTrial {
   /** More reports than the reader's 32 MiB hold, at about 100 bytes each. */
   private static final int SOCKETS = 500_000;
 
+  private static final int MOST_SOCKETS = 10 * SOCKETS;
+
   @Test
   void a_poll_that_lost_reports_is_incomplete() throws IOException {
     try (var diag = SockDiag.open(Platform.current())) {
       assertThat(diag.read(false).isComplete()).isTrue();
 
-      for (int i = 0; i < SOCKETS; i++) {
-        DatagramChannel.open().close();
-      }
+      // A kernel thread sends the reports, and may lag. Those that come late are not lost.
+      int closed = 0;
+      ClosedSockets.Reports reports;
+      long received = 0;
+      do {
+        for (int end = 2 * closed + SOCKETS; closed < end; closed++) {
+          DatagramChannel.open().close();
+        }
+        reports = diag.read(false);
+        received += reports.sockets().size();
+      } while (reports.isComplete() && closed < MOST_SOCKETS);
 
-      assertThat(diag.read(false).isComplete()).isFalse();
+      assertThat(reports.isComplete()).as("%d of %d reports", received, closed).isFalse();
       await().atMost(Duration.ofMinutes(1)).until(() -> diag.read(false).isComplete());
     }
   }
