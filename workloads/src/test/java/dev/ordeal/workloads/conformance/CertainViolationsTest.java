@@ -15,9 +15,7 @@ import dev.ordeal.harness.internal.run.store.NoOutput;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -106,16 +104,7 @@ class CertainViolationsTest extends ShortSteps {
   private static Verdict accepting(Trial trial) throws ReflectiveOperationException {
     var read = Trial.class.getDeclaredMethod("settings");
     read.setAccessible(true);
-    Object plain = read.invoke(trial);
-    var values = new ArrayList<Object>();
-    for (var part : TrialSettings.class.getRecordComponents()) {
-      values.add(
-          part.getName().equals("accepted")
-              ? Set.of(Symptom.parse("repeated-effect"))
-              : part.getAccessor().invoke(plain));
-    }
-    var settings =
-        (TrialSettings) TrialSettings.class.getConstructors()[0].newInstance(values.toArray());
+    var settings = (TrialSettings) read.invoke(trial.accept("*", "repeated-effect", "known"));
     return new TrialRun(settings, problems -> new NoOutput(settings, problems))
         .run(any -> {})
         .verdict();
