@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -221,6 +222,41 @@ class ReactionTest {
     Run run = named(PAUSES, sharded("storage-striped", 5, "n1", "n2"));
 
     assertThat(run.text()).contains("goal-missed:cluster/takeover");
+  }
+
+  /** A node that never gives up its claim, as if it also led a shard that is slower to fail over. */
+  private record Lingering(NodeProgram program, AtomicBoolean hasLed) implements NodeProgram {
+    @Override
+    public void start(Host host) {
+      program.start(host);
+    }
+
+    @Override
+    public void receive(Message message) {
+      program.receive(message);
+    }
+
+    @Override
+    public boolean leads() {
+      hasLed.compareAndSet(false, program.leads());
+      return hasLed.get();
+    }
+  }
+
+  @Test
+  void shards_that_all_began_on_one_node_need_a_declared_time() {
+    var programs = Systems.named("raft", Map.of());
+    Trial list =
+        list("raft")
+            .on(Clusters.simulated(3, () -> new Lingering(programs.get(), new AtomicBoolean())));
+
+    Run run = named(ISOLATION, list);
+    Run declared = named(ISOLATION, list.reactionTime(ofSeconds(5)));
+
+    assertThat(with(Status.INCONCLUSIVE, run)).containsExactly(ISOLATION);
+    assertThat(run.text()).contains("goal-missed:cluster/sole-leader", ".reactionTime(...)");
+    assertThat(with(Status.PASSED, declared.assertValid())).containsExactly(ISOLATION);
+    assertThat(declared.details()).doesNotContain("several nodes led");
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -118,6 +119,24 @@ public final class ExperimentEvents {
   public void expectLeader(
       InjectionId id, List<String> service, List<String> candidates, List<String> earlier) {
     var stale = new HashSet<>(earlier);
+    expectClaims(
+        id,
+        service,
+        all -> {
+          stale.retainAll(claimants);
+          return all.stream()
+              .filter(node -> candidates.contains(node.name()) && !stale.contains(node.name()))
+              .findFirst();
+        });
+  }
+
+  /** Registers the event that exactly one node of a service claims to lead it. */
+  public void expectSoleLeader(InjectionId id, List<String> service) {
+    expectClaims(id, service, all -> all.stream().findFirst().filter(any -> all.size() == 1));
+  }
+
+  private void expectClaims(
+      InjectionId id, List<String> service, Function<List<Node>, Optional<Node>> choice) {
     byId.put(
         id,
         (cluster, watch) ->
@@ -131,11 +150,7 @@ public final class ExperimentEvents {
                 () -> {
                   List<Node> all = Leaders.of(cluster).among(service).orElseThrow().get();
                   claimants = all.stream().map(Node::name).toList();
-                  stale.retainAll(claimants);
-                  return all.stream()
-                      .filter(
-                          node -> candidates.contains(node.name()) && !stale.contains(node.name()))
-                      .findFirst();
+                  return choice.apply(all);
                 }));
   }
 

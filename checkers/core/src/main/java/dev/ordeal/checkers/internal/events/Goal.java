@@ -15,6 +15,8 @@ public enum Goal {
   SERVICE(true),
   /** The old leader still had clients by then. */
   DEPOSED_CLIENTS(true),
+  /** One node led after the heal, so the successor stood for all that the old leader had led. */
+  SOLE_LEADER(true),
   /** Other nodes did the work of a silent one, as the leader query or the clients show. */
   TAKEOVER(true),
   /** The fault lasted until the cluster had reacted, or had had the time to. */
@@ -48,6 +50,7 @@ public enum Goal {
           seen.contains(Kind.SUCCESSOR) && !seen.contains(Kind.NO_SUCCESSOR);
       case SERVICE -> seen.contains(Kind.SERVED);
       case DEPOSED_CLIENTS -> seen.contains(Kind.DEPOSED_CLIENTS);
+      case SOLE_LEADER -> !seen.contains(Kind.SEVERAL_LEADERS);
       case TAKEOVER -> hasTakenOver || seen.contains(Kind.SUCCESSOR);
       case POSSIBLE_TAKEOVER -> hasTakenOver || seen.contains(Kind.UNNOTICED);
       case REACTION -> seen.contains(Kind.OUTLASTED) || seen.contains(Kind.SUCCESSOR);

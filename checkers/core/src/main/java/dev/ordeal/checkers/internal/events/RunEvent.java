@@ -183,6 +183,8 @@ public sealed interface RunEvent {
       SERVED,
       /** A client of the node, which no longer led, then had an operation in flight. */
       DEPOSED_CLIENTS,
+      /** Several nodes still claimed to lead, this long after the heal. */
+      SEVERAL_LEADERS,
       /** The crashed nodes were ready, this long after their restart under a partition. */
       RESTARTED,
       /** The clients of the other nodes were served again, this long after the node's pause. */

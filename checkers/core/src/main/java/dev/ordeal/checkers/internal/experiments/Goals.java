@@ -52,6 +52,11 @@ public record Goals(String service, List<Goal> declared, List<Reaction> seen) {
           ("The old leader of %s had no clients, so it could not return stale data. Set the"
                   + " concurrency to at least the number of nodes.")
               .formatted(service);
+      case SOLE_LEADER ->
+          ("Several nodes of %s claimed to lead after the heal, but only one in the baseline. If it"
+                  + " has shards, the fault may have ended before the slowest failed over, so add"
+                  + " .reactionTime(...) to the trial. Otherwise check the leader query.")
+              .formatted(service);
       case TAKEOVER ->
           "No other node of %s did the work of a paused one, so no failover was tested. %s"
               .formatted(service, DECLARE);
@@ -85,6 +90,7 @@ public record Goals(String service, List<Goal> declared, List<Reaction> seen) {
       case NO_SUCCESSOR -> "no other node led within " + time;
       case SERVED -> "served after " + time;
       case DEPOSED_CLIENTS -> one.node() + " had clients";
+      case SEVERAL_LEADERS -> "several nodes led " + time + " after the heal";
       case RESTARTED -> "ready after " + time;
       case TAKEOVER -> "the other nodes did the work of " + one.node() + " after " + time;
       case NO_TAKEOVER -> "no other node did the work of " + one.node() + " within " + time;

@@ -245,13 +245,18 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /**
    * The isolation of the leader also outlasts a declared time, which may be that of a later step.
+   * Shards that all began on one node look like one leader, until some of them have moved.
    */
   private Procedure isolated(Subject subject) {
     Fault cut = isolation(subject.node);
     var request = new AwaitClients(Need.REQUEST_TO_DEPOSED, Instruction.FAILOVER);
     return subject.leads
         ? outage("isolate", subject, cut, request, new Instruction.Outlast(Duration.ZERO))
-            .reaching(Goal.DEPOSED_CLIENTS)
+            .heal(cut)
+            .then(
+                new Elect(nodes(), subject.node, Leader.SOLE),
+                new Await(Instruction.FAILOVER, 0, false))
+            .reaching(Goal.DEPOSED_CLIENTS, Goal.SOLE_LEADER)
         : tolerated(begin("isolate " + subject.name).inject(cut));
   }
 

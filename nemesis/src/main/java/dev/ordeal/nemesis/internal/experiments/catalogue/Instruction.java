@@ -61,12 +61,19 @@ public sealed interface Instruction {
   /** The leader that ends a watch. */
   enum Leader {
     ANY,
+    /** Any leader, once no other node claims to lead. */
+    SOLE,
     /** A new leader, under a fault that the current one may survive. */
     RIVAL,
     /** A new leader, after an outage of the current one. */
     SUCCESSOR,
     /** Likewise, but the leader of another shard may take over instead, which no query shows. */
-    PROMOTED
+    PROMOTED;
+
+    /** Returns whether it must differ from the current leader. */
+    public boolean isNew() {
+      return this != ANY && this != SOLE;
+    }
   }
 
   /**

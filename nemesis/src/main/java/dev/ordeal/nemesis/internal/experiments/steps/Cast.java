@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.internal.experiments.steps;
 
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.schedule.NodeNames;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ final class Cast {
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
     return watch.nodes().stream()
-        .filter(node -> watch.wanted() == Leader.ANY || !leader.equals(Optional.of(node)))
+        .filter(node -> !watch.wanted().isNew() || !leader.equals(Optional.of(node)))
         .toList();
   }
 
@@ -36,7 +35,7 @@ final class Cast {
    */
   void elect(Elect watch, String node, List<String> claimants) {
     List<String> all = watch.nodes();
-    if (watch.wanted() == Leader.ANY) {
+    if (!watch.wanted().isNew()) {
       int last = all.size();
       for (String other : claimants.stream().filter(one -> !one.equals(node)).toList()) {
         assign(all, all.get(--last), other);

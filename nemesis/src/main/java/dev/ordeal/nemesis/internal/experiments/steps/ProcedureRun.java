@@ -309,21 +309,14 @@ final class ProcedureRun implements Generator {
         todo.clear();
       }
     } else if (next instanceof Elect elect) {
-      watch(EVENT, elect.wanted() == Leader.ANY ? "there is a leader" : "the leader changes");
-      plan.events()
-          .expectLeader(
-              watch,
-              elect.nodes(),
-              cast.candidates(elect),
-              elect.wanted() == Leader.ANY ? List.of() : plan.events().claimants());
-      election = elect;
+      watch(elect);
     } else if (next instanceof Instruction.Reread) {
       watch(InjectionId.READS_WATCH, "the clients have read their data");
       plan.events().expectNothing(watch);
       todo.addFirst(new Await(Duration.ZERO, 0, false));
     } else if (next instanceof Await await && !watch.isEmpty()) {
       if (election != null) {
-        reactions.notElected(election.wanted(), await.timeout());
+        reactions.notElected(election.wanted(), await.timeout(), plan.events().claimants());
       }
       offer(new Unwatch(watch).op(), true);
       watch = InjectionId.NONE;
@@ -361,6 +354,19 @@ final class ProcedureRun implements Generator {
     var aimed = node != null && inject.modes().contains(Mode.AT_EVENT) ? fault.on(node) : fault;
     offer(
         aimed.injection(id, random(context).nextLong()), !inject.modes().contains(Mode.CONCURRENT));
+  }
+
+  private void watch(Elect elect) {
+    if (elect.wanted() == Leader.SOLE) {
+      watch(EVENT, "there is only one leader");
+      plan.events().expectSoleLeader(watch, elect.nodes());
+    } else {
+      boolean isNew = elect.wanted().isNew();
+      watch(EVENT, isNew ? "the leader changes" : "there is a leader");
+      List<String> earlier = isNew ? plan.events().claimants() : List.of();
+      plan.events().expectLeader(watch, elect.nodes(), cast.candidates(elect), earlier);
+    }
+    election = elect;
   }
 
   private void watch(String name, String condition) {

@@ -41,8 +41,12 @@ public final class ReactionTimes {
 
   /** Returns false for a goal that a service is declared or measured not to have. */
   boolean asksFor(Goal goal, String service) {
-    boolean hasReaction = of(service).isPresent() || (isUnmeasured(service) && !isNested);
-    return goal == Goal.REACTION ? hasReaction : goal == Goal.RESTART || expectsFailover();
+    return switch (goal) {
+      case REACTION -> of(service).isPresent() || (isUnmeasured(service) && !isNested);
+      case SOLE_LEADER -> declared.equals(Declared.NOTHING);
+      case RESTART -> true;
+      default -> expectsFailover();
+    };
   }
 
   /** Records the result of a measurement, unless the service already has a time. */

@@ -99,13 +99,14 @@ final class Reactions {
 
   /** Returns the leader to wait for. A cluster that never fails over owes no successor. */
   private Leader expected(Leader wanted) {
-    return wanted == Leader.ANY || times.expectsFailover() ? wanted : Leader.RIVAL;
+    return !wanted.isNew() || times.expectsFailover() ? wanted : Leader.RIVAL;
   }
 
   /** Returns the longest wait for a leader, given that of the instruction. */
   Duration timeout(Leader wanted, Duration limit) {
     return switch (expected(wanted)) {
       case ANY -> limit;
+      case SOLE -> times.asksFor(Goal.SOLE_LEADER, service) ? limit : Duration.ZERO;
       case RIVAL -> outlasting(Instruction.UNKNOWN_REACTION);
       case SUCCESSOR, PROMOTED -> atLeast(limit);
     };
@@ -117,7 +118,7 @@ final class Reactions {
    * @param isOfSilence whether the former one became silent, and neither crashed nor returned
    */
   void elected(Leader wanted, String node, Duration after, boolean isOfSilence) {
-    if (wanted != Leader.ANY) {
+    if (wanted.isNew()) {
       add(Kind.SUCCESSOR, node, after);
     }
     if ((wanted == Leader.SUCCESSOR || wanted == Leader.PROMOTED) && isOfSilence) {
@@ -131,8 +132,12 @@ final class Reactions {
   }
 
   /** Records that the wait for a leader has timed out. */
-  void notElected(Leader wanted, Duration limit) {
-    if (expected(wanted) == Leader.SUCCESSOR) {
+  void notElected(Leader wanted, Duration limit, List<String> claimants) {
+    if (wanted == Leader.SOLE) {
+      if (claimants.size() > 1 && times.asksFor(Goal.SOLE_LEADER, service)) {
+        add(Kind.SEVERAL_LEADERS, "", limit);
+      }
+    } else if (expected(wanted) == Leader.SUCCESSOR) {
       add(Kind.NO_SUCCESSOR, "", timeout(wanted, limit));
     } else if (expected(wanted) == Leader.RIVAL) {
       outlasted();
