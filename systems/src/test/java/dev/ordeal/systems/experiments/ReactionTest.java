@@ -8,6 +8,7 @@ import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -25,6 +26,7 @@ import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.testing.ExperimentSelection;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +113,23 @@ class ReactionTest {
     Duration least = failover.time().multipliedBy(2);
     assertThat(length(run, FOLLOWER)).isBetween(least, least.plusSeconds(5));
     assertThat(run.details()).contains(failover.node() + " led after", "outlasted the reaction");
+  }
+
+  @Test
+  void the_reaction_time_includes_the_probes_of_the_fault() {
+    Run run = named(ISOLATION, raft(300, true));
+
+    History history = history(run, ISOLATION);
+    AppliedFault cut = FaultTimeline.inferred(history).faults().get(0);
+    long elected =
+        Events.all(history, Hit.class)
+            .mapToLong(hit -> hit.op().time())
+            .filter(time -> time >= cut.applied().time())
+            .findFirst()
+            .orElseThrow();
+    assertThat(cut.applied().time()).isGreaterThan(cut.began().time());
+    assertThat(reactions(run, ISOLATION).get(0).time())
+        .isEqualTo(Duration.ofNanos(elected - cut.began().time()).truncatedTo(ChronoUnit.MILLIS));
   }
 
   @Test

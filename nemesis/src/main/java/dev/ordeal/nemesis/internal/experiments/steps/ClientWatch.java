@@ -91,11 +91,12 @@ final class ClientWatch {
   }
 
   /** Begins to measure when the other nodes of a service do the work of one that is now silent. */
-  Takeover awaitTakeover(String silent, int sample, long now) {
+  Takeover awaitTakeover(String silent, int sample, long injected, long now) {
     int index = serving.indexOf(silent);
     boolean hasOthers = called.stream().anyMatch(other -> other != index);
     var takeover =
         new Takeover(
+            injected,
             now,
             hasOthers ? sample : 0,
             Set.copyOf(successes.frequent(Thresholds.FREQUENT_SUCCESSES)),

@@ -101,7 +101,10 @@ final class ProcedureRun implements Generator {
   private long since = -1;
   private int completions;
 
-  /** When the latest injection was confirmed. */
+  /**
+   * When the latest injection began. A reaction time that counted from its confirmation could be
+   * too short, because the cluster already reacts during the probes.
+   */
   private long injected;
 
   /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
@@ -181,7 +184,7 @@ final class ProcedureRun implements Generator {
         if (todo.element() instanceof AwaitClients await && !hasTimedOut) {
           clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
         } else if (todo.element() instanceof AwaitTakeover await) {
-          takeover = clients.awaitTakeover(cast.actor(await.node()), await.sample(), since);
+          takeover = clients.awaitTakeover(cast.actor(await.node()), await.sample(), injected, since);
         }
       }
       long due = due(todo.element(), context);
@@ -400,6 +403,7 @@ final class ProcedureRun implements Generator {
       completed(event);
     } else if (offered != null && EventCodec.id(event).equals(EventCodec.id(offered))) {
       inFlight.put(EventCodec.id(event), event.f());
+      injected = active.containsKey(EventCodec.id(event)) ? event.time() : injected;
       offered = null;
     }
     return this;
@@ -414,7 +418,6 @@ final class ProcedureRun implements Generator {
       hasFailedHeal = true;
     }
     if (active.containsKey(id)) {
-      injected = event.time();
       clients.begin();
     }
     String kind = main.get(id);

@@ -38,16 +38,18 @@ final class Takeover {
   /**
    * Begins a measurement.
    *
+   * @param began when the injection of the fault began
+   * @param now when it was confirmed, and the first sample begins
    * @param size the least number of operations in a sample; 0 if the other nodes have no clients
    * @param frequent the functions that must each succeed in it
    * @param isUsual whether a completion also occurs without faults
    */
-  Takeover(long began, int size, Set<String> frequent, Predicate<Op> isUsual) {
+  Takeover(long began, long now, int size, Set<String> frequent, Predicate<Op> isUsual) {
     this.began = began;
     this.size = size;
     this.frequent = size == 0 ? Set.of() : frequent;
     this.isUsual = isUsual;
-    sampleBegan = began;
+    sampleBegan = now;
     unserved.addAll(this.frequent);
   }
 

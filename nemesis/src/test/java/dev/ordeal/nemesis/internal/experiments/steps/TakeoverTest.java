@@ -15,7 +15,7 @@ class TakeoverTest {
   /** Runs one client, a share of whose writes fail until the failover. */
   private static Takeover measured(long seed, Duration pace, double share, Duration failover) {
     var random = new SplittableRandom(seed);
-    var takeover = new Takeover(0, 150, Set.of("write"), end -> end.type() == Op.Type.OK);
+    var takeover = new Takeover(0, 0, 150, Set.of("write"), end -> end.type() == Op.Type.OK);
     for (long now = 0; now < takeover.due(); now += pace.toNanos()) {
       Op write = Op.invoke("write").withProcess(0).withTime(now);
       boolean fails = now < failover.toNanos() && random.nextDouble() < share;
@@ -42,6 +42,18 @@ class TakeoverTest {
 
     assertThat(takeover.hasRecovered()).isTrue();
     assertThat(takeover.time()).isEqualTo(ofSeconds(28));
+  }
+
+  @Test
+  void the_time_of_the_probes_counts_for_an_operation_that_waited() {
+    long confirmed = ofSeconds(1).toNanos();
+    var takeover = new Takeover(0, confirmed, 1, Set.of("write"), end -> true);
+    Op write = Op.invoke("write").withProcess(0).withTime(confirmed);
+
+    takeover.record(write);
+    takeover.record(write.ok().withTime(ofSeconds(3).toNanos()));
+
+    assertThat(takeover.time()).isEqualTo(ofSeconds(3));
   }
 
   @Test
