@@ -123,8 +123,6 @@ public final class RunFolder {
   /**
    * Writes {@code verdict.txt} and the reports of a run that will not finish, from what is stored
    * so far. Returns that text, unless the files cannot be read or written.
-   *
-   * @hidden
    */
   @API(status = API.Status.INTERNAL)
   public Optional<String> interrupted() {

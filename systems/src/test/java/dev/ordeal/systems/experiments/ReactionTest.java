@@ -243,7 +243,9 @@ class ReactionTest {
     assertThat(run.text()).contains("goal-missed:cluster/takeover");
   }
 
-  /** A node that never gives up its claim, as if it also led a shard that is slower to fail over. */
+  /**
+   * A node that never gives up its claim, as if it also led a shard that is slower to fail over.
+   */
   private record Lingering(NodeProgram program, AtomicBoolean hasLed) implements NodeProgram {
     @Override
     public void start(Host host) {

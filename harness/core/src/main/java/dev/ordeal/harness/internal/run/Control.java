@@ -10,9 +10,9 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Terminal;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Execution;
-import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.harness.internal.run.store.NoOutput;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
@@ -179,7 +179,7 @@ public final class Control {
   /** A slow machine gets several times as long for the actions as the run had. */
   private Finished run(Need need, Duration ofRun) {
     if (!settings.isQuiet()) {
-      ProgressLine.printAbove(
+      Terminal.printAbove(
           "  running a fault-free control for at least %d s".formatted(need.time().toSeconds()));
     }
     Duration limit = need.time().plus(settings.recovery()).plus(ofRun.multipliedBy(4));

@@ -2,8 +2,8 @@ package dev.ordeal.harness.internal.debug;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Terminal;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
-import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class DebugPort {
   }
 
   private void announce(String verb) {
-    ProgressLine.printAbove(
+    Terminal.printAbove(
         "%s %s a debugger at %s:%d"
             .formatted(node, verb, LoopbackPorts.HOST, listener.getLocalPort()));
   }

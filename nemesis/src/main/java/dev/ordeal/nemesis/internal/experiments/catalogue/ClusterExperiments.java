@@ -315,13 +315,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /** Returns the pairs of faults that lose data if a write was acknowledged too early. */
   Stream<Procedure> overlaps() {
-    var unheard =
-        ofLeader(one -> killedBehind("kill %s while the others lag", one, from(one.node)));
+    var unsent = ofLeader(one -> killedBehind("kill %s while the others lag", one, from(one.node)));
     var unanswered =
         ofLeader(one -> killedBehind("kill %s while it awaits responses", one, to(one.node)));
     Stream<Procedure> lagging = nodes().size() > 2 ? ofLeader(this::laggingQuorum) : Stream.of();
     Stream<Procedure> alone = dependencies.isEmpty() ? Stream.of() : ofLeader(this::killedAlone);
-    return ifKeepingWrites(Stream.of(alone, lagging, unheard, unanswered).flatMap(some -> some))
+    return ifKeepingWrites(Stream.of(alone, lagging, unsent, unanswered).flatMap(some -> some))
         .map(one -> service.hasOneLeader() ? one.in(Category.HANDOVER) : one);
   }
 

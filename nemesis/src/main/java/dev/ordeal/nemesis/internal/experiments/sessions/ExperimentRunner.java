@@ -18,6 +18,7 @@ import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.ConfiguredShard;
+import dev.ordeal.harness.internal.Terminal;
 import dev.ordeal.harness.internal.platform.QuickCompilation;
 import dev.ordeal.harness.internal.run.Control;
 import dev.ordeal.harness.internal.run.ListRun;
@@ -171,7 +172,7 @@ public final class ExperimentRunner implements ListRun {
 
   private void print(String line) {
     if (!settings.isQuiet()) {
-      ProgressLine.printAbove(line);
+      Terminal.printAbove(line);
     }
   }
 

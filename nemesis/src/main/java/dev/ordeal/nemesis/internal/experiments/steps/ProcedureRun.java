@@ -184,7 +184,8 @@ final class ProcedureRun implements Generator {
         if (todo.element() instanceof AwaitClients await && !hasTimedOut) {
           clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
         } else if (todo.element() instanceof AwaitTakeover await) {
-          takeover = clients.awaitTakeover(cast.actor(await.node()), await.sample(), injected, since);
+          takeover =
+              clients.awaitTakeover(cast.actor(await.node()), await.sample(), injected, since);
         }
       }
       long due = due(todo.element(), context);

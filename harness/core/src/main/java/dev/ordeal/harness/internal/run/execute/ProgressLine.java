@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.harness.internal.StandardStreams;
+import dev.ordeal.harness.internal.Terminal;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.interpreter.Progress;
 import dev.ordeal.results.internal.environment.Daemons;
-import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collections;
@@ -37,18 +37,13 @@ public final class ProgressLine implements AutoCloseable {
 
   /** Creates a progress line on standard output. */
   public static ProgressLine of(Supplier<String> text) {
-    boolean terminal = onTerminal();
+    boolean terminal = Terminal.isAttached();
     return new ProgressLine(
         text, StandardStreams.out(), terminal, terminal ? TERMINAL_PERIOD : PLAIN_PERIOD);
   }
 
   static ProgressLine of(TrialSettings settings, Supplier<Progress> progress) {
     return of(() -> text(settings.name(), settings.time(), progress.get()));
-  }
-
-  /** Prints a text that stays, while a progress line may be on the terminal. */
-  public static void printAbove(String text) {
-    StandardStreams.out().println((onTerminal() ? "\r\u001b[K" : "") + text);
   }
 
   /** Begins to print. */
@@ -101,21 +96,6 @@ public final class ProgressLine implements AutoCloseable {
       printer.join(CLOSING_MS);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  /**
-   * Since JDK 22, a console exists even without a terminal, so {@code isTerminal} must be called.
-   */
-  private static boolean onTerminal() {
-    Console console = System.console();
-    if (console == null || Runtime.version().feature() < 22) {
-      return console != null;
-    }
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException unknown) {
-      return false;
     }
   }
 }

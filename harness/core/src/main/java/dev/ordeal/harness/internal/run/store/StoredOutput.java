@@ -4,9 +4,9 @@ import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.StandardStreams;
+import dev.ordeal.harness.internal.Terminal;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.harness.internal.run.execute.ProgressLine;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -226,7 +226,7 @@ public final class StoredOutput implements RunOutput {
   public synchronized void abandon() {
     isAbandoned = true;
     if (!isConcluded) {
-      folder.interrupted().filter(any -> !settings.isQuiet()).ifPresent(ProgressLine::printAbove);
+      folder.interrupted().filter(any -> !settings.isQuiet()).ifPresent(Terminal::printAbove);
     }
   }
 
