@@ -84,6 +84,16 @@ public final class ExperimentFolder {
     }
   }
 
+  /**
+   * Writes the text and the reports of a run that will not finish, and returns that text.
+   *
+   * @deprecated Use {@link RunFolder#interrupted()}, which serves every kind of run.
+   */
+  @Deprecated
+  public synchronized Optional<String> interrupted() {
+    return root.interrupted();
+  }
+
   /** Returns the verdict text of the concluded run, with all notes and the whole list. */
   public synchronized String details() {
     return ExperimentText.detailed(Objects.requireNonNull(concluded, "the run has no verdict"));
