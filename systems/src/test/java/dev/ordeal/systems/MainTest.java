@@ -10,13 +10,16 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MainTest {
   @TempDir private Path data;
   private final List<Process> children = new ArrayList<>();
+  private String classPath = System.getProperty("java.class.path");
 
   @AfterEach
   void end_children() throws InterruptedException {
@@ -51,7 +55,7 @@ class MainTest {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-cp",
-            System.getProperty("java.class.path"),
+            classPath,
             Main.class.getName()));
     command.addAll(List.of(arguments));
     Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -69,6 +73,19 @@ class MainTest {
     arguments.addAll(List.of("--listen", "127.0.0.1:0", "--data", data.toString()));
     arguments.addAll(List.of(more));
     return java(before, arguments.toArray(String[]::new));
+  }
+
+  /** Returns a jar with the node programs. Unlike a folder, it needs no descriptor per class. */
+  private static Path jarIn(Path folder) throws URISyntaxException {
+    Path classes = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    if (!Files.isDirectory(classes)) {
+      return classes;
+    }
+    Path jar = folder.resolve("nodes.jar");
+    String[] arguments = {"c0f", jar.toString(), "-C", classes.toString(), "dev"};
+    ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+    assertThat(tool.run(System.out, System.err, arguments)).isZero();
+    return jar;
   }
 
   private static BufferedReader output(Process child) {
@@ -109,8 +126,9 @@ class MainTest {
   @Test
   @Timeout(120)
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs ulimit")
-  void without_file_descriptors_a_node_rests_and_serves_again_when_there_are_some()
-      throws Exception {
+  void without_file_descriptors_a_node_rests_and_serves_again_when_there_are_some(
+      @TempDir Path folder) throws Exception {
+    classPath = jarIn(folder).toString();
     Process child = node(List.of("sh", "-c", "ulimit -n 150; exec \"$@\"", "sh"));
     var lines = output(child);
     int port = readyPort(lines);
