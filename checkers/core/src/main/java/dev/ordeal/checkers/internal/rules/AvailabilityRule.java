@@ -48,7 +48,7 @@ public final class AvailabilityRule {
             .sorted()
             .map(history::get)
             .toList();
-    Duration longest = outage.longest().orElseThrow();
+    Duration longest = outage.longest().orElse(outage.complete());
     String text =
         "%s at the other nodes for %s%s; the limit is %s"
             .formatted(
