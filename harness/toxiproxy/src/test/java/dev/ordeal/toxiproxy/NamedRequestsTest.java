@@ -179,6 +179,26 @@ class NamedRequestsTest {
   }
 
   @Test
+  void a_client_that_usually_half_closes_has_not_given_up() throws IOException {
+    rig.close();
+    rig = new Rig(ToxiproxyServer.builder().keepEnds(true), this::serve);
+    add("f", "hold_past_close", "DEL N", 1);
+    Socket first = send("DEL 1");
+    first.shutdownOutput();
+    awaitCount("f", 1);
+    remove("f");
+    assertThat(read(first)).isEqualTo("+1");
+
+    add("g", "hold_past_close", "DEL N", 1);
+    Socket second = send("DEL 2");
+    second.shutdownOutput();
+    assertThat(read(send("GET 3"))).isEqualTo("+3");
+    awaitCount("g", 0);
+    remove("g");
+    assertThat(read(second)).isEqualTo("+2");
+  }
+
+  @Test
   void a_held_response_outlasts_the_close_of_its_server() throws IOException {
     add("f", "hold_responses", "DEL z", 1);
     Socket socket = send("GET 1", "DEL z");

@@ -92,8 +92,9 @@ final class Exchanges {
    */
   void clientEnded(End how, Consumer<End> server) {
     Runnable late = () -> server.accept(End.FINISHED);
-    if (!gate.requests().outlivesClient(late)
-        && (http2 == null || !http2.requests().outlivesClient(late))) {
+    boolean hasGivenUp = how != End.FINISHED || !faults.doClientsHalfClose();
+    if (!gate.requests().outlivesClient(late, hasGivenUp)
+        && (http2 == null || !http2.requests().outlivesClient(late, hasGivenUp))) {
       server.accept(how);
     }
   }
@@ -219,6 +220,9 @@ final class Exchanges {
     boolean mayLose =
         awaitsResponse && !faults.isEmpty() && !isMultiplexed() && !http.isInterim(bytes);
     timeRequest();
+    if (awaitsResponse) {
+      faults.responded(parts.connection.hasClientEnded());
+    }
     awaitsResponse = false;
     if (mayLose && lose()) {
       return;

@@ -88,17 +88,19 @@ final class HoldQueue {
   /**
    * Handles the end of the client's stream, and returns whether what is held will still be
    * delivered. The action then follows it.
+   *
+   * @param hasGivenUp false if the client may still wait for its response
    */
-  boolean outlivesClient(Runnable end) {
+  boolean outlivesClient(Runnable end, boolean hasGivenUp) {
     Entry first = entries.peek();
     if (first == null || first.holder == null || !first.holder.outlastsClose()) {
       drop();
       return false;
     }
-    if (!isAbandoned) {
+    if (hasGivenUp && !isAbandoned) {
       first.holder.count();
     }
-    isAbandoned = true;
+    isAbandoned |= hasGivenUp;
     then(end);
     return true;
   }
