@@ -35,6 +35,8 @@ public final class Warehouse {
     COMMITS_UNFINISHED,
     /** Acknowledges an order that got the status 429. */
     IGNORES_REJECTION,
+    /** No bug: after a timeout, the worker waits for over a minute. */
+    BACKS_OFF,
     /** No bug: the worker needs 100 ms for each order, and so falls behind. */
     SLOW
   }
@@ -115,8 +117,10 @@ public final class Warehouse {
         return;
       }
     }
-    if (!batch.isEmpty()) {
-      post("/offsets/" + batch.get(batch.size() - 1));
+    if (!batch.isEmpty()
+        && post("/offsets/" + batch.get(batch.size() - 1)) == 0
+        && bugs.contains(Bug.BACKS_OFF)) {
+      LockSupport.parkNanos(Duration.ofSeconds(75).toNanos());
     }
   }
 

@@ -11,6 +11,8 @@ import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.CustomFault;
+import dev.ordeal.harness.cluster.CustomFaults;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +163,25 @@ class StackPlanTest {
     assertThat(prepared)
         .extracting(Fault::inject)
         .containsAll(list.stream().flatMap(one -> one.kinds().stream()).toList());
+  }
+
+  @Test
+  void the_maintenance_of_an_exempt_service_is_named_as_left_out() throws IOException {
+    var notes = new ArrayList<String>();
+    var tasks =
+        new TreeMap<>(Map.of("settle", CustomFault.maintenance("settle", "pay", node -> {})));
+    run(
+        "kill n1, once for 1 s",
+        2,
+        cluster -> {
+          var withTask =
+              new Lacking(
+                  cluster, Map.of(CustomFaults.class, Optional.of(new CustomFaults(tasks))));
+          StackExperiments.of(Plan.everything(), withTask, notes::add, true);
+          return cluster;
+        });
+
+    assertThat(notes).contains("The fault 'settle' was left out: no fault targets pay.");
   }
 
   @Test

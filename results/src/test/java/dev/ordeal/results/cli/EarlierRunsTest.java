@@ -103,7 +103,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 21,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 22,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -122,7 +122,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 21,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 22,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -155,7 +155,7 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 21,", "obligations", text)
+          .contains("\"version\": 22,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
@@ -239,6 +239,18 @@ class EarlierRunsTest {
     assertThat(out.toString()).doesNotContain("DIFFER");
   }
 
+  /** Commit 2460c246b stored this run. */
+  @Test
+  void a_run_of_format_21_keeps_its_goals_and_its_checks() throws IOException {
+    copy(STORED.resolveSibling("format-21"));
+    Path run = store.resolve("maintenance").toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("show", run.toString())).isZero();
+    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
+    assertThat(run.resolve("report.html")).content().contains("crashed 0.0 s");
+    assertThat(out.toString()).doesNotContain("DIFFER");
+  }
+
   @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");
@@ -248,10 +260,10 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", CORRECT)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 22,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 23,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
-        .contains("its version is 22", "versions 1 to 21: use a newer Ordeal");
+        .contains("its version is 23", "versions 1 to 22: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

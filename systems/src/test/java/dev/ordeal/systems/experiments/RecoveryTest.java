@@ -68,10 +68,10 @@ class RecoveryTest {
   void a_correct_cluster_changes_its_members_under_faults() {
     Backend raft = RingTrials.changing(Clusters.simulated(3, RAFT));
 
+    // Without their leader, two nodes have no quorum for the removal of one.
     assertThat(with(Status.PASSED, run("remove * isolated", raft).assertValid()))
-        .contains(
-            "cluster: remove a follower while it is isolated",
-            "cluster: remove a follower while the leader is isolated");
+        .filteredOn(name -> name.contains("remove"))
+        .containsExactly("cluster: remove a follower while it is isolated");
     assertThat(with(Status.PASSED, run("* members change", raft).assertValid()))
         .containsExactly("cluster: kill the leader while the members change");
   }
@@ -99,6 +99,56 @@ class RecoveryTest {
 
     assertThat(run.assertValid().details())
         .containsPattern("not run .*" + name + ".*a member is unreachable");
+  }
+
+  /** Removes a node only once a peer has reached it. */
+  private record Acknowledged(Set<String> members, Set<String> leaving) implements Membership {
+    @Override
+    public void join(Node node) {
+      members.add(node.name());
+    }
+
+    @Override
+    public void leave(Node node) {
+      leaving.add(node.name());
+    }
+
+    NodeProgram around(NodeProgram program) {
+      return new NodeProgram() {
+        private String name = "";
+
+        @Override
+        public void start(Host host) {
+          name = host.name();
+          program.start(host);
+        }
+
+        @Override
+        public void receive(Message message) {
+          if (members.contains(message.src()) && leaving.remove(name)) {
+            members.remove(name);
+          }
+          program.receive(message);
+        }
+
+        @Override
+        public boolean leads() {
+          return program.leads();
+        }
+      };
+    }
+  }
+
+  @Test
+  void a_change_that_needs_the_heal_has_not_happened_during_the_partition() {
+    String name = "remove a follower while it is isolated";
+    var changes = new Acknowledged(new HashSet<>(Set.of("n1", "n2", "n3")), new HashSet<>());
+    Backend backend = Clusters.simulated(3, () -> changes.around(RAFT.get()));
+    Run run = run(name, backend.membership(nodes -> changes));
+
+    assertThat(run.assertValid().details())
+        .containsPattern("not run .*" + name)
+        .containsIgnoringWhitespaces("it took effect only after the heal");
   }
 
   /**

@@ -59,6 +59,11 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
         cluster, timeout(), () -> reportedMembership().equals(Optional.of(member)));
   }
 
+  /** Returns whether the system now reports the node as no member. */
+  public boolean hasLeft() {
+    return reportedMembership().equals(Optional.of(false));
+  }
+
   /** Returns empty if the membership query fails. */
   private Optional<Boolean> reportedMembership() {
     try {

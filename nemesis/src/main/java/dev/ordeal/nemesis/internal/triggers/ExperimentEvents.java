@@ -4,12 +4,14 @@ import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Membership;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
+import dev.ordeal.nemesis.internal.evidence.MembershipProbe;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
@@ -161,6 +163,34 @@ public final class ExperimentEvents {
                   claimants = all.stream().map(Node::name).toList();
                   return choice.apply(all);
                 }));
+  }
+
+  /** Registers the event that the system no longer lists a node as a member. */
+  public void expectRemoval(InjectionId id, String name) {
+    byId.put(
+        id,
+        (cluster, watch) -> {
+          Node node =
+              cluster.nodes().stream()
+                  .filter(one -> one.name().equals(name))
+                  .findAny()
+                  .orElseThrow();
+          var probe =
+              new MembershipProbe(
+                  cluster, cluster.capability(Membership.class).orElseThrow(), node);
+          var polling =
+              new BackgroundTask(
+                  cluster,
+                  "members",
+                  () -> {
+                    if (probe.hasLeft()) {
+                      watch.saw(node, name + " is no member");
+                    }
+                    return Optional.of(LEADER_POLL);
+                  });
+          watch.closes(polling::end);
+          polling.begin(Duration.ZERO);
+        });
   }
 
   /** Returns the nodes that claimed to lead in the latest query. */

@@ -87,7 +87,7 @@ final class EventReader {
       case "cluster-outage" -> outage(in);
       case "step-goals" ->
           new RunEvent.Goals(id, in.text("service"), in.constants("goals", Goal.class));
-      case "recovered" -> new Recovered(id);
+      case "recovered" -> new Recovered(id, in.flag("reads-deferred"));
       case "unrecovered" -> new Unrecovered(id);
       case "release-hangs" -> isResult ? released(in) : release(in);
       case "points" -> isResult && in.has("found") ? listing(in) : listPoints(in);

@@ -96,7 +96,7 @@ final class EventWriter {
       id(goals.id()).put("service", goals.service());
       put("goals", goals.goals().stream().map(goal -> word(goal)).toList());
     } else if (event instanceof Recovered recovered) {
-      id(recovered.id());
+      id(recovered.id()).putIf(recovered.defersReads(), "reads-deferred", true);
     } else if (event instanceof Unrecovered unrecovered) {
       id(unrecovered.id());
     } else if (event instanceof Release release) {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A situation that an experiment is meant to cause. It is reached only if the history has a {@link
  * RunEvent.Reaction} that shows it. A new goal thus needs a kind of reaction, a message in {@code
- * Goals}, and an instruction for which {@code ProcedureRun} records that reaction.
+ * Goals}, and an instruction for which {@code ExperimentObserver} records that reaction.
  */
 public enum Goal {
   /** Another node became the leader. */
@@ -35,7 +35,13 @@ public enum Goal {
   /** A node had missed writes, and was writing after its return when it or its source crashed. */
   CATCH_UP(false),
   /** Each crash followed the start of a maintenance task that had not failed. */
-  INTERRUPTION(false);
+  INTERRUPTION(false),
+  /** A crash of the leader followed the request of a membership change that had not failed. */
+  INTERRUPTED_CHANGE(false),
+  /** The members changed during a partition, which a safe system may refuse. */
+  RECONFIGURATION(false),
+  /** Newer requests succeeded before one that its client had given up was delivered. */
+  OVERTAKING(false);
 
   private final boolean isRequired;
 
@@ -67,6 +73,9 @@ public enum Goal {
       case RESTART -> seen.contains(Kind.RESTARTED);
       case EMPTY_START -> seen.contains(Kind.STARTED_EMPTY);
       case INTERRUPTION -> seen.contains(Kind.TASK_BEGUN) && !seen.contains(Kind.TASK_FAILED);
+      case INTERRUPTED_CHANGE -> seen.contains(Kind.TASK_BEGUN);
+      case RECONFIGURATION -> seen.contains(Kind.RECONFIGURED);
+      case OVERTAKING -> seen.contains(Kind.OVERTAKEN);
       case CATCH_UP -> seen.contains(Kind.CATCHING_UP);
     };
   }

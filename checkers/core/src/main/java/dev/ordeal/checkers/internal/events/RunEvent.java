@@ -195,10 +195,14 @@ public sealed interface RunEvent {
       STARTED_EMPTY,
       /** The node had missed writes, and was writing at a crash, this long after its return. */
       CATCHING_UP,
-      /** A crash came this long after the start of a maintenance task. */
+      /** A crash came this long after the request of a maintenance task or a membership change. */
       TASK_BEGUN,
-      /** The task had failed before that crash. */
+      /** The request had failed before that crash. */
       TASK_FAILED,
+      /** The node had left the cluster during a partition. */
+      RECONFIGURED,
+      /** Newer requests had succeeded while an abandoned one was still held. */
+      OVERTAKEN,
       /** The clients of the other nodes were served again, this long after the node's pause. */
       TAKEOVER,
       /** They were not served again within the time. */
@@ -269,8 +273,17 @@ public sealed interface RunEvent {
   /** The harness has started the nodes for a {@link RecoveryCheck}, unless one cannot start. */
   record CheckBegun(boolean isNodeDown) implements RunEvent {}
 
-  /** The plan emits this after a step, and the harness delays it until the check has passed. */
-  record Recovered(InjectionId id) implements Request {}
+  /**
+   * The plan emits this after a step, and the harness delays it until the check has passed.
+   *
+   * @param defersReads whether the check leaves the read-back of the data to a later one
+   */
+  record Recovered(InjectionId id, boolean defersReads) implements Request {
+    /** Creates the mark of a whole check. */
+    public Recovered(InjectionId id) {
+      this(id, false);
+    }
+  }
 
   /** The system did not pass the check, so the load ends and the final heal follows. */
   record Unrecovered(InjectionId id) implements Request {}

@@ -130,6 +130,15 @@ public record Goals(
           ("A crash during the maintenance of %s: the task had failed before. Let it succeed when"
                   + " it is repeated.")
               .formatted(service);
+      case INTERRUPTED_CHANGE ->
+          "A crash while the members of %s change: each request had failed before its crash."
+              .formatted(service);
+      case RECONFIGURATION ->
+          ("A change of the members of %s during a partition: it took effect only after the heal,"
+                  + " which may be its safe choice.")
+              .formatted(service);
+      case OVERTAKING ->
+          "A late request on %s: no newer one succeeded while it was held.".formatted(service);
     };
   }
 
@@ -173,8 +182,10 @@ public record Goals(
       case RESTARTED -> "ready after " + time;
       case CATCHING_UP -> one.node() + " was writing at the crash, " + time + " after its return";
       case STARTED_EMPTY -> "ready without its data after " + time;
-      case TASK_BEGUN -> "crashed " + time + " after the start of the task";
-      case TASK_FAILED -> "the task failed within " + time;
+      case TASK_BEGUN -> "crashed " + time + " after the request";
+      case TASK_FAILED -> "the request failed within " + time;
+      case RECONFIGURED -> one.node() + " left during the partition";
+      case OVERTAKEN -> "newer requests succeeded first";
       case TAKEOVER -> "the other nodes did the work of " + one.node() + " after " + time;
       case NO_TAKEOVER -> "no other node did the work of " + one.node() + " within " + time;
       case UNNOTICED -> "the clients of the other nodes noticed no pause of a node";

@@ -65,7 +65,7 @@ record RandomEvents(SplittableRandom random) {
         new Step(id(), text(), maybe(text()), maybe(text())),
         new RecoveryCheck(id(), maybe(finalHeal())),
         new CheckBegun(flag()),
-        new Recovered(id()),
+        new Recovered(id(), flag()),
         new Unrecovered(id()),
         new RunEvent.Missed(id(), text(), text(), text()),
         new RunEvent.Outage(

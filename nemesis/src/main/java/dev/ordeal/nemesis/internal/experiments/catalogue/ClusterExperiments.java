@@ -148,13 +148,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /** A fresh cluster may take as long to form as to fail over. */
   Procedure begin(String form) {
-    return service.hasRoles()
-        ? service
-            .loaded(form)
-            .then(
-                new Elect(nodes(), nodes().get(0), Leader.ANY),
-                new Await(Instruction.FAILOVER, 0, true))
-        : beginWithoutRoles(form);
+    return service.hasRoles() ? service.loaded(form).untilLeader(nodes()) : beginWithoutRoles(form);
   }
 
   /** The first node stands for the current leader, which need not have served a client yet. */
@@ -174,14 +168,14 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         new AwaitClients(Need.SUCCESS, MEDIUM), new AwaitClients(Need.ATTEMPT, ATTEMPTS));
   }
 
-  /** Waits for another leader, which then has the role of a node. */
-  private Procedure succeeded(Procedure begun, String role, Leader wanted) {
-    return begun.then(new Elect(nodes(), role, wanted), new Await(Instruction.FAILOVER, 0, false));
+  /** Waits for another leader, for which the second node then stands. */
+  private Procedure succeeded(Procedure begun, Leader wanted) {
+    return begun.upToSuccessor(nodes(), nodes().get(1), wanted);
   }
 
   /** Lasts until the system has done what it can about a fault that a leader may survive. */
   Procedure outlasted(Procedure begun, Subject subject) {
-    return served(subject.leads ? succeeded(begun, nodes().get(1), Leader.RIVAL) : begun);
+    return served(subject.leads ? succeeded(begun, Leader.RIVAL) : begun);
   }
 
   /** Lasts until a leader has been replaced, which a safe system may refuse after such faults. */
@@ -189,8 +183,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     if (!subject.leads) {
       return served(service.hasRoles() ? begun.outlastingReaction(Duration.ZERO) : begun);
     }
-    return served(
-        succeeded(begun, nodes().get(1), Leader.SUCCESSOR).reaching(Goal.POSSIBLE_SUCCESSOR));
+    return served(succeeded(begun, Leader.SUCCESSOR).reaching(Goal.POSSIBLE_SUCCESSOR));
   }
 
   /**
@@ -202,7 +195,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     if (!subject.leads) {
       return served(subject.equals(first()) ? begun.outlastingReaction(MOMENT) : begun).surviving();
     }
-    return succeeded(begun, nodes().get(1), Leader.SUCCESSOR)
+    return succeeded(begun, Leader.SUCCESSOR)
         .then(new AwaitClients(Need.SUCCESS_WITHOUT_DEPOSED, Instruction.FAILOVER))
         .then(then)
         .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS))
@@ -233,8 +226,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         begin("pause each node in turn").underLoad(Duration.ZERO, awaits.get(0).sample());
     if (service.hasFollowers()) {
       Fault pause = Fault.pause(first().targets());
-      all =
-          succeeded(all.inject(pause), nodes().get(1), Leader.PROMOTED).heal(pause).then(recovered);
+      all = succeeded(all.inject(pause), Leader.PROMOTED).heal(pause).then(recovered);
     }
     for (AwaitTakeover await : awaits) {
       Fault pause = Fault.pause(Targets.named(await.node()));
@@ -477,7 +469,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
               .inject(outage.apply(role))
               .heal(outage.apply(nodes().get(1 - turn % 2)));
     }
-    return served(succeeded(all, nodes().get(TURNS % 2), Leader.SUCCESSOR))
+    return served(all.upToSuccessor(nodes(), nodes().get(TURNS % 2), Leader.SUCCESSOR))
         .reaching(Goal.POSSIBLE_SUCCESSOR);
   }
 
@@ -531,7 +523,9 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   Stream<Procedure> lateRequests() {
     Shape links = Shape.link(Network.CLIENTS, String.join("+", nodes()));
     Fault late = Fault.deliverLate(links).atMost(Procedure.FEW);
-    return Stream.of(begin("deliver the requests of the clients late").overtaken(late))
+    Procedure held =
+        begin("deliver the requests of the clients late").inject(late, Instruction.Mode.AVOIDABLE);
+    return Stream.of(held.untilAffected(late).overtaking(late))
         .filter(any -> service.seen().called().contains(service.service().name()))
         .filter(any -> service.fit().offers(Fault.holdRequests(links)));
   }

@@ -27,6 +27,8 @@ public sealed interface Instruction {
     AUXILIARY,
     /** A correct system may avoid its effect. The experiment then counts as not run. */
     AVOIDABLE,
+    /** Likewise, but the system may also reject it, so that its injection throws. */
+    REJECTABLE,
     /** It targets the node of the latest event, if there was one. */
     AT_EVENT,
     /** The next instruction does not wait for the injection. */
@@ -53,6 +55,9 @@ public sealed interface Instruction {
   /** Begins to watch for a thread to reach a point, after letting some calls through. */
   record Arm(PointFault point, int skipped) implements Instruction {}
 
+  /** Begins to watch for a thread to reach any point of a sweep that still needs a fault. */
+  record ArmAll() implements Instruction {}
+
   /**
    * Begins to watch for a node that has returned to catch up with its peers. The experiment ends if
    * no client has succeeded without it, or if it has files and wrote nothing at its previous
@@ -65,10 +70,13 @@ public sealed interface Instruction {
       implements Instruction {}
 
   /**
-   * Waits for a share of the time that a task took at first, and records whether its newest
-   * injection has failed. A crash follows.
+   * Waits for a share of the time that the latest injection or heal of a task took at first, and
+   * records whether that has failed. A crash follows.
    */
-  record Interrupt(Fault task, double share) implements Instruction {}
+  record Interrupt(Fault task, double share) implements Instruction {
+    /** The shares at which an experiment interrupts its task. */
+    static final List<Double> SHARES = List.of(0.25, 0.5, 0.75);
+  }
 
   /**
    * Begins to watch for the leader of a service. In the faults that follow, the leader then swaps
@@ -172,9 +180,18 @@ public sealed interface Instruction {
   record Await(Duration timeout, int operations, boolean isRequired) implements Instruction {}
 
   /** Records a reaction that the experiment has shown by getting this far. */
-  record Note(Reaction.Kind kind) implements Instruction {}
+  record Reached(Reaction.Kind kind) implements Instruction {}
 
-  /** Makes the clients read what they have written, although faults are active. */
+  /**
+   * Begins to watch for the requested removal of a member, unless that is confirmed or still in
+   * flight. The probe of a simulation ends too soon to see it.
+   */
+  record Removal(Fault leave, String node) implements Instruction {}
+
+  /** Ends the experiment if the preceding wait for an event or for the clients has timed out. */
+  record EndAtTimeout() implements Instruction {}
+
+  /** Makes the clients read what they have written, even if faults are active. */
   record Reread() implements Instruction {}
 
   /** Lets the load run for some time, and until the clients have completed some operations. */

@@ -222,15 +222,25 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   }
 
   /** The sender may have repeated or undone a change by the time that it arrives. */
-  Stream<Procedure> lateRequest() {
+  Stream<Procedure> lateRequests() {
     return work()
         .filter(one -> one.isDurable() && one.hasResponse())
         .min(Comparator.comparing(SeenRequest::name))
         .stream()
-        .map(
-            one ->
-                of("deliver late", one)
-                    .overtaken(Fault.deliverLate(link()).atRequest(one.name()).atMost(1)));
+        .map(this::lateRequest);
+  }
+
+  /** A held response shows that the receiver has processed a newer request of the same name. */
+  private Procedure lateRequest(SeenRequest request) {
+    Fault late = Fault.deliverLate(link()).atRequest(request.name()).atMost(1);
+    Fault newer = request.hold(/* isResponse= */ true).atMost(1);
+    return of("deliver late", request)
+        .inject(late, Instruction.Mode.AVOIDABLE)
+        .untilAffected(late)
+        .support(newer)
+        .untilAffected(newer)
+        .heal(newer)
+        .overtaking(late);
   }
 
   /**

@@ -20,9 +20,6 @@ record MaintenanceExperiments(ServiceExperiments service, CustomFault task) {
   private static final List<Duration> DELAYS =
       List.of(Duration.ZERO, Duration.ofMillis(10), Duration.ofMillis(100), MOMENT);
 
-  /** The shares of its duration at which a crash interrupts it. */
-  private static final List<Double> SHARES = List.of(0.25, 0.5, 0.75);
-
   private ClusterExperiments cluster() {
     return new ClusterExperiments(service, List.of());
   }
@@ -48,7 +45,7 @@ record MaintenanceExperiments(ServiceExperiments service, CustomFault task) {
     for (Duration delay : DELAYS) {
       all = crashed(node, all.inject(run).lasting(delay), new Interrupt(run, 0));
     }
-    for (double share : SHARES) {
+    for (double share : Interrupt.SHARES) {
       all =
           crashed(
               node, all.inject(run, Mode.AUXILIARY, Mode.CONCURRENT), new Interrupt(run, share));

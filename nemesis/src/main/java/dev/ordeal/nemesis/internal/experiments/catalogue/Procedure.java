@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.experiments.catalogue;
 
 import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.nemesis.Fault;
@@ -12,6 +13,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClient
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.EndAtTimeout;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
@@ -164,14 +166,33 @@ public record Procedure(
     return then(new Count(fault, requests), new Await(Instruction.BRIEFLY, FEW + requests, false));
   }
 
-  /** Delivers a request after its client has given up, and later ones have succeeded. */
-  Procedure overtaken(Fault late) {
-    return inject(late, Mode.AVOIDABLE)
-        .then(
-            new Count(late, 1),
-            new Await(Instruction.FAILOVER, 0, false),
-            new AwaitClients(Need.SUCCESS, LinkExperiments.MEDIUM))
-        .underLoad(ServiceExperiments.MOMENT, 4 * FEW);
+  /** Waits until a fault has affected a request, and ends if a minute passes without one. */
+  Procedure untilAffected(Fault fault) {
+    return then(new Count(fault, 1), new Await(Instruction.FAILOVER, 0, false), new EndAtTimeout());
+  }
+
+  /**
+   * Delivers the requests that their clients have given up, once later ones have succeeded. The
+   * clients then read at once, before the load overwrites the damage.
+   */
+  Procedure overtaking(Fault late) {
+    return then(new AwaitClients(Need.SUCCESS, Instruction.FAILOVER), new EndAtTimeout())
+        .underLoad(ServiceExperiments.MOMENT, 4 * FEW)
+        .then(new Instruction.Reached(Reaction.Kind.OVERTAKEN))
+        .heal(late)
+        .then(new Instruction.Reread())
+        .reaching(Goal.OVERTAKING);
+  }
+
+  /** Waits for a leader of some nodes, for which the first then stands, and ends without one. */
+  Procedure untilLeader(List<String> nodes) {
+    return then(
+        new Elect(nodes, nodes.get(0), Leader.ANY), new Await(Instruction.FAILOVER, 0, true));
+  }
+
+  /** Waits for another leader of some nodes, for which one of them then stands. */
+  Procedure upToSuccessor(List<String> nodes, String role, Leader wanted) {
+    return then(new Elect(nodes, role, wanted), new Await(Instruction.FAILOVER, 0, false));
   }
 
   /** Begins with a hold that catches the work of one operation, if that causes its request soon. */
@@ -225,6 +246,7 @@ public record Procedure(
     return one instanceof Count
         || one instanceof Arm
         || one instanceof Elect
+        || one instanceof Instruction.Removal
         || one instanceof Instruction.CatchUp;
   }
 
@@ -260,11 +282,20 @@ public record Procedure(
 
   /** Returns whether a correct system may avoid the effect of its faults of a kind. */
   public boolean isAvoidable(String kind) {
+    return injects(kind, Mode.AVOIDABLE) || isRejectable(kind);
+  }
+
+  /** Returns whether the injection of its faults of a kind may throw for that reason. */
+  public boolean isRejectable(String kind) {
+    return injects(kind, Mode.REJECTABLE);
+  }
+
+  private boolean injects(String kind, Mode mode) {
     return instructions.stream()
         .anyMatch(
             one ->
                 one instanceof Inject inject
-                    && inject.modes().contains(Mode.AVOIDABLE)
+                    && inject.modes().contains(mode)
                     && inject.fault().inject().equals(kind));
   }
 

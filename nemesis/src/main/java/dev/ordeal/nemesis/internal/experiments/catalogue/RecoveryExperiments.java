@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.internal.experiments.catalogue;
 
-import static dev.ordeal.nemesis.internal.experiments.catalogue.ClusterExperiments.LATENCY;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.ClusterExperiments.served;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.MEDIUM;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.ServiceExperiments.MOMENT;
@@ -15,6 +14,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.CatchUp;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Interrupt;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
@@ -87,7 +87,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
               writes,
               false,
               cluster.crash(List.of(victim.node())),
-              missing(all.inject(cut).support(brake()), absence).heal(cut));
+              missing(all.inject(cut).support(slowdown()), absence).heal(cut));
       all = victim.leads() ? cluster.withLeader(all) : all;
     }
     return all;
@@ -106,7 +106,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
             begun
                 .inject(loss)
                 .heal(loss)
-                .then(new Join(), new Instruction.Note(Reaction.Kind.STARTED_EMPTY), SERVED)
+                .then(new Join(), new Instruction.Reached(Reaction.Kind.STARTED_EMPTY), SERVED)
                 .outlastingReaction(MOMENT)
                 .reaching(Goal.EMPTY_START);
     String name = follower().name();
@@ -114,7 +114,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     Procedure interrupted =
         rejoined.apply(cluster.begin("kill %s while it %s".formatted(name, rejoins)));
     for (int writes : OWN_CRASHES) {
-      Procedure down = missing(interrupted.support(brake()).inject(loss), Duration.ZERO);
+      Procedure down = missing(interrupted.support(slowdown()).inject(loss), Duration.ZERO);
       // The node may be ready only when it has caught up.
       Procedure starting = down.then(new Heal(loss, false));
       interrupted = crashedAt(writes, true, kill, starting).lasting(MOMENT);
@@ -125,7 +125,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
   }
 
   /** Returns what stretches a catch-up: a slow disk, or else a slow network. */
-  private Fault brake() {
+  private Fault slowdown() {
     return cluster.hasDisks()
         ? Fault.slowSync(follower().targets(), CatchUpCondition.SLOW_SYNC)
         : cluster.slowPeers(follower().node());
@@ -141,7 +141,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
             new CatchUp(follower().node(), cluster.nodes(), isStarting, writes),
             new Await(Instruction.FAILOVER, 0, false))
         .inject(crash)
-        .heal(brake())
+        .heal(slowdown())
         .heal(crash)
         .then(new Join())
         .reaching(Goal.CATCH_UP);
@@ -179,30 +179,44 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     Fault cut = cluster.isolation(isolated.node());
     Fault leave = Fault.leave(follower().targets());
     Procedure requested =
-        cluster.begin(form).inject(cut).inject(leave, Mode.AVOIDABLE, Mode.CONCURRENT);
-    return served(served(requested.outlastingReaction(MOMENT)).heal(cut).then(new Join()));
+        cluster.begin(form).inject(cut).inject(leave, Mode.REJECTABLE, Mode.CONCURRENT);
+    Procedure changed =
+        served(requested.outlastingReaction(MOMENT))
+            .then(
+                new Instruction.Removal(leave, follower().node()),
+                new Await(Instruction.BRIEFLY, 0, false))
+            .reaching(Goal.RECONFIGURATION);
+    return served(changed.heal(cut).then(new Join()));
   }
 
-  /** The leader crashes while a follower leaves, and again while it joins. */
+  /**
+   * The leader crashes while a follower leaves, and again while it joins. Slow links stretch the
+   * changes, and the first two show how long they take.
+   */
   private Procedure interruptedChanges() {
     Subject leader = cluster.first();
     Fault slow = cluster.slowPeers(leader.node());
     Fault leave = Fault.leave(follower().targets());
-    Fault crash = cluster.crash(List.of(leader.node()));
-    Procedure left =
+    Procedure all =
         cluster
             .begin("kill %s while the members change".formatted(leader.name()))
             .support(slow)
-            .inject(leave, Mode.AVOIDABLE, Mode.CONCURRENT)
-            .lasting(LATENCY)
-            .inject(crash)
-            .heal(crash);
-    return served(left.then(new Join()))
-        .then(new Heal(leave, false))
-        .lasting(LATENCY)
-        .inject(crash)
-        .heal(crash)
-        .heal(slow)
-        .then(new Join());
+            .inject(leave, Mode.REJECTABLE)
+            .heal(leave)
+            .heal(slow)
+            .then(new Join());
+    for (double share : Interrupt.SHARES) {
+      var moment = new Interrupt(leave, share);
+      Procedure leaving = all.support(slow).inject(leave, Mode.REJECTABLE, Mode.CONCURRENT);
+      Procedure left = crashedLeader(leaving.then(moment), slow);
+      all = crashedLeader(left.support(slow).then(new Heal(leave, false), moment), slow);
+    }
+    return all.reaching(Goal.INTERRUPTED_CHANGE);
+  }
+
+  private Procedure crashedLeader(Procedure changing, Fault slow) {
+    Fault crash = cluster.crash(List.of(cluster.first().node()));
+    return cluster.withLeader(
+        served(changing.inject(crash).heal(slow).heal(crash).then(new Join())));
   }
 }

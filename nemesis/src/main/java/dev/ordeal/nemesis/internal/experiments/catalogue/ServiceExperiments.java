@@ -15,7 +15,6 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Admit;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
@@ -218,7 +217,7 @@ record ServiceExperiments(
    * Unlike a cut link, a dead server lets no session expire, although its clients give theirs up.
    * It ends those only after its restart, and no further fault may hide the effect of that.
    */
-  Stream<Procedure> longDeath() {
+  Stream<Procedure> longKill() {
     String form = "kill for " + TimeText.of(LinkExperiments.LONG);
     Procedure dead = ending(form, Fault.kill(all())).lasting(LinkExperiments.LONG.minus(MOMENT));
     return Stream.of(healed(dead).lasting(LinkExperiments.MEDIUM))
@@ -405,13 +404,9 @@ record ServiceExperiments(
         .map(
             any ->
                 loaded("isolate the leader")
-                    .then(
-                        new Elect(nodes, nodes.get(0), Leader.ANY),
-                        new Await(Instruction.FAILOVER, 0, true))
+                    .untilLeader(nodes)
                     .inject(cut)
-                    .then(
-                        new Elect(nodes, nodes.get(1), Leader.SUCCESSOR),
-                        new Await(Instruction.FAILOVER, 0, false))
+                    .upToSuccessor(nodes, nodes.get(1), Leader.SUCCESSOR)
                     .underLoad(MOMENT, Procedure.FEW)
                     .reaching(Goal.POSSIBLE_SUCCESSOR));
   }

@@ -146,14 +146,14 @@ final class StackCatalogue {
     boolean isSimulated = cluster.capability(VirtualTime.class).isPresent();
     all.addAll(whole(one -> new RecoveryExperiments(one).all(isSimulated)));
     all.addAll(whole(ClusterExperiments::lateRequests));
-    all.addAll(offered(links.stream().flatMap(this::lateRequest)));
+    all.addAll(offered(links.stream().flatMap(this::lateRequests)));
     all.addAll(offered(maintenance(hasSessions)));
     all.addAll(offered(damage(hasSessions).flatMap(DamageExperiments::all)));
     all.addAll(
         all(
             links,
             one -> Stream.of(one.outage(Cut.REFUSE, LONG), one.outage(Cut.BLACKHOLE, LONG))));
-    all.addAll(all(dependencies, one -> isCalled(one) ? one.longDeath() : Stream.of()));
+    all.addAll(all(dependencies, one -> isCalled(one) ? one.longKill() : Stream.of()));
     all.addAll(all(clusters, ClusterExperiments::longIsolations));
     all.addAll(whole(one -> new RandomMixes(one, seen.seed()).all()));
     return all.isEmpty() ? ofClients() : all;
@@ -195,11 +195,11 @@ final class StackCatalogue {
   /**
    * A user who excludes the holds or the silence of a link also means a request that waits long.
    */
-  private Stream<Procedure> lateRequest(LinkExperiments one) {
+  private Stream<Procedure> lateRequests(LinkExperiments one) {
     return Stream.of(Fault.holdRequests(one.link()), Fault.silenceRequests(one.link()))
             .anyMatch(fit::isExcluded)
         ? Stream.of()
-        : one.lateRequest();
+        : one.lateRequests();
   }
 
   private boolean isCalled(ServiceExperiments dependency) {
@@ -211,12 +211,27 @@ final class StackCatalogue {
     return CustomFaults.of(cluster).values().stream()
         .filter(any -> hasSessions)
         .flatMap(
-            task ->
-                services.stream()
-                    .filter(
-                        one ->
-                            Maintenance.serviceOf(task).equals(Optional.of(one.service().name())))
-                    .flatMap(one -> new MaintenanceExperiments(one, task).all()));
+            task -> serviceOf(task).flatMap(one -> new MaintenanceExperiments(one, task).all()));
+  }
+
+  private Stream<ServiceExperiments> serviceOf(CustomFault task) {
+    return services.stream()
+        .filter(one -> Maintenance.serviceOf(task).equals(Optional.of(one.service().name())));
+  }
+
+  /** Returns why a maintenance task lacks some of its experiments, if it does. */
+  Optional<String> omission(CustomFault task) {
+    String service = Maintenance.serviceOf(task).orElseThrow();
+    if (serviceOf(task).findAny().isEmpty()) {
+      return Optional.of(FaultFit.leftOut(task.name(), "no fault targets " + service));
+    }
+    return serviceOf(task)
+        .filter(one -> !one.keepsWrites())
+        .findAny()
+        .map(
+            any ->
+                "Crashes during '%s' were left out: %s may lose writes."
+                    .formatted(task.name(), service));
   }
 
   private Stream<LinkExperiments> linksOf(ServiceExperiments application) {

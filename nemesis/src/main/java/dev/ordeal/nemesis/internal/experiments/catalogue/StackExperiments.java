@@ -160,6 +160,7 @@ public record StackExperiments(
     for (CustomFault fault : CustomFaults.of(cluster).values()) {
       if (Maintenance.serviceOf(fault).isPresent()) {
         CustomMechanism.requireService(fault, cluster);
+        catalogue.omission(fault).ifPresent(leftOut);
       } else if (Collections.disjoint(
           fault.traits(),
           Set.of(FaultTrait.ERASES_DATA, FaultTrait.DAMAGES_DATA, FaultTrait.LEAVES_DAMAGE))) {

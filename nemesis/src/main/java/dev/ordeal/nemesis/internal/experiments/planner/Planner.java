@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -163,6 +164,21 @@ public record Planner(SelectedList list, Progress progress) {
         .begun()
         .flatMap(group -> group.candidates().stream().limit(1))
         .anyMatch(one::is);
+  }
+
+  /**
+   * Returns whether the check of a session's latest experiment leaves the read-back to a later one.
+   * Only the handovers of the quick list do, because a later fault may repair their damage.
+   */
+  public boolean defersReads(int number) {
+    Session session = progress.session(number);
+    Predicate<Experiment> mayDefer =
+        one -> one.has(Trait.HANDOVER) && !runsAlone(one) && list.accepted(one).isEmpty();
+    return list.selection().isQuick()
+        && progress.hasFreshStacks()
+        && session.purpose() == Purpose.LIST
+        && mayDefer.test(session.hosts().get(session.hosts().size() - 1))
+        && left().stream().anyMatch(mayDefer);
   }
 
   private boolean runsAlone(Experiment one) {

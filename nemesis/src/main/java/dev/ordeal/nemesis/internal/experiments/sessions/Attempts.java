@@ -12,8 +12,10 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.experiments.planner.Group;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,6 +24,9 @@ final class Attempts {
   private final Waivers waivers;
   private final Supplier<List<String>> notes;
   private final List<Attempt> all = new ArrayList<>();
+
+  /** The experiments whose data no check has read back. */
+  private final Set<String> unread = new HashSet<>();
 
   private final List<RunEvent.Reaction> reactions = new ArrayList<>();
   private Optional<RunEvent.Outage> outage = Optional.empty();
@@ -46,11 +51,14 @@ final class Attempts {
    *
    * @param groups those that the session has begun
    * @param isLastOpen whether the last one is unfinished even if its steps have ended
+   * @param hasReadAll whether the final phase has made up for the reads that a check deferred
    */
-  List<Attempt> all(List<Group> groups, boolean isLastOpen) {
+  List<Attempt> all(List<Group> groups, boolean isLastOpen, boolean hasReadAll) {
     var expanded = new ArrayList<Attempt>();
     for (Attempt one : all) {
-      Attempt host = isLastOpen && one.equals(last()) ? unfinished(one) : one;
+      boolean isOpen =
+          (isLastOpen && one.equals(last())) || (!hasReadAll && unread.contains(one.experiment()));
+      Attempt host = isOpen ? unfinished(one) : one;
       groups.stream()
           .filter(group -> group.host().name().equals(host.experiment()))
           .flatMap(group -> group.guests().stream())
@@ -106,6 +114,10 @@ final class Attempts {
       outage = Optional.of(measured);
     } else if (event instanceof RunEvent.Goals declared) {
       goals = new Goals(declared.service(), declared.goals(), List.copyOf(reactions), outage);
+    } else if (event instanceof RunEvent.Recovered check && check.defersReads()) {
+      unread.add(last().experiment());
+    } else if (event instanceof RunEvent.Recovered) {
+      unread.clear();
     } else if (event instanceof RunEvent.Step step) {
       end(ending);
       begin(step.name(), op.index());

@@ -142,7 +142,10 @@ final class SessionRunner implements ListSession, TrialRun.Opener {
     boolean leavesDamage =
         crash.isEmpty()
             && state().hosts().stream().anyMatch(one -> one.has(Experiment.Trait.NEEDS_OWN_STACK));
-    return attempts.all(state().begun(), /* isLastOpen= */ result.isEmpty() && leavesDamage);
+    return attempts.all(
+        state().begun(),
+        /* isLastOpen= */ result.isEmpty() && leavesDamage,
+        /* hasReadAll= */ result.isPresent() && (isFinished() || hasAnomalies()));
   }
 
   private void show(String phase) {

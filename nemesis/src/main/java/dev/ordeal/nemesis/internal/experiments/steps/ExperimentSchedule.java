@@ -11,8 +11,6 @@ import dev.ordeal.checkers.internal.events.RunEvent.ListPoints;
 import dev.ordeal.checkers.internal.events.RunEvent.Missed;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.RecoveryCheck;
-import dev.ordeal.checkers.internal.timeline.FaultTraits;
-import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services.Member;
@@ -37,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * The schedule of one session: a baseline, and then the groups that the planner chooses, each with
@@ -228,8 +227,8 @@ final class ExperimentSchedule {
 
   private ProcedureRun run(Place at, Instruction... instructions) {
     var reactions = new Reactions("", List.of(), at.step(), assignment, outagesOf(List.of()));
-    return new ProcedureRun(
-        List.of(instructions), plan, at, clients, reactions, fault -> fault, Guests.NONE);
+    var observer = new ExperimentObserver(plan, clients, reactions, fault -> fault, Guests.NONE);
+    return new ProcedureRun(List.of(instructions), at, observer);
   }
 
   private OutageWatch outagesOf(List<String> nodes) {
@@ -263,41 +262,22 @@ final class ExperimentSchedule {
     var reactions =
         new Reactions(
             procedure.target(), procedure.goals(), at.step(), assignment, outagesOf(nodes));
-    var run =
-        new ProcedureRun(
-            procedure.instructions(),
-            plan,
-            at.at(number - 1),
-            clients,
-            reactions,
-            number == 1 ? fault -> fault : ExperimentSchedule::certain,
-            guests);
+    UnaryOperator<Fault> strength = number == 1 ? fault -> fault : ExperimentSchedule::certain;
+    var observer = new ExperimentObserver(plan, clients, reactions, strength, guests);
+    var run = new ProcedureRun(procedure.instructions(), at.at(number - 1), observer);
+    Injections injections = run.injections();
     return sequels.then(
         run,
         now -> {
-          if (run.hasTakenEffect()) {
+          if (injections.haveTakenEffect()) {
             guests.struck().forEach(assignment::join);
           }
           if ((procedure.restarts() || procedure.awaitsTakeover()) && mayOverrun) {
             countedUntil += Math.max(0, now - began - procedure.length().toNanos());
           }
-          var lacking = run.unconfirmedKind().filter(any -> procedure.needsAllFaults());
-          if (run.hasTakenEffect() && lacking.isEmpty()) {
-            var events = reactions.conclude();
-            var marks = events.stream().map(Sequels::mark);
-            boolean hasFailed =
-                dispatcher.planner().list().accepted(group.host()).isEmpty()
-                    && events.stream()
-                        .anyMatch(
-                            one -> one instanceof RunEvent.Outage outage && outage.isViolation());
-            // A damaged node may fail any check, so the final phase, which knows that, follows.
-            // It also follows an outage that fails no check, but must end the session.
-            return sequels.then(
-                Generators.sequence(marks.toArray(Generator[]::new)),
-                later ->
-                    procedure.leavesDamage() || hasFailed
-                        ? closing()
-                        : chain(group.sharesFault() ? List.of() : candidates, at, ATTEMPTS));
+          var lacking = injections.unconfirmedKind().filter(any -> procedure.needsAllFaults());
+          if (injections.haveTakenEffect() && lacking.isEmpty()) {
+            return conclude(group, at, reactions.conclude(), candidates);
           } else if (run.lacksEvent() && procedure.needsLeader()) {
             var missed = new Missed(at.step(), procedure.kind(), "", "no node was the leader");
             return sequels.then(mark(missed), later -> check(at));
@@ -311,8 +291,31 @@ final class ExperimentSchedule {
                   && !procedure.has(Procedure.Flag.PAUSES_LOAD)
                   && procedure.length().compareTo(LONGEST_REPEATED) < 0
               ? attempt(group, at, number + 1, now)
-              : unconfirmed(procedure, at, run, kind);
+              : unconfirmed(procedure, at, injections.results(kind), kind);
         });
+  }
+
+  /**
+   * Records the events of an experiment whose faults took effect, and goes on to its check. A
+   * damaged node may fail any check, so the final phase, which knows that, follows instead. It also
+   * follows an outage that fails no check, but must end the session.
+   */
+  private Generator conclude(
+      Group group, Place at, List<RunEvent.Request> events, List<Procedure> candidates) {
+    Experiment host = group.host();
+    boolean hasFailed =
+        dispatcher.planner().list().accepted(host).isEmpty()
+            && events.stream()
+                .anyMatch(one -> one instanceof RunEvent.Outage outage && outage.isViolation());
+    return sequels.then(
+        Generators.sequence(events.stream().map(Sequels::mark).toArray(Generator[]::new)),
+        now ->
+            dispatcher.procedure(host).leavesDamage() || hasFailed
+                ? closing()
+                : dispatcher.planner().defersReads(assignment.session())
+                        && !assignment.checks().awaitEffects()
+                    ? check(new Recovered(at.step(), true))
+                    : chain(group.sharesFault() ? List.of() : candidates, at, ATTEMPTS));
   }
 
   /** Returns a fault that affects every request, if it has a probability. */
@@ -343,7 +346,7 @@ final class ExperimentSchedule {
     ProcedureRun run = run(own, candidates.get(0).instructions().toArray(Instruction[]::new));
     LongFunction<Generator> rest =
         now -> {
-          if (!run.hasTakenEffect()) {
+          if (!run.injections().haveTakenEffect()) {
             return check(at);
           }
           assignment.join(candidates.get(0));
@@ -362,17 +365,17 @@ final class ExperimentSchedule {
         now -> check(at));
   }
 
-  private Generator unconfirmed(Procedure procedure, Place at, ProcedureRun run, String ofKind) {
+  private Generator unconfirmed(
+      Procedure procedure, Place at, List<RunEvent.FaultResult> results, String ofKind) {
     String why =
-        run.results(ofKind).stream()
+        results.stream()
             .flatMap(result -> result.impact().failure().or(result.probe()::observation).stream())
             .filter(text -> !text.isEmpty() && ProbeReason.of(text) != ProbeReason.AT_HEAL)
             .reduce("it was not probed", (earlier, later) -> later);
-    // Only a change of the members runs the user's code, by which a system can reject a fault.
     boolean isAvoided =
-        procedure.isAvoidable(ofKind)
-            && (FaultTraits.has(ofKind, FaultTrait.REMOVES_MEMBER)
-                || run.results(ofKind).stream().allMatch(one -> one.impact().failure().isEmpty()));
+        procedure.isRejectable(ofKind)
+            || (procedure.isAvoidable(ofKind)
+                && results.stream().allMatch(one -> one.impact().failure().isEmpty()));
     String kind = ProbeReason.of(why).hadNothingToAffect() || isAvoided ? "" : ofKind;
     return sequels.then(
         mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", why)),
@@ -380,7 +383,11 @@ final class ExperimentSchedule {
   }
 
   private Generator check(Place at) {
-    return sequels.then(mark(new Recovered(at.step())), this::nextGroup);
+    return check(new Recovered(at.step()));
+  }
+
+  private Generator check(Recovered passed) {
+    return sequels.then(mark(passed), this::nextGroup);
   }
 
   /** Only a nested list must record what it has left, because it has no log of experiments. */

@@ -50,8 +50,9 @@ public final class ReactionTimes {
     return switch (goal) {
       case REACTION -> of(service).isPresent() || (isUnmeasured(service) && !isNested);
       case SOLE_LEADER -> declared.needsMeasurement();
-      case RESTART, SURVIVAL, EMPTY_START, CATCH_UP, INTERRUPTION -> true;
-      default -> expectsFailover();
+      case SUCCESSOR, POSSIBLE_SUCCESSOR, SERVICE, DEPOSED_CLIENTS, TAKEOVER, POSSIBLE_TAKEOVER ->
+          expectsFailover();
+      default -> true;
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.planner;
 
+import static dev.ordeal.nemesis.internal.experiments.planner.Experiment.Trait.HANDOVER;
 import static dev.ordeal.nemesis.internal.experiments.planner.Experiment.Trait.MEASURES_REACTION;
 import static dev.ordeal.nemesis.internal.experiments.planner.Experiment.Trait.NEEDS_REACTION;
 import static dev.ordeal.nemesis.internal.experiments.planner.Experiment.Trait.PREFERS_OWN_STACK;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Omission;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,41 @@ class PlannerTest {
 
     assertThat(session()).containsExactly("lose a", "kill all", "lose b");
     assertThat(list.omission(slow)).contains(new Omission(Reason.NOT_QUICK, "kill"));
+  }
+
+  /** Runs a session to its end, and returns the hosts whose checks defer their reads. */
+  private List<String> deferring() {
+    var deferring = new ArrayList<Experiment>();
+    Session session = next(open(), false);
+    for (; session.state() != Session.State.TRAILING; session = next(session, false)) {
+      if (planner().defersReads(session.number())) {
+        deferring.add(session.hosts().get(session.hosts().size() - 1));
+      }
+    }
+    return names(deferring);
+  }
+
+  @Test
+  void only_the_handovers_of_a_quick_list_with_fresh_stacks_share_their_reads() {
+    var catalogue =
+        List.of(
+            Listed.of("db", "isolate", 0, QUICK, HANDOVER),
+            Listed.of("db", "pause", 0, QUICK, HANDOVER),
+            Listed.of("db", "kill", 0, QUICK, HANDOVER),
+            Listed.of("db", "slow", 0, QUICK));
+    list = new Wishes().quick(true).of(catalogue);
+    assertThat(deferring()).containsExactly("isolate", "pause");
+
+    progress = Progress.NONE.withoutFreshStacks("it is open");
+    assertThat(deferring()).isEmpty();
+
+    progress = Progress.NONE;
+    list = new Wishes().quick(true).accept("*").of(catalogue);
+    assertThat(deferring()).isEmpty();
+
+    progress = Progress.NONE;
+    list = new Wishes().of(catalogue);
+    assertThat(deferring()).isEmpty();
   }
 
   @Test

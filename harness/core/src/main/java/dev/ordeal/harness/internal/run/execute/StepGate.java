@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * violation. A later restart therefore cannot hide the damage of an earlier fault. If a fault has
  * left connections behind, a {@link Release} ends them once a check has passed without touching
  * them, and the check is repeated. In a list of experiments, the final reads follow a check under
- * load.
+ * load, unless the plan defers them.
  *
  * <p>This generator is mutable, and must be the outermost one of the main phase.
  */
@@ -62,6 +62,7 @@ final class StepGate implements Generator {
   private InjectionId step = InjectionId.NONE;
   private long timeout;
   private boolean hasFailed;
+  private boolean defersReads;
 
   /** Whether the check under load has passed, and the final reads follow. */
   private boolean isRereading;
@@ -116,6 +117,7 @@ final class StepGate implements Generator {
         && EventCodec.decode(emit.op()) instanceof Recovered recovered
         && !step.equals(recovered.id())) {
       step = recovered.id();
+      defersReads = recovered.defersReads();
       calls = null;
       pause.end();
       timeout = context.time() + checks.timeout().toNanos();
@@ -230,7 +232,7 @@ final class StepGate implements Generator {
     if (!(over instanceof TentativeFinalPhase phase)) {
       if (!over.hasPassed()) {
         return giveUp(context);
-      } else if (checks.rereads()) {
+      } else if (checks.rereads() && !defersReads) {
         check = null;
         isRereading = true;
         timeout = context.time() + checks.timeout().toNanos();

@@ -1,0 +1,321 @@
+package dev.ordeal.nemesis.internal.experiments.steps;
+
+import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent.Hit;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
+import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Arm;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitHolder;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitRestart;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.CatchUp;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Interrupt;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
+import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
+import dev.ordeal.nemesis.internal.schedule.FaultOps;
+import dev.ordeal.nemesis.internal.triggers.CatchUpCondition;
+import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the clients and the nodes for one experiment, and records their reactions. Times are in
+ * nanoseconds. This class is mutable.
+ */
+final class ExperimentObserver implements ProcedureRun.Observer {
+  private static final String EVENT = "event";
+
+  private final List<String> spared;
+  private final ExperimentEvents events;
+  private final UnaryOperator<Fault> strength;
+  private final ClientWatch clients;
+  private final Reactions reactions;
+  private final OutageWatch outages;
+  private final Guests guests;
+  private final Cast cast = new Cast();
+
+  /** When the latest heal began. */
+  private long healed;
+
+  /** Whether there was a crash or a heal, after which a failover takes an atypical time. */
+  private boolean followsCrashOrHeal;
+
+  /** Whether the latest wait for the clients has timed out. */
+  private boolean hasClientTimeout;
+
+  /** Whether a node that has files wrote nothing after its return. */
+  private boolean wasIdle;
+
+  private boolean awaitsRemoval;
+  private @Nullable CatchUpCondition catchUp;
+  private @Nullable Elect election;
+  private @Nullable Takeover takeover;
+
+  /**
+   * Prepares one execution.
+   *
+   * @param strength changes each fault before it is injected
+   */
+  ExperimentObserver(
+      StackExperiments plan,
+      ClientWatch clients,
+      Reactions reactions,
+      UnaryOperator<Fault> strength,
+      Guests guests) {
+    this.spared = plan.spared();
+    this.events = plan.events();
+    this.clients = clients;
+    this.reactions = reactions;
+    this.outages = reactions.outages();
+    this.strength = strength;
+    this.guests = guests;
+  }
+
+  @Override
+  public FaultOps resolve(Fault fault) {
+    return FaultOps.of(cast.apply(strength.apply(fault))).exempting(spared);
+  }
+
+  @Override
+  public void begin(Instruction next, ProcedureRun run) {
+    if (next instanceof AwaitClients await && !run.hasTimedOut()) {
+      clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
+    } else if (next instanceof AwaitTakeover await) {
+      long injected = run.injections().injected();
+      takeover =
+          clients.awaitTakeover(cast.actor(await.node()), await.sample(), injected, run.since());
+    }
+  }
+
+  @Override
+  public long due(Instruction next, ProcedureRun run, long now) {
+    return next instanceof AwaitTakeover
+        ? Objects.requireNonNull(takeover).due()
+        : next instanceof Instruction.Survive && outages.mustSurvive()
+            ? outages.due(run.since(), now, reactions)
+            : run.since() + length(next, run).toNanos();
+  }
+
+  /** Returns how long an instruction waits in all, unless something ends that sooner. */
+  private Duration length(Instruction next, ProcedureRun run) {
+    if (next instanceof Outlast wait && !run.hasTimedOut()) {
+      return reactions.atLeast(wait.least());
+    } else if (next instanceof Interrupt crash) {
+      long whole = run.injections().firstDuration(crash.task());
+      return Duration.ofNanos((long) (crash.share() * whole));
+    } else if (next instanceof AwaitClients await && !isOver(await.need(), run)) {
+      return switch (await.need()) {
+        case SUCCESS_IF_TOLERATED -> reactions.toleration(await.timeout());
+        case SUCCESS_WITHOUT_DEPOSED -> reactions.atLeast(await.timeout());
+        default -> await.timeout();
+      };
+    } else if (next instanceof AwaitHolder await && clients.holder().isEmpty()) {
+      return await.timeout();
+    }
+    return next instanceof AwaitRestart && run.hasOpsInFlight()
+        ? reactions.restart()
+        : Duration.ZERO;
+  }
+
+  /** Returns whether the clients have met a need, or cannot meet it. */
+  private boolean isOver(Need need, ProcedureRun run) {
+    return (run.hasTimedOut() && need != Need.ATTEMPT)
+        || clients.lacksClients(need)
+        || clients.hasReached(need);
+  }
+
+  @Override
+  public Duration timeout(Await await) {
+    return election == null
+        ? await.timeout()
+        : reactions.timeout(election.wanted(), await.timeout());
+  }
+
+  @Override
+  public boolean execute(Instruction next, ProcedureRun run, Context context) {
+    if (next instanceof Instruction.Inject inject) {
+      followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
+    } else if (next instanceof Instruction.Heal) {
+      healed = context.time();
+      followsCrashOrHeal = true;
+    } else if (next instanceof Sharing point) {
+      run.insert(guests.at(point, run.node(), context));
+      guests.node().ifPresent(run::aimAt);
+    } else if (next instanceof AwaitHolder await) {
+      clients
+          .holder()
+          .filter(await.nodes()::contains)
+          .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
+    } else if (next instanceof Instruction.EndAtTimeout
+        && (run.hasTimedOut() || hasClientTimeout)) {
+      run.end();
+    }
+    hasClientTimeout = false;
+    beginWatch(next, run);
+    recordReaction(next, run, context.time());
+    return true;
+  }
+
+  private void beginWatch(Instruction next, ProcedureRun run) {
+    if (next instanceof Count count && !run.injections().hasFailed(count.fault())) {
+      List<InjectionId> active = run.injections().of(count.fault());
+      String name = count.isSparse() ? InjectionId.SPARSE_WATCH : EVENT;
+      InjectionId id = watch(run, name, count.fault().inject() + " affects " + count.requests());
+      events.expectRequests(id, active.get(active.size() - 1), count.requests());
+    } else if (next instanceof Arm arm) {
+      events.expectPoint(watch(run, EVENT, arm.point().point().name()), arm.point(), arm.skipped());
+    } else if (next instanceof Elect elect) {
+      watchLeader(elect, run);
+    } else if (next instanceof CatchUp wanted) {
+      watchCatchUp(wanted, run);
+    } else if (next instanceof Instruction.Removal removal) {
+      watchRemoval(removal, run);
+    } else if (next instanceof Instruction.Reread) {
+      events.expectNothing(watch(run, InjectionId.READS_WATCH, "the clients have read their data"));
+      run.insert(List.of(new Await(Duration.ZERO, 0, false)));
+    }
+  }
+
+  private InjectionId watch(ProcedureRun run, String name, String condition) {
+    election = null;
+    catchUp = null;
+    awaitsRemoval = false;
+    return run.watch(name, condition, "the experiment");
+  }
+
+  private void watchLeader(Elect elect, ProcedureRun run) {
+    if (elect.wanted() == Leader.SOLE) {
+      events.expectSoleLeader(watch(run, EVENT, "there is only one leader"), elect.nodes());
+    } else {
+      boolean isNew = elect.wanted().isNew();
+      InjectionId id = watch(run, EVENT, isNew ? "the leader changes" : "there is a leader");
+      List<String> earlier = isNew ? events.claimants() : List.of();
+      events.expectLeader(id, elect.nodes(), cast.candidates(elect), earlier);
+    }
+    election = elect;
+  }
+
+  private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
+    if (!clients.hasReached(Need.SUCCESS) || wasIdle) {
+      run.end();
+      return;
+    }
+    String returned = cast.actor(wanted.node());
+    InjectionId id = watch(run, EVENT, returned + " catches up");
+    catchUp = new CatchUpCondition(returned, wanted.nodes(), wanted.isStarting(), wanted.writes());
+    events.expect(id, catchUp);
+  }
+
+  /** The user's queries of the members need not be thread-safe. */
+  private void watchRemoval(Instruction.Removal removal, ProcedureRun run) {
+    String leaving = cast.actor(removal.node());
+    if (run.injections().isConfirmed(removal.leave().inject())) {
+      reactions.add(Kind.RECONFIGURED, leaving, Duration.ZERO);
+    } else if (!run.hasOpsInFlight()) {
+      events.expectRemoval(watch(run, EVENT, leaving + " is no member"), leaving);
+      awaitsRemoval = true;
+    }
+  }
+
+  private void recordReaction(Instruction next, ProcedureRun run, long now) {
+    Injections injections = run.injections();
+    Duration sinceFault = Duration.ofNanos(now - injections.injected());
+    if (next instanceof Instruction.Reached reached) {
+      reactions.add(reached.kind(), "", sinceFault);
+    } else if (next instanceof Interrupt crash) {
+      Kind kind = injections.hasFailed(crash.task()) ? Kind.TASK_FAILED : Kind.TASK_BEGUN;
+      reactions.add(kind, "", Duration.ofNanos(now - injections.began(crash.task())));
+    } else if (next instanceof AwaitClients await) {
+      awaited(await.need(), sinceFault, run);
+    } else if (next instanceof AwaitRestart
+        && !run.hasOpsInFlight()
+        && !injections.hasObstructedMainHeal()) {
+      reactions.add(Kind.RESTARTED, "", Duration.ofNanos(now - run.since()));
+    } else if (next instanceof Outlast && !run.hasTimedOut()) {
+      reactions.outlasted();
+    } else if (next instanceof AwaitTakeover await) {
+      Takeover measured = Objects.requireNonNull(takeover);
+      if (reactions.paused(await, cast.actor(await.node()), measured, clients.usualLatency())) {
+        run.end();
+      }
+    } else if (next instanceof Await await && run.isWatching() && election != null) {
+      reactions.notElected(election.wanted(), await.timeout(), events.claimants());
+    }
+  }
+
+  /** Records the end of a wait for the clients. */
+  private void awaited(Need need, Duration sinceFault, ProcedureRun run) {
+    String deposed = cast.deposed().orElse("");
+    hasClientTimeout = run.hasTimedOut() || !clients.hasReached(need);
+    if (need == Need.FIRST_SUCCESS && hasClientTimeout) {
+      run.endWithoutEvent();
+    } else if (need == Need.SUCCESS_WITHOUT_DEPOSED && !hasClientTimeout) {
+      reactions.add(Kind.SERVED, "", sinceFault);
+    } else if (need == Need.REQUEST_TO_DEPOSED && !clients.serves(deposed)) {
+      reactions.drop(Goal.DEPOSED_CLIENTS);
+    } else if (need == Need.REQUEST_TO_DEPOSED && !hasClientTimeout) {
+      reactions.add(Kind.DEPOSED_CLIENTS, deposed, Duration.ZERO);
+    }
+  }
+
+  @Override
+  public void hit(Hit hit, long time, ProcedureRun run) {
+    String node = hit.node().orElse(null);
+    if (election != null && node != null) {
+      if (election.wanted() == Leader.SOLE && cast.deposed().equals(Optional.of(node))) {
+        reactions.returned(node);
+      }
+      cast.elect(election, node, events.claimants());
+      Duration after = Duration.ofNanos(time - run.injections().injected());
+      reactions.elected(election.wanted(), node, after, !followsCrashOrHeal);
+    } else if (catchUp != null && node != null) {
+      wasIdle = catchUp.isIdle();
+      if (catchUp.isWriting()) {
+        reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
+      }
+    } else if (awaitsRemoval && node != null) {
+      reactions.add(Kind.RECONFIGURED, node, Duration.ZERO);
+    }
+  }
+
+  @Override
+  public void recordOwn(InjectionId id, Op event, ProcedureRun run) {
+    boolean isMain = run.injections().isMain(id);
+    if (!event.type().completes()) {
+      if (isMain) {
+        outages.begin(event.time());
+      }
+    } else if (run.injections().isActive(id)) {
+      clients.begin();
+      if (isMain) {
+        outages.add(EventCodec.result(event.value()).impact().targets());
+      }
+    }
+  }
+
+  @Override
+  public void record(Op event) {
+    if (!event.isNemesis()) {
+      guests.record(event);
+    }
+    outages.record(event);
+  }
+}
