@@ -53,6 +53,7 @@ class MembershipFaultsTest {
     private final Set<String> in = new TreeSet<>(Set.of("n1", "n2", "n3"));
     private final Map<String, SimulatedHost> hosts = new HashMap<>();
     private boolean ignoresChanges;
+    private int rejectedJoins;
 
     @Override
     public Set<String> members() {
@@ -61,6 +62,9 @@ class MembershipFaultsTest {
 
     @Override
     public void join(Node node) {
+      if (rejectedJoins-- > 0) {
+        throw new IllegalStateException("the members have changed too recently");
+      }
       change(() -> in.add(node.name()));
     }
 
@@ -136,6 +140,17 @@ class MembershipFaultsTest {
         .containsExactly("1.000 leave n2", "2.000 rejoin n2", "4.000 heal");
     assertThat(fakeMembership.members()).containsExactlyInAnyOrder("n1", "n2", "n3");
     assertThat(run.verdict().evidence().gaps()).isEmpty();
+  }
+
+  @Test
+  void a_heal_repeats_a_rejected_request_until_its_timeout() {
+    Plan leave = Fault.leave(named("n2")).once(ofMillis(100));
+    fakeMembership.rejectedJoins = 3;
+    assertThat(run(leave).verdict().evidence().gaps()).isEmpty();
+    assertThat(fakeMembership.members()).contains("n2");
+
+    fakeMembership.rejectedJoins = Integer.MAX_VALUE;
+    assertThatThrownBy(() -> run(leave)).hasMessageContaining("changed too recently");
   }
 
   @Test

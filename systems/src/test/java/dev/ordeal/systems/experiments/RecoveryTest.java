@@ -101,8 +101,15 @@ class RecoveryTest {
         .containsPattern("not run .*" + name + ".*a member is unreachable");
   }
 
-  /** Removes a node only once a peer has reached it. */
-  private record Acknowledged(Set<String> members, Set<String> leaving) implements Membership {
+  /** Removes a node only once a peer has reached it, and rejects every later removal. */
+  private record RemovingOnce(Set<String> members, Set<String> leaving, AtomicBoolean wasRequested)
+      implements Membership {
+    static Backend backend() {
+      var all = new HashSet<>(Set.of("n1", "n2", "n3"));
+      var changes = new RemovingOnce(all, new HashSet<>(), new AtomicBoolean());
+      return Clusters.simulated(3, () -> changes.around(RAFT.get())).membership(nodes -> changes);
+    }
+
     @Override
     public void join(Node node) {
       members.add(node.name());
@@ -110,6 +117,9 @@ class RecoveryTest {
 
     @Override
     public void leave(Node node) {
+      if (wasRequested.getAndSet(true)) {
+        throw new IllegalStateException("the members have changed too recently");
+      }
       leaving.add(node.name());
     }
 
@@ -142,13 +152,19 @@ class RecoveryTest {
   @Test
   void a_change_that_needs_the_heal_has_not_happened_during_the_partition() {
     String name = "remove a follower while it is isolated";
-    var changes = new Acknowledged(new HashSet<>(Set.of("n1", "n2", "n3")), new HashSet<>());
-    Backend backend = Clusters.simulated(3, () -> changes.around(RAFT.get()));
-    Run run = run(name, backend.membership(nodes -> changes));
+    Run run = run(name, RemovingOnce.backend());
 
     assertThat(run.assertValid().details())
         .containsPattern("not run .*" + name)
         .containsIgnoringWhitespaces("it took effect only after the heal");
+  }
+
+  @Test
+  void no_crash_meets_a_change_that_is_rejected() {
+    Run run = run("kill the leader while the members change", RemovingOnce.backend());
+
+    assertThat(with(Status.PASSED, run)).isEmpty();
+    assertThat(run.text()).containsIgnoringWhitespaces("each request had failed before its crash");
   }
 
   /**

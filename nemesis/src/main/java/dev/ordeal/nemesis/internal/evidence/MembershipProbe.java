@@ -27,9 +27,7 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
         Polling.until(
             cluster,
             timeout(),
-            () ->
-                reportedMembership().equals(Optional.of(member))
-                    && membership.claims(node).orElse(member) == member);
+            () -> isReportedAs(member) && membership.claims(node).orElse(member) == member);
     var own =
         membership
             .claims(node)
@@ -47,21 +45,19 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
 
   /** Returns whether the system has made a change by now. The node may never learn of it. */
   public ProbeResult is(boolean member) throws InterruptedException {
-    boolean isShown =
-        Polling.until(cluster, BRIEFLY, () -> reportedMembership().equals(Optional.of(member)));
+    boolean isShown = Polling.until(cluster, BRIEFLY, () -> isReportedAs(member));
     String change = (isShown ? " had " : " had not ") + (member ? "joined" : "left");
     return new ProbeResult(isShown, node.name() + change + " by the heal");
   }
 
   /** Returns whether the system reports the given membership status before the timeout. */
   public boolean awaitMembership(boolean member) throws InterruptedException {
-    return Polling.until(
-        cluster, timeout(), () -> reportedMembership().equals(Optional.of(member)));
+    return Polling.until(cluster, timeout(), () -> isReportedAs(member));
   }
 
-  /** Returns whether the system now reports the node as no member. */
-  public boolean hasLeft() {
-    return reportedMembership().equals(Optional.of(false));
+  /** Returns whether the system now reports the given membership status. */
+  public boolean isReportedAs(boolean member) {
+    return reportedMembership().equals(Optional.of(member));
   }
 
   /** Returns empty if the membership query fails. */

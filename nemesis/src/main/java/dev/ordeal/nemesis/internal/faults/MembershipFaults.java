@@ -15,9 +15,12 @@ import dev.ordeal.nemesis.internal.injection.FaultKind;
 import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
+import dev.ordeal.nemesis.internal.time.Polling;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Membership changes. They are confirmed when both the system and the node report the change. */
@@ -35,6 +38,9 @@ public final class MembershipFaults {
       FaultKind.of("replace targets", "join-new", () -> new Change("replace", false, true));
 
   static final List<FaultKind> KINDS = List.of(LEAVE, JOIN, REPLACE);
+
+  /** The pause before a heal repeats a request that the system has rejected. */
+  private static final Duration RETRY = Duration.ofSeconds(1);
 
   private MembershipFaults() {}
 
@@ -115,15 +121,30 @@ public final class MembershipFaults {
       cluster.capability(Storage.class).orElseThrow().erase(node);
     }
 
+    /** A system may reject a change for some time after another one, or after an election. */
     private void changeBack(MembershipProbe probe) throws InterruptedException {
-      request(probe.membership(), probe.node(), !joins);
-      if (!probe.awaitMembership(!joins)) {
+      Optional<RuntimeException> rejection =
+          Polling.lookUntil(
+              probe.cluster(), probe.timeout(), RETRY, () -> requestBack(probe), Optional::isEmpty);
+      if (rejection.isPresent()) {
+        throw rejection.get();
+      } else if (!probe.awaitMembership(!joins)) {
         throw new IllegalStateException(
             probe.node().name()
                 + (joins ? " did not leave" : " did not join")
                 + " the cluster within "
                 + probe.timeout().toSeconds()
                 + " s of the request");
+      }
+    }
+
+    /** Returns the rejection of the request, unless the members are already as it wants them. */
+    private Optional<RuntimeException> requestBack(MembershipProbe probe) {
+      try {
+        request(probe.membership(), probe.node(), !joins);
+        return Optional.empty();
+      } catch (RuntimeException rejection) {
+        return Optional.of(rejection).filter(any -> !probe.isReportedAs(!joins));
       }
     }
 

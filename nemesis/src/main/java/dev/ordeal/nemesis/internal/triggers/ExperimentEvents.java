@@ -183,7 +183,7 @@ public final class ExperimentEvents {
                   cluster,
                   "members",
                   () -> {
-                    if (probe.hasLeft()) {
+                    if (probe.isReportedAs(false)) {
                       watch.saw(node, name + " is no member");
                     }
                     return Optional.of(LEADER_POLL);

@@ -25,7 +25,7 @@ final class Injections {
   private record Operation(Fault fault, String f) {}
 
   /** The latest operation of a fault. */
-  private record Latest(InjectionId id, Operation operation, long began, boolean hasFailed) {}
+  private record Latest(InjectionId id, Operation operation, long began) {}
 
   private final Map<InjectionId, Fault> faults = new HashMap<>();
 
@@ -39,6 +39,9 @@ final class Injections {
   private final List<InjectionId> obstructed = new ArrayList<>();
 
   private final Set<InjectionId> repeated = new HashSet<>();
+
+  /** Those whose injection or heal has thrown. */
+  private final Set<InjectionId> failed = new HashSet<>();
 
   /** The kind of each injection of a main fault. */
   private final Map<InjectionId, String> main = new LinkedHashMap<>();
@@ -97,23 +100,22 @@ final class Injections {
     Fault fault = faults.get(id);
     if (fault != null) {
       var operation = new Operation(fault, invocation.f());
-      latest.put(fault, new Latest(id, operation, invocation.time(), false));
+      latest.put(fault, new Latest(id, operation, invocation.time()));
       injected = active.contains(id) ? invocation.time() : injected;
     }
   }
 
   /** Takes note of the completion of an op of the procedure. */
   void completed(InjectionId id, Op completion) {
-    boolean hasFailed = EventCodec.failure(completion).isPresent();
-    if (!hasFailed) {
+    if (EventCodec.failure(completion).isEmpty()) {
       obstructed.remove(id);
-    } else if (isMain(id) && !active.contains(id) && !obstructed.contains(id)) {
-      hasFailedHeal = true;
+    } else {
+      failed.add(id);
+      hasFailedHeal |= isMain(id) && !active.contains(id) && !obstructed.contains(id);
     }
     Latest own = latest.get(faults.get(id));
     if (own != null && own.id.equals(id)) {
       firstDurations.putIfAbsent(own.operation, completion.time() - own.began);
-      latest.put(fault(id), new Latest(id, own.operation, own.began, hasFailed));
     }
     String kind = main.get(id);
     if (kind != null) {
@@ -139,9 +141,9 @@ final class Injections {
     return injected;
   }
 
-  /** Returns whether the latest injection or heal of a fault has thrown. */
+  /** Returns whether the latest operation of a fault has thrown, or is the heal of one that has. */
   boolean hasFailed(Fault fault) {
-    return latest(fault).hasFailed;
+    return failed.contains(latest(fault).id);
   }
 
   /** Returns when the latest injection or heal of a fault began. */
