@@ -188,6 +188,7 @@ class NamedRequestsTest {
     awaitCount("f", 1);
     remove("f");
     assertThat(read(first)).isEqualTo("+1");
+    assertThat(read(send("GET 0"))).isEqualTo("+0");
 
     add("g", "hold_past_close", "DEL N", 1);
     Socket second = send("DEL 2");

@@ -118,9 +118,6 @@ final class ConnectionFaults {
   private long added;
   private long heldBytes;
 
-  /** How many more of the responses began after the end of their client's stream than before. */
-  private long halfCloses;
-
   ConnectionFaults(long seed) {
     this.seed = seed;
   }
@@ -178,16 +175,6 @@ final class ConnectionFaults {
   /** A client that opens and ends connections during a silence may never use its older ones. */
   void connectionEnded() {
     active.values().forEach(one -> one.awaitRequest(one.isOfOpenConnections()));
-  }
-
-  /** Takes note of the beginning of a response. */
-  void responded(boolean hasClientEnded) {
-    halfCloses += hasClientEnded ? 1 : -1;
-  }
-
-  /** Returns whether the clients usually end their stream while they wait for a response. */
-  boolean doClientsHalfClose() {
-    return halfCloses > 0;
   }
 
   /** Returns a fault that has affected nothing, because the client does not keep connections. */

@@ -92,7 +92,8 @@ final class Exchanges {
    */
   void clientEnded(End how, Consumer<End> server) {
     Runnable late = () -> server.accept(End.FINISHED);
-    boolean hasGivenUp = how != End.FINISHED || !faults.doClientsHalfClose();
+    boolean hasGivenUp =
+        how != End.FINISHED || !faults.calls().isHalfClosed(expectation().pending());
     if (!gate.requests().outlivesClient(late, hasGivenUp)
         && (http2 == null || !http2.requests().outlivesClient(late, hasGivenUp))) {
       server.accept(how);
@@ -220,8 +221,8 @@ final class Exchanges {
     boolean mayLose =
         awaitsResponse && !faults.isEmpty() && !isMultiplexed() && !http.isInterim(bytes);
     timeRequest();
-    if (awaitsResponse) {
-      faults.responded(parts.connection.hasClientEnded());
+    if (awaitsResponse && http2 == null) {
+      faults.calls().responseBegan(expectation().pending(), parts.connection.hasClientEnded());
     }
     awaitsResponse = false;
     if (mayLose && lose()) {

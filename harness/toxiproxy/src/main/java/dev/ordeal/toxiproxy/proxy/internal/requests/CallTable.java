@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -85,6 +86,9 @@ public final class CallTable {
   private final Map<String, Long> promptResponses = new HashMap<>();
   private boolean hasBlockingCalls;
 
+  /** By name, how many more responses began after the end of the client's stream than before. */
+  private final Map<String, Long> halfCloses = new HashMap<>();
+
   /** Counts a request. */
   public void add(Call call) {
     add(call, "");
@@ -148,6 +152,16 @@ public final class CallTable {
     if (call.waiting() == Wait.UNKNOWN) {
       rows.computeIfPresent(call.name(), (name, row) -> row.withResponse());
     }
+  }
+
+  /** Records the beginning of the response to a request, which may be unknown. */
+  public void responseBegan(Optional<Call> call, boolean hasClientEnded) {
+    halfCloses.merge(call.map(this::nameOf).orElse(Call.ANY), hasClientEnded ? 1L : -1L, Long::sum);
+  }
+
+  /** Returns whether clients usually end their stream while they wait for such a request. */
+  public boolean isHalfClosed(Optional<Call> call) {
+    return halfCloses.getOrDefault(call.map(this::nameOf).orElse(Call.ANY), 0L) > 0;
   }
 
   /** Records that the server has kept an HTTP request from one time to another, in nanoseconds. */
