@@ -187,7 +187,7 @@ public record Blame(
             .filter(one -> untried.isEmpty() && mayBeLate(first) && !isShared(one, session))
             .filter(one -> !one.experiment().equals(BASELINE));
     String detail =
-        late.map(one -> lateness(first, one)).orElseGet(() -> appearance(seen, session, untried));
+        late.map(one -> lateness(first, one)).orElseGet(() -> appearance(first, session, untried));
     return new Blame(
         late.map(Attempt::experiment).orElse(SEQUENCE),
         session,
@@ -206,21 +206,37 @@ public record Blame(
         && other.attempts().stream().noneMatch(one -> isShared(one, other));
   }
 
-  private static String appearance(Attempt seen, Session session, List<String> untried) {
+  private static String appearance(Anomaly anomaly, Session session, List<String> untried) {
+    Attempt seen = at(anomaly.breaks(), session);
     int others = session.sharing(seen).size() - 1;
-    return others > 0
-        ? "it appeared when \"%s\" and %d more ran together in session %d; %s on a fresh stack"
+    if (others > 0) {
+      return "it appeared when \"%s\" and %d more ran together in session %d; %s on a fresh stack"
+          .formatted(
+              seen.experiment(),
+              others,
+              session.number(),
+              untried.isEmpty() ? "none causes it separately" : "not all were repeated");
+    }
+    Attempt earliest =
+        suspects(anomaly, session).stream()
+            .min(Comparator.comparingInt(Attempt::position))
+            .orElse(seen);
+    List<String> names = experiments(session);
+    return earliest.equals(seen)
+        ? "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
             .formatted(
                 seen.experiment(),
-                others,
+                names.indexOf(seen.experiment()) + 1,
                 session.number(),
-                untried.isEmpty() ? "none causes it separately" : "not all were repeated")
-        : "it appeared at \"%s\" (experiment %d of session %d), which %s on a fresh stack"
+                untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it")
+        : "it arose between \"%s\" and \"%s\" (experiments %d to %d of session %d); %s on a fresh stack"
             .formatted(
+                earliest.experiment(),
                 seen.experiment(),
-                experiments(session).indexOf(seen.experiment()) + 1,
+                names.indexOf(earliest.experiment()) + 1,
+                names.indexOf(seen.experiment()) + 1,
                 session.number(),
-                untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it");
+                untried.isEmpty() ? "none causes it again" : "not all were repeated");
   }
 
   private static boolean isShared(Attempt attempt, Session session) {

@@ -258,6 +258,19 @@ class ExperimentJudgeTest {
   }
 
   @Test
+  void a_loss_that_no_experiment_repeats_names_the_range_of_its_suspects() {
+    var write = new Op(11, 0, 0, Op.Type.OK, "write", 1L, null);
+    var read = new Op(25, 0, 0, Op.Type.OK, "read", null, null);
+    session(Verdict.of(List.of(Anomaly.of("lost-write", "", write, read))), "a", "b");
+    session(Verdict.valid(), "b");
+    session(Verdict.valid(), "a");
+
+    assertThat(names(Status.FAILED)).containsExactly(SEQUENCE);
+    assertThat(judge().blames().get(0).detail())
+        .contains("between \"a\" and \"b\" (experiments 1 to 2 of session 1); none causes it");
+  }
+
+  @Test
   void a_stall_that_no_experiment_repeats_still_fails_the_run() {
     session(found(21, 25, "stalled-effect"), "a", "b");
     session(Verdict.valid(), "b");
