@@ -39,7 +39,6 @@ import dev.ordeal.nemesis.internal.catalogue.PlanRound;
 import dev.ordeal.nemesis.internal.catalogue.StackFaults;
 import dev.ordeal.nemesis.internal.experiments.catalogue.DependencyList;
 import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
-import dev.ordeal.nemesis.internal.experiments.steps.SweepSchedule;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import java.time.Duration;

@@ -229,7 +229,8 @@ public record Blame(
                 names.indexOf(seen.experiment()) + 1,
                 session.number(),
                 untried.contains(seen.experiment()) ? "was not repeated" : "does not cause it")
-        : "it arose between \"%s\" and \"%s\" (experiments %d to %d of session %d); %s on a fresh stack"
+        : ("it arose between \"%s\" and \"%s\" (experiments %d to %d of session %d); %s on a"
+                + " fresh stack")
             .formatted(
                 earliest.experiment(),
                 seen.experiment(),

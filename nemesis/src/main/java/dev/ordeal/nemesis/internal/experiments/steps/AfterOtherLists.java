@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.schedule.Sequels;
 
 /**
  * Announces a list at once, but runs it only when those that were announced before it have ended.

@@ -27,6 +27,8 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
 import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.schedule.FaultOps;
+import dev.ordeal.nemesis.internal.schedule.Injections;
+import dev.ordeal.nemesis.internal.schedule.ProcedureRun;
 import dev.ordeal.nemesis.internal.triggers.CatchUpCondition;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import java.time.Duration;

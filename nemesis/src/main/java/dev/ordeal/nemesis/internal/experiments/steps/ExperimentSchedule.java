@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.steps;
 
-import static dev.ordeal.nemesis.internal.experiments.steps.Sequels.mark;
+import static dev.ordeal.nemesis.internal.schedule.Sequels.mark;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.InjectionId;
@@ -28,8 +28,11 @@ import dev.ordeal.nemesis.internal.experiments.planner.Group;
 import dev.ordeal.nemesis.internal.experiments.planner.SelectedList;
 import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import dev.ordeal.nemesis.internal.schedule.AfterSuccess;
+import dev.ordeal.nemesis.internal.schedule.Injections;
 import dev.ordeal.nemesis.internal.schedule.Place;
+import dev.ordeal.nemesis.internal.schedule.ProcedureRun;
 import dev.ordeal.nemesis.internal.schedule.Scope;
+import dev.ordeal.nemesis.internal.schedule.Sequels;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.Sweep;
 import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.schedule.ListPart;
 import dev.ordeal.nemesis.internal.schedule.Scope;
+import dev.ordeal.nemesis.internal.schedule.Sequels;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import java.util.List;
 import java.util.Optional;

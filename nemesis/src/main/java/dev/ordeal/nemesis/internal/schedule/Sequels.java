@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.internal.experiments.steps;
+package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.generator.Context;
@@ -7,23 +7,22 @@ import dev.ordeal.harness.generator.Generator.Exhausted;
 import dev.ordeal.harness.generator.Generator.Next;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.schedule.OwnOps;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Chains generators, each of which is chosen only when its predecessor has ended. */
-final class Sequels {
+public final class Sequels {
   private final Consumer<Op> listener;
 
   /** Creates chains that pass each event to a listener, before their current generator. */
-  Sequels(Consumer<Op> listener) {
+  public Sequels(Consumer<Op> listener) {
     this.listener = listener;
   }
 
   /** Returns a generator that makes its decision once, however often it is polled. */
-  static Generator decided(Function<Context, Generator> decision) {
+  public static Generator decided(Function<Context, Generator> decision) {
     var made = new ArrayList<Generator>();
     return context -> {
       if (made.isEmpty()) {
@@ -34,12 +33,12 @@ final class Sequels {
   }
 
   /** Returns a generator that records one event. */
-  static Generator mark(RunEvent.Request event) {
+  public static Generator mark(RunEvent.Request event) {
     return OwnOps.of(Generators.once(event.op()));
   }
 
   /** Returns a generator whose sequel is a function of the time at which the first has ended. */
-  Generator then(Generator first, LongFunction<Generator> sequel) {
+  public Generator then(Generator first, LongFunction<Generator> sequel) {
     return new Then(first, decided(context -> sequel.apply(context.time())));
   }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.internal.experiments.steps;
+package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.InjectionId;
@@ -18,10 +18,6 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.WaitAtRandom;
-import dev.ordeal.nemesis.internal.schedule.FaultOps;
-import dev.ordeal.nemesis.internal.schedule.OwnOps;
-import dev.ordeal.nemesis.internal.schedule.Place;
-import dev.ordeal.nemesis.internal.schedule.Timetable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  * waits by itself, and leaves all else to its {@link Observer}. It is mutable, so it offers the
  * same op until that appears in the history. Times are in nanoseconds.
  */
-final class ProcedureRun implements Generator {
+public final class ProcedureRun implements Generator {
   /** The longest wait for operations, because the load may have ended, or be stuck. */
   private static final long OVERTIME = Duration.ofSeconds(10).toNanos();
 
   /** Executes the instructions that watch the system, or that depend on what it has done. */
-  interface Observer {
+  public interface Observer {
     /** Returns the operations of a fault as it is injected now. */
     default FaultOps resolve(Fault fault) {
       return FaultOps.of(fault);
@@ -89,64 +85,69 @@ final class ProcedureRun implements Generator {
   private boolean lacksEvent;
   private boolean hasTimedOut;
 
-  ProcedureRun(List<Instruction> instructions, Place place, Observer observer) {
+  /** Prepares one execution, whose ids begin with a place. */
+  public ProcedureRun(List<Instruction> instructions, Place place, Observer observer) {
     this.todo = new ArrayDeque<>(instructions);
     this.place = place;
     this.observer = observer;
   }
 
-  Injections injections() {
+  /** Returns what it has injected so far. */
+  public Injections injections() {
     return injections;
   }
 
   /** Returns whether an event that the procedure needs did not occur. */
-  boolean lacksEvent() {
+  public boolean lacksEvent() {
     return lacksEvent;
   }
 
   /**
    * Returns whether the wait for an event has timed out, and only the clients were awaited since.
    */
-  boolean hasTimedOut() {
+  public boolean hasTimedOut() {
     return hasTimedOut;
   }
 
-  boolean isWatching() {
+  /** Returns whether a watch is open. */
+  public boolean isWatching() {
     return !watch.isEmpty();
   }
 
-  boolean hasOpsInFlight() {
+  /** Returns whether one of its ops has begun, and not completed. */
+  public boolean hasOpsInFlight() {
     return !inFlight.isEmpty();
   }
 
   /** Returns when the next instruction began to wait. */
-  long since() {
+  public long since() {
     return since;
   }
 
   /** Returns the node of the latest event, which {@link Mode#AT_EVENT} targets. */
-  Optional<String> node() {
+  public Optional<String> node() {
     return node;
   }
 
-  void aimAt(String other) {
+  /** Replaces the node of the latest event. */
+  public void aimAt(String other) {
     node = Optional.of(other);
   }
 
   /** Makes some instructions the next ones. */
-  void insert(List<? extends Instruction> first) {
+  public void insert(List<? extends Instruction> first) {
     for (int i = first.size() - 1; i >= 0; i--) {
       todo.addFirst(first.get(i));
     }
   }
 
   /** Drops the remaining instructions. The active faults are still healed. */
-  void end() {
+  public void end() {
     todo.clear();
   }
 
-  /** Likewise, because an event that the procedure needs did not occur. */
-  void endWithoutEvent() {
+  /** Drops the remaining instructions, because an event that they need did not occur. */
+  public void endWithoutEvent() {
     lacksEvent = true;
     end();
   }
@@ -156,7 +157,7 @@ final class ProcedureRun implements Generator {
    *
    * @param plan describes what follows its event
    */
-  InjectionId watch(String name, String condition, String plan) {
+  public InjectionId watch(String name, String condition, String plan) {
     watch = place.id(name, ops);
     offer(new Watch(watch, condition, plan).op(), true);
     return watch;

@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.internal.experiments.steps;
+package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.InjectionId;
@@ -20,7 +20,7 @@ import java.util.Set;
  * The injections of one {@link ProcedureRun}, with their heals and their results. Times are in
  * nanoseconds. This class is mutable.
  */
-final class Injections {
+public final class Injections {
   /** The injection or the heal of a fault. */
   private record Operation(Fault fault, String f) {}
 
@@ -52,6 +52,8 @@ final class Injections {
   private long injected;
   private boolean hasFailedHeal;
 
+  Injections() {}
+
   /** Adds an injection that is about to begin. */
   void add(InjectionId id, Fault fault, boolean isMain) {
     faults.put(id, fault);
@@ -62,7 +64,7 @@ final class Injections {
   }
 
   /** Returns the active injections of a fault, oldest first. */
-  List<InjectionId> of(Fault fault) {
+  public List<InjectionId> of(Fault fault) {
     return active.stream().filter(id -> fault(id).equals(fault)).toList();
   }
 
@@ -125,11 +127,13 @@ final class Injections {
     }
   }
 
-  boolean isActive(InjectionId id) {
+  /** Returns whether the heal of an injection has yet to begin. */
+  public boolean isActive(InjectionId id) {
     return active.contains(id);
   }
 
-  boolean isMain(InjectionId id) {
+  /** Returns whether an injection is that of a main fault. */
+  public boolean isMain(InjectionId id) {
     return main.containsKey(id);
   }
 
@@ -137,22 +141,22 @@ final class Injections {
    * Returns when the latest injection began. A reaction time that counted from its confirmation
    * could be too short, because the cluster already reacts during the probes.
    */
-  long injected() {
+  public long injected() {
     return injected;
   }
 
   /** Returns whether the latest operation of a fault has thrown, or is the heal of one that has. */
-  boolean hasFailed(Fault fault) {
+  public boolean hasFailed(Fault fault) {
     return failed.contains(latest(fault).id);
   }
 
   /** Returns when the latest injection or heal of a fault began. */
-  long began(Fault fault) {
+  public long began(Fault fault) {
     return latest(fault).began;
   }
 
   /** Returns how long that operation took at first, or 0 if none has completed. */
-  long firstDuration(Fault fault) {
+  public long firstDuration(Fault fault) {
     return firstDurations.getOrDefault(latest(fault).operation, 0L);
   }
 
@@ -164,7 +168,8 @@ final class Injections {
     return !obstructed.isEmpty();
   }
 
-  boolean hasObstructedMainHeal() {
+  /** Returns whether a heal of a main fault under another fault has yet to succeed. */
+  public boolean hasObstructedMainHeal() {
     return obstructed.stream().anyMatch(this::isMain);
   }
 
@@ -174,22 +179,22 @@ final class Injections {
   }
 
   /** Returns the results of the injections and heals of the main faults of a kind. */
-  List<FaultResult> results(String kind) {
+  public List<FaultResult> results(String kind) {
     return results.getOrDefault(kind, List.of());
   }
 
   /** Returns whether a main fault of a kind was confirmed. */
-  boolean isConfirmed(String kind) {
+  public boolean isConfirmed(String kind) {
     return results(kind).stream().anyMatch(result -> result.probe().isConfirmed());
   }
 
   /** Returns whether any main fault was confirmed. */
-  boolean haveTakenEffect() {
+  public boolean haveTakenEffect() {
     return main.values().stream().anyMatch(this::isConfirmed);
   }
 
   /** Returns a kind of main fault that was injected, but never confirmed. */
-  Optional<String> unconfirmedKind() {
+  public Optional<String> unconfirmedKind() {
     return main.values().stream().filter(kind -> !isConfirmed(kind)).findFirst();
   }
 }

@@ -1,6 +1,6 @@
-package dev.ordeal.nemesis.internal.experiments.steps;
+package dev.ordeal.nemesis.internal.schedule;
 
-import static dev.ordeal.nemesis.internal.experiments.steps.Sequels.mark;
+import static dev.ordeal.nemesis.internal.schedule.Sequels.mark;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
@@ -20,8 +20,6 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
-import dev.ordeal.nemesis.internal.schedule.Place;
-import dev.ordeal.nemesis.internal.schedule.Scope;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +34,7 @@ import java.util.TreeSet;
  * their start-up, and then ends. No planner chooses its points: all are armed together, and the
  * first that a thread reaches is next. This class is mutable.
  */
-public final class SweepSchedule {
+final class SweepSchedule {
   /** The least time for which a sweep waits for its next point. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -71,7 +69,7 @@ public final class SweepSchedule {
   }
 
   /** Returns the schedule of a sweep that is a part of a plan. */
-  public static Generator of(Sweep sweep, Scope scope) {
+  static Generator of(Sweep sweep, Scope scope) {
     var schedule = new SweepSchedule(sweep, scope);
     return schedule.sequels.then(schedule.listing(0, false), now -> schedule.check(1, FIRST_QUIET));
   }
@@ -87,7 +85,7 @@ public final class SweepSchedule {
   }
 
   private Generator listing(int round, boolean isLast) {
-    return mark(new ListPoints(place.id("points", round), isAtStarts && !isLast, isLast));
+    return mark(new ListPoints(place.id("listing", round), isAtStarts && !isLast, isLast));
   }
 
   private Generator check(int round, Duration quiet) {
