@@ -164,7 +164,7 @@ class RecoveryTest {
     Run run = run("kill the leader while the members change", RemovingOnce.backend());
 
     assertThat(with(Status.PASSED, run)).isEmpty();
-    assertThat(run.text()).containsIgnoringWhitespaces("each request had failed before its crash");
+    assertThat(run.text()).containsIgnoringWhitespaces("each join, had failed before");
   }
 
   /**

@@ -43,6 +43,9 @@ public final class Injections {
   /** Those whose injection or heal has thrown. */
   private final Set<InjectionId> failed = new HashSet<>();
 
+  /** Those of main faults that were confirmed. */
+  private final Set<InjectionId> confirmed = new HashSet<>();
+
   /** The kind of each injection of a main fault. */
   private final Map<InjectionId, String> main = new LinkedHashMap<>();
 
@@ -121,9 +124,11 @@ public final class Injections {
     }
     String kind = main.get(id);
     if (kind != null) {
-      results
-          .computeIfAbsent(kind, any -> new ArrayList<>())
-          .add(EventCodec.result(completion.value()));
+      FaultResult result = EventCodec.result(completion.value());
+      results.computeIfAbsent(kind, any -> new ArrayList<>()).add(result);
+      if (result.probe().isConfirmed()) {
+        confirmed.add(id);
+      }
     }
   }
 
@@ -148,6 +153,12 @@ public final class Injections {
   /** Returns whether the latest operation of a fault has thrown, or is the heal of one that has. */
   public boolean hasFailed(Fault fault) {
     return failed.contains(latest(fault).id);
+  }
+
+  /** Returns whether the latest operation of a fault has failed, or has nothing to heal. */
+  public boolean isInVain(Fault fault) {
+    InjectionId id = latest(fault).id;
+    return hasFailed(fault) || !(isActive(id) || confirmed.contains(id));
   }
 
   /** Returns when the latest injection or heal of a fault began. */
@@ -185,12 +196,12 @@ public final class Injections {
 
   /** Returns whether a main fault of a kind was confirmed. */
   public boolean isConfirmed(String kind) {
-    return results(kind).stream().anyMatch(result -> result.probe().isConfirmed());
+    return confirmed.stream().map(main::get).anyMatch(kind::equals);
   }
 
   /** Returns whether any main fault was confirmed. */
   public boolean haveTakenEffect() {
-    return main.values().stream().anyMatch(this::isConfirmed);
+    return !confirmed.isEmpty();
   }
 
   /** Returns a kind of main fault that was injected, but never confirmed. */

@@ -36,7 +36,7 @@ public enum Goal {
   CATCH_UP(false),
   /** Each crash followed the start of a maintenance task that had not failed. */
   INTERRUPTION(false),
-  /** A crash of the leader followed the request of a membership change that had not failed. */
+  /** The leader crashed after the request of a removal, and of a join, that had not failed. */
   INTERRUPTED_CHANGE(false),
   /** The members changed during a partition, which a safe system may refuse. */
   RECONFIGURATION(false),
@@ -73,7 +73,7 @@ public enum Goal {
       case RESTART -> seen.contains(Kind.RESTARTED);
       case EMPTY_START -> seen.contains(Kind.STARTED_EMPTY);
       case INTERRUPTION -> seen.contains(Kind.TASK_BEGUN) && !seen.contains(Kind.TASK_FAILED);
-      case INTERRUPTED_CHANGE -> seen.contains(Kind.TASK_BEGUN);
+      case INTERRUPTED_CHANGE -> seen.contains(Kind.LEAVING) && seen.contains(Kind.JOINING);
       case RECONFIGURATION -> seen.contains(Kind.RECONFIGURED);
       case OVERTAKING -> seen.contains(Kind.OVERTAKEN);
       case CATCH_UP -> seen.contains(Kind.CATCHING_UP);

@@ -195,9 +195,13 @@ public sealed interface RunEvent {
       STARTED_EMPTY,
       /** The node had missed writes, and was writing at a crash, this long after its return. */
       CATCHING_UP,
-      /** A crash came this long after the request of a maintenance task or a membership change. */
+      /** A crash came this long after the start of a maintenance task. */
       TASK_BEGUN,
-      /** The request had failed before that crash. */
+      /** The leader crashed this long after the request to remove a member. */
+      LEAVING,
+      /** The leader crashed this long after the request to add a member. */
+      JOINING,
+      /** Such a task or request had failed before its crash. */
       TASK_FAILED,
       /** The node had left the cluster during a partition. */
       RECONFIGURED,

@@ -26,7 +26,12 @@ public record Goals(
   public static final Goals NONE = new Goals("", List.of(), List.of(), Optional.empty());
 
   private static final Set<Reaction.Kind> CRASHES =
-      Set.of(Reaction.Kind.CATCHING_UP, Reaction.Kind.TASK_BEGUN, Reaction.Kind.TASK_FAILED);
+      Set.of(
+          Reaction.Kind.CATCHING_UP,
+          Reaction.Kind.TASK_BEGUN,
+          Reaction.Kind.LEAVING,
+          Reaction.Kind.JOINING,
+          Reaction.Kind.TASK_FAILED);
 
   private static final String DECLARE =
       "If it must fail over, add .survivesLossOf(1) to the trial, which makes this an anomaly. If"
@@ -131,7 +136,7 @@ public record Goals(
                   + " it is repeated.")
               .formatted(service);
       case INTERRUPTED_CHANGE ->
-          "A crash while the members of %s change: each request had failed before its crash."
+          "A crash while the members of %s change: each removal, or each join, had failed before."
               .formatted(service);
       case RECONFIGURATION ->
           ("A change of the members of %s during a partition: it took effect only after the heal,"
@@ -182,7 +187,9 @@ public record Goals(
       case RESTARTED -> "ready after " + time;
       case CATCHING_UP -> one.node() + " was writing at the crash, " + time + " after its return";
       case STARTED_EMPTY -> "ready without its data after " + time;
-      case TASK_BEGUN -> "crashed " + time + " after the request";
+      case TASK_BEGUN -> "crashed " + time + " after the start of the task";
+      case LEAVING -> "crashed " + time + " into a removal";
+      case JOINING -> "crashed " + time + " into a join";
       case TASK_FAILED -> "the request failed within " + time;
       case RECONFIGURED -> one.node() + " left during the partition";
       case OVERTAKEN -> "newer requests succeeded first";

@@ -72,8 +72,10 @@ public sealed interface Instruction {
   /**
    * Waits for a share of the time that the latest injection or heal of a task took at first, and
    * records whether that has failed. A crash follows.
+   *
+   * @param kind the reaction if it has not
    */
-  record Interrupt(Fault task, double share) implements Instruction {
+  record Interrupt(Fault task, double share, Reaction.Kind kind) implements Instruction {
     /** The shares at which an experiment interrupts its task. */
     static final List<Double> SHARES = List.of(0.25, 0.5, 0.75);
   }

@@ -4,6 +4,7 @@ import static dev.ordeal.nemesis.internal.experiments.catalogue.ClusterExperimen
 import static dev.ordeal.nemesis.internal.experiments.catalogue.ServiceExperiments.MOMENT;
 
 import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
 import dev.ordeal.harness.cluster.CustomFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.experiments.catalogue.ClusterExperiments.Subject;
@@ -43,12 +44,14 @@ record MaintenanceExperiments(ServiceExperiments service, CustomFault task) {
     Fault run = Fault.custom(task, node.targets());
     Procedure all = begin("kill during", node);
     for (Duration delay : DELAYS) {
-      all = crashed(node, all.inject(run).lasting(delay), new Interrupt(run, 0));
+      all = crashed(node, all.inject(run).lasting(delay), new Interrupt(run, 0, Kind.TASK_BEGUN));
     }
     for (double share : Interrupt.SHARES) {
       all =
           crashed(
-              node, all.inject(run, Mode.AUXILIARY, Mode.CONCURRENT), new Interrupt(run, share));
+              node,
+              all.inject(run, Mode.AUXILIARY, Mode.CONCURRENT),
+              new Interrupt(run, share, Kind.TASK_BEGUN));
     }
     return all.reaching(Goal.INTERRUPTION);
   }

@@ -191,7 +191,8 @@ record RecoveryExperiments(ClusterExperiments cluster) {
 
   /**
    * The leader crashes while a follower leaves, and again while it joins. Slow links stretch the
-   * changes, and the first two show how long they take.
+   * changes, and the first two show how long they take. A crash may abort its removal, so each join
+   * follows an undisturbed one.
    */
   private Procedure interruptedChanges() {
     Subject leader = cluster.first();
@@ -206,10 +207,18 @@ record RecoveryExperiments(ClusterExperiments cluster) {
             .heal(slow)
             .then(new Join());
     for (double share : Interrupt.SHARES) {
-      var moment = new Interrupt(leave, share);
-      Procedure leaving = all.support(slow).inject(leave, Mode.REJECTABLE, Mode.CONCURRENT);
-      Procedure left = crashedLeader(leaving.then(moment), slow);
-      all = crashedLeader(left.support(slow).then(new Heal(leave, false), moment), slow);
+      Procedure leaving =
+          all.support(slow)
+              .inject(leave, Mode.REJECTABLE, Mode.CONCURRENT)
+              .then(new Interrupt(leave, share, Reaction.Kind.LEAVING));
+      Procedure joining =
+          crashedLeader(leaving, slow)
+              .heal(leave)
+              .then(new Join())
+              .inject(leave, Mode.REJECTABLE)
+              .support(slow)
+              .then(new Heal(leave, false), new Interrupt(leave, share, Reaction.Kind.JOINING));
+      all = crashedLeader(joining, slow);
     }
     return all.reaching(Goal.INTERRUPTED_CHANGE);
   }

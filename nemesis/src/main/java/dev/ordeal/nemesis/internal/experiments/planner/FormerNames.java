@@ -50,6 +50,7 @@ public record FormerNames(Map<String, List<String>> byName) {
                         .map(names -> new Acceptance(names, one.symptom(), one.reason())))
             .toList(),
         given.cap(),
+        given.failsFast(),
         given.measuresReaction());
   }
 

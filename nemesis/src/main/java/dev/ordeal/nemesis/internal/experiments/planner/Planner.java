@@ -168,13 +168,17 @@ public record Planner(SelectedList list, Progress progress) {
 
   /**
    * Returns whether the check of a session's latest experiment leaves the read-back to a later one.
-   * Only the handovers of the quick list do, because a later fault may repair their damage.
+   * Only the handovers of the quick list do, because a later fault may repair their damage. A run
+   * that may end early could not repeat them all to find a culprit.
    */
   public boolean defersReads(int number) {
     Session session = progress.session(number);
     Predicate<Experiment> mayDefer =
         one -> one.has(Trait.HANDOVER) && !runsAlone(one) && list.accepted(one).isEmpty();
-    return list.selection().isQuick()
+    Selection selection = list.selection();
+    return selection.isQuick()
+        && selection.cap().isEmpty()
+        && !selection.failsFast()
         && progress.hasFreshStacks()
         && session.purpose() == Purpose.LIST
         && mayDefer.test(session.hosts().get(session.hosts().size() - 1))

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param only the experiments that {@code -Dordeal.experiment} names
  * @param isQuick whether only the quick list runs
+ * @param failsFast whether the list ends at its first failure
  * @param measuresReaction false if the user has declared how the clusters react
  */
 public record Selection(
@@ -32,6 +33,7 @@ public record Selection(
     List<Exclusion> exclusions,
     List<Acceptance> acceptances,
     Optional<Cap> cap,
+    boolean failsFast,
     boolean measuresReaction) {
   /** A limit of the trial time. */
   public record Cap(Duration time, Limit limit) {}
@@ -59,6 +61,7 @@ public record Selection(
         List.of(),
         List.of(),
         Optional.of(cap),
+        false,
         measuresReaction);
   }
 

@@ -147,6 +147,7 @@ public final class ExperimentRunner implements ListRun {
         options.acceptances(),
         cap.filter(any -> only.isEmpty())
             .map(time -> new Selection.Cap(time, Selection.Limit.USUAL)),
+        options.failsFast(),
         options.reaction().needsMeasurement());
   }
 

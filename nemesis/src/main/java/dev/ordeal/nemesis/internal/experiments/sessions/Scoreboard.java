@@ -97,7 +97,11 @@ final class Scoreboard {
       boolean hasEnded =
           row.status() != Status.NOT_RUN
               || row.attempt()
-                  .filter(one -> one.ending() == ExperimentLog.Ending.SKIPPED)
+                  .filter(
+                      one ->
+                          one.ending() == ExperimentLog.Ending.SKIPPED
+                              || (one.ending() == ExperimentLog.Ending.CHECKED
+                                  && one.goals().missed().isPresent()))
                   .isPresent();
       if (hasEnded
           && !open.contains(row.name())

@@ -243,7 +243,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     if (next instanceof Instruction.Reached reached) {
       reactions.add(reached.kind(), "", sinceFault);
     } else if (next instanceof Interrupt crash) {
-      Kind kind = injections.hasFailed(crash.task()) ? Kind.TASK_FAILED : Kind.TASK_BEGUN;
+      Kind kind = injections.isInVain(crash.task()) ? Kind.TASK_FAILED : crash.kind();
       reactions.add(kind, "", Duration.ofNanos(now - injections.began(crash.task())));
     } else if (next instanceof AwaitClients await) {
       awaited(await.need(), sinceFault, run);

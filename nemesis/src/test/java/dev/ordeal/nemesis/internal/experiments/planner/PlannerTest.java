@@ -126,13 +126,16 @@ class PlannerTest {
     progress = Progress.NONE.withoutFreshStacks("it is open");
     assertThat(deferring()).isEmpty();
 
-    progress = Progress.NONE;
-    list = new Wishes().quick(true).accept("*").of(catalogue);
-    assertThat(deferring()).isEmpty();
-
-    progress = Progress.NONE;
-    list = new Wishes().of(catalogue);
-    assertThat(deferring()).isEmpty();
+    for (Wishes other :
+        List.of(
+            new Wishes(),
+            new Wishes().quick(true).accept("*"),
+            new Wishes().quick(true).failFast(),
+            new Wishes().quick(true).cap(60))) {
+      progress = Progress.NONE;
+      list = other.of(catalogue);
+      assertThat(deferring()).as("%s", other.selection()).isEmpty();
+    }
   }
 
   @Test

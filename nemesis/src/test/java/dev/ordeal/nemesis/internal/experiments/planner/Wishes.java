@@ -18,6 +18,7 @@ final class Wishes {
   private Optional<Shard> shard = Optional.empty();
   private Optional<Selection.Cap> cap = Optional.empty();
   private boolean isQuick;
+  private boolean failsFast;
 
   Wishes only(String name) {
     only = Optional.of(new NamePattern(name));
@@ -26,6 +27,11 @@ final class Wishes {
 
   Wishes quick(boolean isOnlyQuick) {
     isQuick = isOnlyQuick;
+    return this;
+  }
+
+  Wishes failFast() {
+    failsFast = true;
     return this;
   }
 
@@ -50,7 +56,7 @@ final class Wishes {
   }
 
   Selection selection() {
-    return new Selection(only, isQuick, shard, exclusions, acceptances, cap, true);
+    return new Selection(only, isQuick, shard, exclusions, acceptances, cap, failsFast, true);
   }
 
   SelectedList of(List<Experiment> catalogue) {
