@@ -25,13 +25,14 @@ public record Goals(
   /** Those of an experiment that only needs its fault to take effect. */
   public static final Goals NONE = new Goals("", List.of(), List.of(), Optional.empty());
 
-  private static final Set<Reaction.Kind> CRASHES =
+  private static final Set<Reaction.Kind> REPEATED =
       Set.of(
           Reaction.Kind.CATCHING_UP,
           Reaction.Kind.TASK_BEGUN,
           Reaction.Kind.LEAVING,
           Reaction.Kind.JOINING,
-          Reaction.Kind.TASK_FAILED);
+          Reaction.Kind.TASK_FAILED,
+          Reaction.Kind.OVERTAKEN);
 
   private static final String DECLARE =
       "If it must fail over, add .survivesLossOf(1) to the trial, which makes this an anomaly. If"
@@ -148,14 +149,14 @@ public record Goals(
   }
 
   /**
-   * Returns a clause for each reaction, such as {@code etcd-2 led after 1.4 s}. The crashes of one
+   * Returns a clause for each reaction, such as {@code etcd-2 led after 1.4 s}. The turns of one
    * kind share a clause.
    */
   public List<String> clauses() {
     var clauses = new ArrayList<String>();
     var listed = EnumSet.noneOf(Reaction.Kind.class);
     for (Reaction one : seen) {
-      if (!CRASHES.contains(one.kind())) {
+      if (!REPEATED.contains(one.kind())) {
         clauses.add(clause(one));
       } else if (listed.add(one.kind())) {
         var alike = seen.stream().filter(other -> other.kind() == one.kind());

@@ -26,6 +26,8 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   /** Outlasts timeouts of a minute. */
   static final Duration LONG = ofSeconds(65);
 
+  private static final int LATE_TURNS = 4;
+
   /** More than the default size of common pools, which may not have grown to it. */
   private static final int POOL = 24;
 
@@ -230,17 +232,23 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
         .map(this::lateRequest);
   }
 
-  /** A held response shows that the receiver has processed a newer request of the same name. */
+  /**
+   * A held response shows that the receiver has processed a newer request of the same name. That
+   * need not change the same data, so there are several turns.
+   */
   private Procedure lateRequest(SeenRequest request) {
     Fault late = Fault.deliverLate(link()).atRequest(request.name()).atMost(1);
     Fault newer = request.hold(/* isResponse= */ true).atMost(1);
     return of("deliver late", request)
-        .inject(late, Instruction.Mode.AVOIDABLE)
-        .untilAffected(late)
-        .support(newer)
-        .untilAffected(newer)
-        .heal(newer)
-        .overtaking(late);
+        .times(
+            LATE_TURNS,
+            turn ->
+                turn.inject(late, Instruction.Mode.AVOIDABLE)
+                    .untilAffected(late)
+                    .support(newer)
+                    .untilAffected(newer)
+                    .heal(newer)
+                    .overtaking(late));
   }
 
   /**

@@ -172,13 +172,12 @@ public record Procedure(
   }
 
   /**
-   * Delivers the requests that their clients have given up, once later ones have succeeded. Few of
-   * those concern the same data. The clients then read at once, before the load overwrites the
-   * damage.
+   * Delivers the requests that their clients have given up, once later ones have succeeded. The
+   * clients then read at once, before the load overwrites the damage.
    */
   Procedure overtaking(Fault late) {
     return then(new AwaitClients(Need.SUCCESS, Instruction.FAILOVER), new EndAtTimeout())
-        .underLoad(ServiceExperiments.MOMENT, 40 * FEW)
+        .underLoad(ServiceExperiments.MOMENT, 4 * FEW)
         .then(new Instruction.Reached(Reaction.Kind.OVERTAKEN))
         .heal(late)
         .then(new Instruction.Reread())
