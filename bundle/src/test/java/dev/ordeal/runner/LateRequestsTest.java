@@ -1,6 +1,7 @@
 package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
@@ -31,7 +32,10 @@ class LateRequestsTest {
   @Test
   @Tag("long")
   void it_has_not_run_if_the_sender_backs_off(Trial trial) {
-    assertThat(run(trial, Warehouse.Bug.BACKS_OFF).details())
+    Run run = run(trial, Warehouse.Bug.BACKS_OFF);
+
+    assertThatThrownBy(run::assertValid).hasMessageContaining("No experiment ran");
+    assertThat(run.details())
         .containsPattern("not run .*" + NAME)
         .containsIgnoringWhitespaces("no newer one succeeded");
   }
