@@ -60,7 +60,7 @@ class RedisSetupsTrial {
     RealNodes.assertAnomaly(contained, "mutual-exclusion");
   }
 
-  /** On a busy machine, one handover proves nothing, so several kills each meet another hold. */
+  /** On a busy machine, few handovers are prompt, and the run goes on until it has its evidence. */
   private Trial correct(Trial trial) {
     return trial
         .on(
@@ -68,6 +68,7 @@ class RedisSetupsTrial {
                 .readyWhen(redis::enrol)
                 .leader(redis::primary)
                 .probe(Question.redis()))
+        .setup(nodes -> crashed.clear())
         .workload(Locks.exclusive(this::withoutExpiry))
         .faults(kill(leader()).every(ofSeconds(10)).lasting(ofMillis(300)))
         .time(ofSeconds(40));

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * exactly, another crash must rule that out.
  */
 final class HoldsAcrossCrashes {
-  private static final String SUBJECT = "lock-state";
+  private static final String SUBJECT = VerdictPolicy.LOCK_STATE;
   private static final String UNSEEN =
       "Nothing shows that the lock was still held after the %s of %s at %s: %s";
   private static final String ONE_LENGTH =

@@ -21,6 +21,9 @@ import java.util.function.Predicate;
  * Otherwise any finding makes it inconclusive.
  */
 public final class VerdictPolicy {
+  /** The subject of the check that a lock service still knows its holder after a crash. */
+  public static final String LOCK_STATE = "lock-state";
+
   /** How an exploration treats a run without a violation. */
   enum InExploration {
     /** The run counts as evidence. */
@@ -106,7 +109,16 @@ public final class VerdictPolicy {
   public static List<Gap> needingMoreLoad(Evidence soFar) {
     return soFar.causes().stream().anyMatch(gap -> gap.cause() == Cause.TRIGGER_NOT_FIRED)
         ? List.of()
-        : soFar.causes().stream().filter(gap -> LACK_OF_TIME.contains(gap.cause())).toList();
+        : soFar.causes().stream()
+            .filter(gap -> LACK_OF_TIME.contains(gap.cause()) || needsMoreFaults(gap))
+            .toList();
+  }
+
+  /** Returns whether further turns of the planned faults may resolve a finding. */
+  public static boolean needsMoreFaults(Gap finding) {
+    return finding.cause() == Cause.CHECK_UNDECIDED
+        ? finding.subject().equals(LOCK_STATE)
+        : finding.category() == Category.FAULT_MISSED && LACK_OF_TIME.contains(finding.cause());
   }
 
   /** Returns how an exploration treats a run whose most serious finding is this one. */

@@ -1,16 +1,20 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import dev.ordeal.checkers.lock.LockCheckers;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.internal.phases.LeaseHolder;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,6 +45,12 @@ record CrashesDuringHolds(
     return lease.isEmpty()
         ? schedule
         : new CrashesDuringHolds(schedule, LeaseHolder.of(lease), Set.of(), false, NONE);
+  }
+
+  /** Returns the findings about crashes of an unfinished run that further ones may resolve. */
+  static Evidence evidence(History soFar) {
+    var parts = LockCheckers.exclusiveLeased().check(soFar).parts();
+    return Objects.requireNonNull(parts.get("linearizable")).evidence();
   }
 
   @Override

@@ -1,14 +1,19 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
+import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +30,7 @@ final class LoadDeadline {
   /** The result of a review, with the multiple of its time to which a run may be extended. */
   enum Extension {
     NONE(1),
-    /** A fault has not taken effect yet. A slow restart or an overlap can cause that anywhere. */
+    /** A fault has not taken effect yet, or no crash has shown that a lock keeps its holder. */
     MISSED_FAULT(2),
     /** Faults or successes are missing, and the machine is busy. */
     BUSY_MACHINE(4);
@@ -34,6 +39,15 @@ final class LoadDeadline {
 
     Extension(int cap) {
       this.cap = cap;
+    }
+
+    /** Returns the extension that the evidence of an unfinished run calls for. */
+    static Extension of(Evidence soFar, BooleanSupplier isMachineBusy) {
+      List<Gap> missing = VerdictPolicy.needingMoreLoad(soFar);
+      if (!missing.isEmpty() && isMachineBusy.getAsBoolean()) {
+        return BUSY_MACHINE;
+      }
+      return missing.stream().anyMatch(VerdictPolicy::needsMoreFaults) ? MISSED_FAULT : NONE;
     }
   }
 

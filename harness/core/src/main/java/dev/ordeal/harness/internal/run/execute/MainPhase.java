@@ -1,11 +1,10 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.judge.Judge;
-import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
@@ -40,10 +39,8 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
         new LoadDeadline(
             isList ? Collections.max(List.of(settings.time(), FIRST_SUCCESS)) : settings.time(),
             this::review);
-    // Only a workload that sees the crashes can keep its lease across one.
-    var lease = settings.workload().expected().lease().filter(any -> own instanceof WatchesFaults);
     var schedule =
-        CrashesDuringHolds.of(settings.faults().schedule(cluster, settings.time()), lease);
+        CrashesDuringHolds.of(settings.faults().schedule(cluster, settings.time()), keptLease());
     var faults = new IgnoringObservers(deadline.watch(schedule)).onNemesisHearingAll();
     var work =
         settings.faults().endsTrial()
@@ -55,21 +52,23 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
         : work.timeLimit(settings.time());
   }
 
+  /** Only a workload that sees the crashes can keep its lease across one. */
+  private Optional<Lease> keptLease() {
+    boolean seesCrashes = settings.workload().generator() instanceof WatchesFaults;
+    return settings.workload().expected().lease().filter(any -> seesCrashes);
+  }
+
   /** Finds out in the background whether the run needs more time to collect its evidence. */
   private CompletableFuture<Extension> review() {
     History soFar = history.build();
     return CompletableFuture.supplyAsync(
-        () -> extension(coverage(soFar)), task -> Daemons.start("ordeal-review", task));
+        () -> Extension.of(coverage(soFar).and(holds(soFar)), CpuShare::isBusy),
+        task -> Daemons.start("ordeal-review", task));
   }
 
-  private static Extension extension(Evidence soFar) {
-    var missing = VerdictPolicy.needingMoreLoad(soFar);
-    if (!missing.isEmpty() && CpuShare.isBusy()) {
-      return Extension.BUSY_MACHINE;
-    }
-    return missing.stream().anyMatch(gap -> gap.category() == Gap.Category.FAULT_MISSED)
-        ? Extension.MISSED_FAULT
-        : Extension.NONE;
+  /** Returns what the crashes have shown about a lock. A violation needs no further evidence. */
+  private Evidence holds(History soFar) {
+    return keptLease().isPresent() ? CrashesDuringHolds.evidence(soFar) : Evidence.none();
   }
 
   private Evidence coverage(History soFar) {

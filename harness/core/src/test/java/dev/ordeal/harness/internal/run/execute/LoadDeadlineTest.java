@@ -10,6 +10,7 @@ import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.harness.internal.run.execute.LoadDeadline.Extension;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,35 @@ class LoadDeadlineTest {
     extension = Extension.NONE;
     assertThat(work.next(at(14))).isInstanceOf(Generator.Emit.class);
     assertThat(work.next(at(15))).isInstanceOf(Generator.Exhausted.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // A blocked client gets the lock too late after the release to show anything.
+    "2.5, 3.0, false, MISSED_FAULT",
+    "2.5, 3.0, true, BUSY_MACHINE",
+    "2.5, 2.501, true, NONE",
+    // It gets the lock before the release, which is a violation.
+    "3.0, 2.5, true, NONE"
+  })
+  void crashes_continue_until_one_has_shown_whether_the_lock_keeps_its_holder(
+      double released, double granted, boolean isBusy, Extension expected) {
+    var handover = new TreeMap<Double, String>();
+    handover.put(released, released + "s p0 invoke release\n" + released + "s p0 ok release\n");
+    handover.put(granted, granted + "s p1 ok acquire\n");
+    String crash =
+        """
+        0.1s p0 invoke acquire
+        0.2s p0 ok acquire
+        0.3s nemesis invoke kill
+        0.4s nemesis info kill nodes [n1] bit true
+        0.5s nemesis invoke heal
+        0.6s nemesis info heal
+        0.7s p1 invoke acquire
+        """;
+    History soFar = History.parse(crash + String.join("", handover.values()));
+
+    assertThat(Extension.of(CrashesDuringHolds.evidence(soFar), () -> isBusy)).isEqualTo(expected);
   }
 
   @ParameterizedTest
