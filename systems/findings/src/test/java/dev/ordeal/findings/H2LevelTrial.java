@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Shows that H2's serializable level provides only snapshot isolation, in all versions so far.
+ * Shows that H2's serializable level provides snapshot isolation. {@link H2Trial} shows that it
+ * provides no more, in all versions so far.
  *
  * @see <a href="https://github.com/h2database/h2database/issues/2167">H2 issue 2167</a>
  */
@@ -26,13 +27,6 @@ class H2LevelTrial {
 
   final Appends appends =
       Appends.of(Database.at("jdbc:h2:mem:levels;DB_CLOSE_DELAY=-1").thinking(ofMillis(1)));
-
-  @Test
-  void transactions_miss_each_other(Trial trial) {
-    var serializable = appends.promising(Isolation.SERIALIZABLE);
-    Seeds.configured(1)
-        .assertAnomaly(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
-  }
 
   @Test
   void they_read_snapshots(Trial trial) {

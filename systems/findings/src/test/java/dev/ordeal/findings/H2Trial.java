@@ -3,6 +3,7 @@ package dev.ordeal.findings;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
@@ -23,7 +24,8 @@ class H2Trial {
 
   @Test
   void is_not_serializable(Trial trial) {
-    var brief = trial.workload(Appends.of(database).strictlySerializable()).time(ofSeconds(3));
+    var appends = Appends.of(database).promising(Isolation.SERIALIZABLE);
+    var brief = trial.workload(appends).time(ofSeconds(3));
     Seeds.configured(1).attempts(100).assertAnomaly(brief, "write-skew");
   }
 }
