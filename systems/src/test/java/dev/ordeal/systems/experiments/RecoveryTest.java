@@ -156,7 +156,7 @@ class RecoveryTest {
 
     assertThat(run.assertValid().details())
         .containsPattern("not run .*" + name)
-        .containsIgnoringWhitespaces("it took effect only after the heal");
+        .containsIgnoringWhitespaces("it was not confirmed until the heal");
   }
 
   @Test

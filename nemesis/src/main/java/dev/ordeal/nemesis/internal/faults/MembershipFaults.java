@@ -85,7 +85,7 @@ public final class MembershipFaults {
         return Effect.noTarget(parameters);
       }
       for (Node node : chosen) {
-        undo.add(() -> changeBack(new MembershipProbe(cluster, membership, node)));
+        undo.add(() -> changeBack(new MembershipProbe(cluster, membership, node), undo));
         request(membership, node, joins);
       }
       var results = new ArrayList<ProbeResult>();
@@ -122,10 +122,19 @@ public final class MembershipFaults {
     }
 
     /** A system may reject a change for some time after another one, or after an election. */
-    private void changeBack(MembershipProbe probe) throws InterruptedException {
-      Optional<RuntimeException> rejection =
-          Polling.lookUntil(
-              probe.cluster(), probe.timeout(), RETRY, () -> requestBack(probe), Optional::isEmpty);
+    private void changeBack(MembershipProbe probe, Undo undo) throws InterruptedException {
+      Optional<RuntimeException> rejection;
+      try {
+        rejection =
+            Polling.lookUntil(
+                probe.cluster(),
+                probe.timeout(),
+                RETRY,
+                () -> requestBack(probe, undo),
+                Optional::isEmpty);
+      } finally {
+        undo.setRejected(false);
+      }
       if (rejection.isPresent()) {
         throw rejection.get();
       } else if (!probe.awaitMembership(!joins)) {
@@ -139,11 +148,12 @@ public final class MembershipFaults {
     }
 
     /** Returns the rejection of the request, unless the members are already as it wants them. */
-    private Optional<RuntimeException> requestBack(MembershipProbe probe) {
+    private Optional<RuntimeException> requestBack(MembershipProbe probe, Undo undo) {
       try {
         request(probe.membership(), probe.node(), !joins);
         return Optional.empty();
       } catch (RuntimeException rejection) {
+        undo.setRejected(true);
         return Optional.of(rejection).filter(any -> !probe.isReportedAs(!joins));
       }
     }

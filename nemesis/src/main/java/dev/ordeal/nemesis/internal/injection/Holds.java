@@ -19,6 +19,7 @@ public final class Holds {
   private final DisturbedLinks links = new DisturbedLinks();
   private final Map<InjectionId, Network.Imposed> counted = new ConcurrentHashMap<>();
   private final HeldCalls calls = new HeldCalls();
+  private final Set<Undo> rejected = ConcurrentHashMap.newKeySet();
 
   private record Hold(Outage holder, String node) {}
 
@@ -50,6 +51,15 @@ public final class Holds {
   /** Returns the nodes that wait at a point. */
   public HeldCalls calls() {
     return calls;
+  }
+
+  Set<Undo> rejected() {
+    return rejected;
+  }
+
+  /** Returns whether a heal is in flight that has to repeat a request to the system. */
+  public boolean isHealRejected() {
+    return !rejected.isEmpty();
   }
 
   Map<InjectionId, Network.Imposed> counted() {

@@ -97,6 +97,15 @@ public final class Undo {
         });
   }
 
+  /** Records whether the system has rejected the latest request of a step, which repeats it. */
+  public void setRejected(boolean isRejected) {
+    if (isRejected) {
+      holds.rejected().add(this);
+    } else {
+      holds.rejected().remove(this);
+    }
+  }
+
   /** Runs every step, even if one fails, and then throws the first failure. */
   void run() throws Exception {
     Attempts.each(

@@ -152,13 +152,17 @@ public final class Injections {
 
   /** Returns whether the latest operation of a fault has thrown, or is the heal of one that has. */
   public boolean hasFailed(Fault fault) {
-    return failed.contains(latest(fault).id);
+    return failed.contains(latestId(fault));
   }
 
-  /** Returns whether the latest operation of a fault has failed, or has nothing to heal. */
-  public boolean isInVain(Fault fault) {
-    InjectionId id = latest(fault).id;
+  /** Returns whether the latest operation of a fault has failed, or had nothing to heal. */
+  public boolean hasNoEffect(Fault fault) {
+    InjectionId id = latestId(fault);
     return hasFailed(fault) || !(isActive(id) || confirmed.contains(id));
+  }
+
+  InjectionId latestId(Fault fault) {
+    return latest(fault).id;
   }
 
   /** Returns when the latest injection or heal of a fault began. */
@@ -167,7 +171,7 @@ public final class Injections {
   }
 
   /** Returns how long that operation took at first, or 0 if none has completed. */
-  public long firstDuration(Fault fault) {
+  long firstDuration(Fault fault) {
     return firstDurations.getOrDefault(latest(fault).operation, 0L);
   }
 

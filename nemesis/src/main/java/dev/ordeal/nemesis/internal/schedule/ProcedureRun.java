@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Interrupt;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Join;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Wait;
@@ -37,6 +38,8 @@ public final class ProcedureRun implements Generator {
   /** The longest wait for operations, because the load may have ended, or be stuck. */
   private static final long OVERTIME = Duration.ofSeconds(10).toNanos();
 
+  private static final long POLL = Duration.ofMillis(10).toNanos();
+
   /** Executes the instructions that watch the system, or that depend on what it has done. */
   public interface Observer {
     /** Returns the operations of a fault as it is injected now. */
@@ -55,6 +58,11 @@ public final class ProcedureRun implements Generator {
     /** Returns how long to wait for the event of the open watch. */
     default Duration timeout(Await await) {
       return await.timeout();
+    }
+
+    /** Returns whether a heal is in flight whose request the system has not accepted yet. */
+    default boolean isHealRejected() {
+      return false;
     }
 
     /** Sees each instruction when it is due, and returns false if the run must skip it. */
@@ -210,8 +218,20 @@ public final class ProcedureRun implements Generator {
       return hasOpsInFlight() ? Long.MAX_VALUE : 0;
     } else if (next instanceof Heal heal) {
       return inFlight.containsKey(injections.of(heal.fault()).get(0)) ? Long.MAX_VALUE : 0;
+    } else if (next instanceof Interrupt crash) {
+      return due(crash, context.time());
     }
     return observer.due(next, this, context.time());
+  }
+
+  /** The crash must not precede the start of its task, nor be far behind its end. */
+  private long due(Interrupt crash, long now) {
+    if (!inFlight.containsKey(injections.latestId(crash.task()))) {
+      return 0;
+    }
+    return observer.isHealRejected()
+        ? now + POLL
+        : since + (long) (crash.share() * injections.firstDuration(crash.task()));
   }
 
   private long after(Duration time, int operations) {

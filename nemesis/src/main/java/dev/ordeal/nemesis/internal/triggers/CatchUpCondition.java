@@ -65,9 +65,7 @@ public final class CatchUpCondition implements Condition {
 
   @Override
   public void watch(Cluster cluster, Watch watch) {
-    var polling = new BackgroundTask(cluster, "catch-up", new Poll(cluster, watch));
-    watch.closes(polling::end);
-    polling.begin(Duration.ZERO);
+    watch.poll(cluster, "catch-up", new Poll(cluster, watch));
   }
 
   private boolean isOfPeer(Link link) {

@@ -13,7 +13,6 @@ import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
 import dev.ordeal.harness.internal.run.configure.ExperimentOptions.Declared;
 import dev.ordeal.nemesis.internal.evidence.MembershipProbe;
 import dev.ordeal.nemesis.internal.injection.Holds;
-import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -88,28 +87,26 @@ public final class ExperimentEvents {
   public void expectRequests(InjectionId id, InjectionId fault, int count) {
     byId.put(
         id,
-        (cluster, watch) -> {
-          var polling =
-              new BackgroundTask(
-                  cluster,
-                  "requests",
-                  () -> {
-                    var affected = holds.affected(fault);
-                    long sum = affected.values().stream().mapToLong(Long::longValue).sum();
-                    if (sum >= count) {
-                      var link =
-                          Collections.max(affected.entrySet(), Map.Entry.comparingByValue())
-                              .getKey();
-                      String end = link.from().equals(Network.CLIENTS) ? link.to() : link.from();
-                      cluster.nodes().stream()
-                          .filter(node -> node.name().equals(end))
-                          .forEach(node -> watch.saw(node, "requests affected: " + sum));
-                    }
-                    return Optional.of(POLL);
-                  });
-          watch.closes(polling::end);
-          polling.begin(Duration.ZERO);
-        });
+        (cluster, watch) ->
+            watch.poll(
+                cluster,
+                "requests",
+                () -> {
+                  var affected = holds.affected(fault);
+                  long sum = affected.values().stream().mapToLong(Long::longValue).sum();
+                  if (sum >= count) {
+                    var link =
+                        Collections.max(affected.entrySet(), Map.Entry.comparingByValue()).getKey();
+                    String end = link.from().equals(Network.CLIENTS) ? link.to() : link.from();
+                    node(cluster, end)
+                        .ifPresent(node -> watch.saw(node, "requests affected: " + sum));
+                  }
+                  return Optional.of(POLL);
+                }));
+  }
+
+  private static Optional<Node> node(Cluster cluster, String name) {
+    return cluster.nodes().stream().filter(node -> node.name().equals(name)).findAny();
   }
 
   /** Registers the event of a condition. */
@@ -170,27 +167,25 @@ public final class ExperimentEvents {
     byId.put(
         id,
         (cluster, watch) -> {
-          Node node =
-              cluster.nodes().stream()
-                  .filter(one -> one.name().equals(name))
-                  .findAny()
-                  .orElseThrow();
+          Node node = node(cluster, name).orElseThrow();
           var probe =
               new MembershipProbe(
                   cluster, cluster.capability(Membership.class).orElseThrow(), node);
-          var polling =
-              new BackgroundTask(
-                  cluster,
-                  "members",
-                  () -> {
-                    if (probe.isReportedAs(false)) {
-                      watch.saw(node, name + " is no member");
-                    }
-                    return Optional.of(LEADER_POLL);
-                  });
-          watch.closes(polling::end);
-          polling.begin(Duration.ZERO);
+          watch.poll(
+              cluster,
+              "members",
+              () -> {
+                if (probe.isReportedAs(false)) {
+                  watch.saw(node, name + " is no member");
+                }
+                return Optional.of(LEADER_POLL);
+              });
         });
+  }
+
+  /** Returns whether the system keeps rejecting the request of a heal that is in flight. */
+  public boolean isHealRejected() {
+    return holds.isHealRejected();
   }
 
   /** Returns the nodes that claimed to lead in the latest query. */

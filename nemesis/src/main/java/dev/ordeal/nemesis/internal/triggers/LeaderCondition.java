@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,16 +45,13 @@ public record LeaderCondition(String words, boolean onChange) implements Conditi
   static void poll(
       Cluster cluster, Watch watch, IntFunction<Duration> pause, Supplier<Optional<Node>> query) {
     var queries = new AtomicInteger();
-    var looking =
-        new BackgroundTask(
-            cluster,
-            "watch",
-            () -> {
-              result(query).ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
-              return Optional.of(pause.apply(queries.incrementAndGet()));
-            });
-    watch.closes(looking::end);
-    looking.begin(Duration.ZERO);
+    watch.poll(
+        cluster,
+        "watch",
+        () -> {
+          result(query).ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
+          return Optional.of(pause.apply(queries.incrementAndGet()));
+        });
   }
 
   private static Optional<Node> result(Supplier<Optional<Node>> query) {

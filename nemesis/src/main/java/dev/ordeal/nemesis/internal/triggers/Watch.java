@@ -2,7 +2,10 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.nemesis.internal.time.BackgroundTask;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +64,13 @@ public final class Watch {
       }
     }
     close.run();
+  }
+
+  /** Runs a step in the background, at once and then as it requests, until this watch is closed. */
+  void poll(Cluster cluster, String name, BackgroundTask.Step step) {
+    var polling = new BackgroundTask(cluster, name, step);
+    closes(polling::end);
+    polling.begin(Duration.ZERO);
   }
 
   /** Closes this watch. Idempotent. */

@@ -140,7 +140,7 @@ public record Goals(
           "A crash while the members of %s change: each removal, or each join, had failed before."
               .formatted(service);
       case RECONFIGURATION ->
-          ("A change of the members of %s during a partition: it took effect only after the heal,"
+          ("A change of the members of %s during a partition: it was not confirmed until the heal,"
                   + " which may be its safe choice.")
               .formatted(service);
       case OVERTAKING ->

@@ -71,7 +71,8 @@ public sealed interface Instruction {
 
   /**
    * Waits for a share of the time that the latest injection or heal of a task took at first, and
-   * records whether that has failed. A crash follows.
+   * records whether that has failed. The wait ends with the task, and lasts while the system
+   * rejects a heal. A crash follows.
    *
    * @param kind the reaction if it has not
    */

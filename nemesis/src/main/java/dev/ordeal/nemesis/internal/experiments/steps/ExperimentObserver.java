@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +67,9 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   /** Whether a node that has files wrote nothing after its return. */
   private boolean wasIdle;
 
-  private boolean awaitsRemoval;
-  private @Nullable CatchUpCondition catchUp;
+  /** Receives the node and the time of the open watch's event. */
+  private ObjLongConsumer<String> onHit = (node, time) -> {};
+
   private @Nullable Elect election;
   private @Nullable Takeover takeover;
 
@@ -120,9 +122,6 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   private Duration length(Instruction next, ProcedureRun run) {
     if (next instanceof Outlast wait && !run.hasTimedOut()) {
       return reactions.atLeast(wait.least());
-    } else if (next instanceof Interrupt crash) {
-      long whole = run.injections().firstDuration(crash.task());
-      return Duration.ofNanos((long) (crash.share() * whole));
     } else if (next instanceof AwaitClients await && !isOver(await.need(), run)) {
       return switch (await.need()) {
         case SUCCESS_IF_TOLERATED -> reactions.toleration(await.timeout());
@@ -149,6 +148,11 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     return election == null
         ? await.timeout()
         : reactions.timeout(election.wanted(), await.timeout());
+  }
+
+  @Override
+  public boolean isHealRejected() {
+    return events.isHealRejected();
   }
 
   @Override
@@ -198,8 +202,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   private InjectionId watch(ProcedureRun run, String name, String condition) {
     election = null;
-    catchUp = null;
-    awaitsRemoval = false;
+    onHit = (node, time) -> {};
     return run.watch(name, condition, "the experiment");
   }
 
@@ -213,6 +216,15 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       events.expectLeader(id, elect.nodes(), cast.candidates(elect), earlier);
     }
     election = elect;
+    onHit = (node, time) -> elected(elect, node, time - run.injections().injected());
+  }
+
+  private void elected(Elect elect, String node, long afterFault) {
+    if (elect.wanted() == Leader.SOLE && cast.deposed().equals(Optional.of(node))) {
+      reactions.returned(node);
+    }
+    cast.elect(elect, node, events.claimants());
+    reactions.elected(elect.wanted(), node, Duration.ofNanos(afterFault), !followsCrashOrHeal);
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
@@ -222,8 +234,16 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     }
     String returned = cast.actor(wanted.node());
     InjectionId id = watch(run, EVENT, returned + " catches up");
-    catchUp = new CatchUpCondition(returned, wanted.nodes(), wanted.isStarting(), wanted.writes());
+    var catchUp =
+        new CatchUpCondition(returned, wanted.nodes(), wanted.isStarting(), wanted.writes());
     events.expect(id, catchUp);
+    onHit =
+        (node, time) -> {
+          wasIdle = catchUp.isIdle();
+          if (catchUp.isWriting()) {
+            reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
+          }
+        };
   }
 
   /** The user's queries of the members need not be thread-safe. */
@@ -233,7 +253,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       reactions.add(Kind.RECONFIGURED, leaving, Duration.ZERO);
     } else if (!run.hasOpsInFlight()) {
       events.expectRemoval(watch(run, EVENT, leaving + " is no member"), leaving);
-      awaitsRemoval = true;
+      onHit = (node, time) -> reactions.add(Kind.RECONFIGURED, node, Duration.ZERO);
     }
   }
 
@@ -243,7 +263,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     if (next instanceof Instruction.Reached reached) {
       reactions.add(reached.kind(), "", sinceFault);
     } else if (next instanceof Interrupt crash) {
-      Kind kind = injections.isInVain(crash.task()) ? Kind.TASK_FAILED : crash.kind();
+      Kind kind = injections.hasNoEffect(crash.task()) ? Kind.TASK_FAILED : crash.kind();
       reactions.add(kind, "", Duration.ofNanos(now - injections.began(crash.task())));
     } else if (next instanceof AwaitClients await) {
       awaited(await.need(), sinceFault, run);
@@ -280,22 +300,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   @Override
   public void hit(Hit hit, long time, ProcedureRun run) {
-    String node = hit.node().orElse(null);
-    if (election != null && node != null) {
-      if (election.wanted() == Leader.SOLE && cast.deposed().equals(Optional.of(node))) {
-        reactions.returned(node);
-      }
-      cast.elect(election, node, events.claimants());
-      Duration after = Duration.ofNanos(time - run.injections().injected());
-      reactions.elected(election.wanted(), node, after, !followsCrashOrHeal);
-    } else if (catchUp != null && node != null) {
-      wasIdle = catchUp.isIdle();
-      if (catchUp.isWriting()) {
-        reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
-      }
-    } else if (awaitsRemoval && node != null) {
-      reactions.add(Kind.RECONFIGURED, node, Duration.ZERO);
-    }
+    hit.node().ifPresent(node -> onHit.accept(node, time));
   }
 
   @Override
