@@ -99,6 +99,7 @@ class RecoveryTest {
 
     assertThat(run.assertValid().details())
         .containsPattern("not run .*" + name + ".*a member is unreachable");
+    assertThat(run.text()).containsIgnoringWhitespaces("a member is unreachable): leave");
   }
 
   /** Removes a node only once a peer has reached it, and rejects every later removal. */
@@ -164,7 +165,7 @@ class RecoveryTest {
     Run run = run("kill the leader while the members change", RemovingOnce.backend());
 
     assertThat(with(Status.PASSED, run)).isEmpty();
-    assertThat(run.text()).containsIgnoringWhitespaces("each join, had failed before");
+    assertThat(run.text()).containsIgnoringWhitespaces("each join, had failed or ended before");
   }
 
   /**

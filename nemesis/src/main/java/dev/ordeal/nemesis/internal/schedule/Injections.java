@@ -156,7 +156,7 @@ public final class Injections {
   }
 
   /** Returns whether the latest operation of a fault has failed, or had nothing to heal. */
-  public boolean hasNoEffect(Fault fault) {
+  boolean hasNoEffect(Fault fault) {
     InjectionId id = latestId(fault);
     return hasFailed(fault) || !(isActive(id) || confirmed.contains(id));
   }

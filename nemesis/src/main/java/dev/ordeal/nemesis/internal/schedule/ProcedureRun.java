@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.schedule;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
+import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.events.RunEvent.Unwatch;
 import dev.ordeal.checkers.internal.events.RunEvent.Watch;
 import dev.ordeal.harness.generator.Context;
@@ -137,6 +138,17 @@ public final class ProcedureRun implements Generator {
     return node;
   }
 
+  /** Returns what a crash would now show about its task, unless it is too late to show anything. */
+  public Optional<Reaction.Kind> interruption(Interrupt crash) {
+    return injections.hasNoEffect(crash.task())
+        ? Optional.of(Reaction.Kind.TASK_FAILED)
+        : Optional.of(crash.kind()).filter(any -> crash.mayHaveEnded() || isRunning(crash.task()));
+  }
+
+  private boolean isRunning(Fault task) {
+    return inFlight.containsKey(injections.latestId(task));
+  }
+
   /** Replaces the node of the latest event. */
   public void aimAt(String other) {
     node = Optional.of(other);
@@ -226,7 +238,7 @@ public final class ProcedureRun implements Generator {
 
   /** The crash must not precede the start of its task, nor be far behind its end. */
   private long due(Interrupt crash, long now) {
-    if (!inFlight.containsKey(injections.latestId(crash.task()))) {
+    if (!isRunning(crash.task())) {
       return 0;
     }
     return observer.isHealRejected()

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.schedule;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.harness.generator.Context;
@@ -16,6 +17,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Heal;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Inject;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Interrupt;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when a crash interrupts a join that begins at 10 s, and took 8 s the first time. */
 class ProcedureRunTest {
   private static final Fault LEAVE = Fault.leave(Targets.named("n2"));
+  private static final Interrupt CRASH = new Interrupt(LEAVE, 0.5, Reaction.Kind.JOINING, false);
 
   private final Rejections rejections = new Rejections();
   private final ProcedureRun run =
@@ -32,7 +35,7 @@ class ProcedureRunTest {
               new Heal(LEAVE, true),
               new Inject(LEAVE, Set.of()),
               new Heal(LEAVE, false),
-              new Interrupt(LEAVE, 0.5, Reaction.Kind.JOINING),
+              CRASH,
               new Inject(Fault.kill(Targets.named("n1")), Set.of())),
           Place.WHOLE,
           rejections);
@@ -68,6 +71,7 @@ class ProcedureRunTest {
   @Test
   void the_crash_comes_after_its_share_of_the_first_join() {
     assertThat(isCrashDue(13)).isFalse();
+    assertThat(run.interruption(CRASH)).contains(Reaction.Kind.JOINING);
     assertThat(isCrashDue(14)).isTrue();
   }
 
@@ -81,10 +85,11 @@ class ProcedureRunTest {
   }
 
   @Test
-  void it_follows_at_once_if_the_join_ends_sooner() {
+  void it_follows_at_once_but_interrupts_nothing_if_the_join_ends_sooner() {
     complete(join, 11);
 
     assertThat(isCrashDue(11)).isTrue();
+    assertThat(run.interruption(CRASH)).isEmpty();
   }
 
   private boolean isCrashDue(int seconds) {
@@ -98,7 +103,11 @@ class ProcedureRunTest {
   }
 
   private void complete(Op invocation, int seconds) {
-    run.update(at(seconds), invocation.ok(invocation.value()).withTime(at(seconds).time()));
+    run.update(
+        at(seconds),
+        invocation
+            .ok(Map.of("id", EventCodec.id(invocation).toString(), "bit", true))
+            .withTime(at(seconds).time()));
   }
 
   private static Context at(long seconds) {

@@ -36,7 +36,7 @@ public enum Goal {
   CATCH_UP(false),
   /** Each crash followed the start of a maintenance task that had not failed. */
   INTERRUPTION(false),
-  /** The leader crashed after the request of a removal, and of a join, that had not failed. */
+  /** The leader crashed during a removal, and during a join, that the system had not rejected. */
   INTERRUPTED_CHANGE(false),
   /** The members changed during a partition, which a safe system may refuse. */
   RECONFIGURATION(false),

@@ -137,7 +137,8 @@ public record Goals(
                   + " it is repeated.")
               .formatted(service);
       case INTERRUPTED_CHANGE ->
-          "A crash while the members of %s change: each removal, or each join, had failed before."
+          ("A crash while the members of %s change: each removal, or each join, had failed or"
+                  + " ended before.")
               .formatted(service);
       case RECONFIGURATION ->
           ("A change of the members of %s during a partition: it was not confirmed until the heal,"

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.facts.Inventory.Item;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,13 +117,16 @@ public final class Untested {
     return names.flatMap(name -> Stream.ofNullable(rows.get(name)));
   }
 
-  /** Returns why some experiments have not tested their subject, unless the list has none. */
+  /**
+   * Returns why some experiments have not tested their subject, unless the list has none. The
+   * reason of one that was attempted says more than that of one that was left out.
+   */
   private Optional<String> reason(Stream<String> experiments) {
     var own = rows(experiments).toList();
     return own.stream().anyMatch(Untested::hasRun)
         ? Optional.of("never confirmed")
         : own.stream()
-            .findFirst()
+            .min(Comparator.comparing(row -> row.attempt().isEmpty()))
             .map(row -> row.status() == Status.NOT_RUN ? row.detail() : "inconclusive");
   }
 

@@ -75,8 +75,10 @@ public sealed interface Instruction {
    * rejects a heal. A crash follows.
    *
    * @param kind the reaction if it has not
+   * @param mayHaveEnded whether that reaction also counts after the task's operation has completed
    */
-  record Interrupt(Fault task, double share, Reaction.Kind kind) implements Instruction {
+  record Interrupt(Fault task, double share, Reaction.Kind kind, boolean mayHaveEnded)
+      implements Instruction {
     /** The shares at which an experiment interrupts its task. */
     static final List<Double> SHARES = List.of(0.25, 0.5, 0.75);
   }

@@ -39,19 +39,21 @@ record MaintenanceExperiments(ServiceExperiments service, CustomFault task) {
     return served(begin("run", node).inject(Fault.custom(task, node.targets()))).lasting(MOMENT);
   }
 
-  /** A task that a crash interrupts may fail. */
+  /** A task that a crash interrupts may fail, and one that has returned may still be running. */
   private Procedure crashed(Subject node) {
     Fault run = Fault.custom(task, node.targets());
     Procedure all = begin("kill during", node);
     for (Duration delay : DELAYS) {
-      all = crashed(node, all.inject(run).lasting(delay), new Interrupt(run, 0, Kind.TASK_BEGUN));
+      all =
+          crashed(
+              node, all.inject(run).lasting(delay), new Interrupt(run, 0, Kind.TASK_BEGUN, true));
     }
     for (double share : Interrupt.SHARES) {
       all =
           crashed(
               node,
               all.inject(run, Mode.AUXILIARY, Mode.CONCURRENT),
-              new Interrupt(run, share, Kind.TASK_BEGUN));
+              new Interrupt(run, share, Kind.TASK_BEGUN, true));
     }
     return all.reaching(Goal.INTERRUPTION);
   }

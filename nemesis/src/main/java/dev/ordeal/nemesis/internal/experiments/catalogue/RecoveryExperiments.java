@@ -55,7 +55,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
         withoutData("replace", "joins as a new member", Fault::replace)
             .filter(one -> !isSimulated || !one.goals().contains(Goal.CATCH_UP));
     Stream<Procedure> crashes =
-        Stream.of(catchUps(), fullDisk(), Stream.of(interruptedChanges()), replacements)
+        Stream.of(catchUps(), fullDisk(), Stream.of(interruptedChanges(isSimulated)), replacements)
             .flatMap(some -> some);
     return Stream.of(cluster.ifKeepingWrites(crashes), stalledDisk(), partitionsOfMembers())
         .flatMap(some -> some);
@@ -194,7 +194,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
    * changes, and the first two show how long they take. A crash may abort its removal, so each join
    * follows an undisturbed one.
    */
-  private Procedure interruptedChanges() {
+  private Procedure interruptedChanges(boolean isSimulated) {
     Subject leader = cluster.first();
     Fault slow = cluster.slowPeers(leader.node());
     Fault leave = Fault.leave(follower().targets());
@@ -210,14 +210,16 @@ record RecoveryExperiments(ClusterExperiments cluster) {
       Procedure leaving =
           all.support(slow)
               .inject(leave, Mode.REJECTABLE, Mode.CONCURRENT)
-              .then(new Interrupt(leave, share, Reaction.Kind.LEAVING));
+              .then(new Interrupt(leave, share, Reaction.Kind.LEAVING, isSimulated));
       Procedure joining =
           crashedLeader(leaving, slow)
               .heal(leave)
               .then(new Join())
               .inject(leave, Mode.REJECTABLE)
               .support(slow)
-              .then(new Heal(leave, false), new Interrupt(leave, share, Reaction.Kind.JOINING));
+              .then(
+                  new Heal(leave, false),
+                  new Interrupt(leave, share, Reaction.Kind.JOINING, isSimulated));
       all = crashedLeader(joining, slow);
     }
     return all.reaching(Goal.INTERRUPTED_CHANGE);

@@ -263,8 +263,8 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     if (next instanceof Instruction.Reached reached) {
       reactions.add(reached.kind(), "", sinceFault);
     } else if (next instanceof Interrupt crash) {
-      Kind kind = injections.hasNoEffect(crash.task()) ? Kind.TASK_FAILED : crash.kind();
-      reactions.add(kind, "", Duration.ofNanos(now - injections.began(crash.task())));
+      Duration sinceStart = Duration.ofNanos(now - injections.began(crash.task()));
+      run.interruption(crash).ifPresent(kind -> reactions.add(kind, "", sinceStart));
     } else if (next instanceof AwaitClients await) {
       awaited(await.need(), sinceFault, run);
     } else if (next instanceof AwaitRestart
