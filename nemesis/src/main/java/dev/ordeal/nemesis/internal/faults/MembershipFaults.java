@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.checkers.internal.events.Impact;
+import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Membership;
 import dev.ordeal.harness.cluster.Node;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Membership changes. They are confirmed when both the system and the node report the change. */
 public final class MembershipFaults {
@@ -85,7 +87,8 @@ public final class MembershipFaults {
         return Effect.noTarget(parameters);
       }
       for (Node node : chosen) {
-        undo.add(() -> changeBack(new MembershipProbe(cluster, membership, node), undo));
+        var probe = new MembershipProbe(cluster, membership, node);
+        undo.add(() -> changeBack(probe, parameters.request().id(), undo));
         request(membership, node, joins);
       }
       var results = new ArrayList<ProbeResult>();
@@ -122,22 +125,23 @@ public final class MembershipFaults {
     }
 
     /** A system may reject a change for some time after another one, or after an election. */
-    private void changeBack(MembershipProbe probe, Undo undo) throws InterruptedException {
-      Optional<RuntimeException> rejection;
-      try {
-        rejection =
-            Polling.lookUntil(
-                probe.cluster(),
-                probe.timeout(),
-                RETRY,
-                () -> requestBack(probe, undo),
-                Optional::isEmpty);
-      } finally {
-        undo.setRejected(false);
-      }
+    private void changeBack(MembershipProbe probe, InjectionId id, Undo undo)
+        throws InterruptedException {
+      Supplier<Optional<RuntimeException>> attempt =
+          () -> {
+            Optional<RuntimeException> result = requestBack(probe);
+            result.ifPresent(any -> undo.rejected(id));
+            return result;
+          };
+      Optional<RuntimeException> rejection =
+          Polling.lookUntil(probe.cluster(), probe.timeout(), RETRY, attempt, Optional::isEmpty);
       if (rejection.isPresent()) {
         throw rejection.get();
-      } else if (!probe.awaitMembership(!joins)) {
+      } else if (probe.isReportedAs(!joins)) {
+        return;
+      }
+      undo.inProgress(id);
+      if (!probe.awaitMembership(!joins)) {
         throw new IllegalStateException(
             probe.node().name()
                 + (joins ? " did not leave" : " did not join")
@@ -148,12 +152,11 @@ public final class MembershipFaults {
     }
 
     /** Returns the rejection of the request, unless the members are already as it wants them. */
-    private Optional<RuntimeException> requestBack(MembershipProbe probe, Undo undo) {
+    private Optional<RuntimeException> requestBack(MembershipProbe probe) {
       try {
         request(probe.membership(), probe.node(), !joins);
         return Optional.empty();
       } catch (RuntimeException rejection) {
-        undo.setRejected(true);
         return Optional.of(rejection).filter(any -> !probe.isReportedAs(!joins));
       }
     }

@@ -19,7 +19,7 @@ public final class Holds {
   private final DisturbedLinks links = new DisturbedLinks();
   private final Map<InjectionId, Network.Imposed> counted = new ConcurrentHashMap<>();
   private final HeldCalls calls = new HeldCalls();
-  private final Set<Undo> rejected = ConcurrentHashMap.newKeySet();
+  private final Set<InjectionId> rejected = ConcurrentHashMap.newKeySet();
 
   private record Hold(Outage holder, String node) {}
 
@@ -53,13 +53,13 @@ public final class Holds {
     return calls;
   }
 
-  Set<Undo> rejected() {
+  Set<InjectionId> rejected() {
     return rejected;
   }
 
-  /** Returns whether a heal is in flight that has to repeat a request to the system. */
-  public boolean isHealRejected() {
-    return !rejected.isEmpty();
+  /** Returns whether the heal of an injection was rejected, and has not been seen to progress. */
+  public boolean isHealRejected(InjectionId id) {
+    return rejected.contains(id);
   }
 
   Map<InjectionId, Network.Imposed> counted() {

@@ -97,13 +97,14 @@ public final class Undo {
         });
   }
 
-  /** Records whether the system has rejected the latest request of a step, which repeats it. */
-  public void setRejected(boolean isRejected) {
-    if (isRejected) {
-      holds.rejected().add(this);
-    } else {
-      holds.rejected().remove(this);
-    }
+  /** Records that the system has rejected the request of a heal, which repeats it. */
+  public void rejected(InjectionId id) {
+    holds.rejected().add(id);
+  }
+
+  /** Records that the system has accepted that request, and is still working on it. */
+  public void inProgress(InjectionId id) {
+    holds.rejected().remove(id);
   }
 
   /** Runs every step, even if one fails, and then throws the first failure. */

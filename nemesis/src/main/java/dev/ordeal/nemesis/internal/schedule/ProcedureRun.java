@@ -61,8 +61,8 @@ public final class ProcedureRun implements Generator {
       return await.timeout();
     }
 
-    /** Returns whether a heal is in flight whose request the system has not accepted yet. */
-    default boolean isHealRejected() {
+    /** Returns whether the heal of an injection was rejected, and has not been seen to progress. */
+    default boolean isHealRejected(InjectionId id) {
       return false;
     }
 
@@ -241,7 +241,7 @@ public final class ProcedureRun implements Generator {
     if (!isRunning(crash.task())) {
       return 0;
     }
-    return observer.isHealRejected()
+    return observer.isHealRejected(injections.latestId(crash.task()))
         ? now + POLL
         : since + (long) (crash.share() * injections.firstDuration(crash.task()));
   }

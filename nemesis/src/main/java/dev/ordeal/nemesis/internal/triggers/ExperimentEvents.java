@@ -183,9 +183,9 @@ public final class ExperimentEvents {
         });
   }
 
-  /** Returns whether the system keeps rejecting the request of a heal that is in flight. */
-  public boolean isHealRejected() {
-    return holds.isHealRejected();
+  /** Returns whether the heal of an injection was rejected, and has not been seen to progress. */
+  public boolean isHealRejected(InjectionId id) {
+    return holds.isHealRejected(id);
   }
 
   /** Returns the nodes that claimed to lead in the latest query. */

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.harness.generator.Context;
@@ -45,7 +46,7 @@ class ProcedureRunTest {
     boolean areOngoing;
 
     @Override
-    public boolean isHealRejected() {
+    public boolean isHealRejected(InjectionId id) {
       return areOngoing;
     }
 

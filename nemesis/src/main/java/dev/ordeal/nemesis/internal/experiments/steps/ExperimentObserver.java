@@ -151,8 +151,8 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   }
 
   @Override
-  public boolean isHealRejected() {
-    return events.isHealRejected();
+  public boolean isHealRejected(InjectionId id) {
+    return events.isHealRejected(id);
   }
 
   @Override
