@@ -2,8 +2,10 @@ package dev.ordeal.workloads;
 
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.phases.Contexts;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,10 +23,15 @@ import java.util.random.RandomGenerator;
  * only one of several cas operations that expect the same value succeeds. That key receives few
  * plain writes, because they would hide a second success.
  *
+ * <p>While no write succeeds, the hot keys move on, and are empty. The reads then stay with the
+ * keys that were last written, so that the first response after a long failover can be stale.
+ *
  * @param count the number of operations so far; the next value is {@code count + 1}
  * @param seen the values recently read from or written to hot keys
+ * @param written when a write or a cas last succeeded, in nanoseconds
  */
-record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long, Seen> seen)
+record StoreOps(
+    MovingKeys keys, double writes, double cas, long count, Map<Long, Seen> seen, long written)
     implements Generator {
   private static final int CAS_OF_TODAY = 4;
 
@@ -37,11 +44,16 @@ record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long
   /** The factor by which quiet keys receive fewer writes. */
   private static final int QUIET = 8;
 
+  /** After this long without a write, a third of the hot keys are empty. */
+  private static final long OUTAGE = Duration.ofSeconds(1).toNanos();
+
+  private static final long NEVER = Long.MAX_VALUE;
+
   /** The latest and the previous value observed for a key. */
   record Seen(Object last, Object before) {}
 
   StoreOps(MovingKeys keys, double writes, double cas) {
-    this(keys, writes, cas, 0, Map.of());
+    this(keys, writes, cas, 0, Map.of(), NEVER);
   }
 
   @Override
@@ -51,8 +63,14 @@ record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long
     }
     var random = context.random(count);
     int process = context.free().pick(random.nextLong());
-    Op op = op(context, random).withProcess(process).withTime(context.time());
-    return new Emit(op, new StoreOps(keys, writes, cas, count + 1, seen));
+    Op op = op(context, random);
+    if (op.f().equals("read") && context.time() - written > OUTAGE) {
+      Context then = Contexts.with(context, written, context.processes(), context.free());
+      op = read(keys.anyHot(then, random));
+    }
+    return new Emit(
+        op.withProcess(process).withTime(context.time()),
+        new StoreOps(keys, writes, cas, count + 1, seen, written));
   }
 
   private Op op(Context context, RandomGenerator random) {
@@ -79,23 +97,33 @@ record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long
       Object from = random.nextInt(CAS_OF_TODAY + 1) == 0 ? held.before : held.last;
       return Op.invoke("cas", List.of(key, List.of(from, count + 1)));
     }
-    return kind < changes
-        ? Op.invoke("write", List.of(key, count + 1))
-        : Op.invoke("read", Arrays.asList(key, null));
+    return kind < changes ? Op.invoke("write", List.of(key, count + 1)) : read(key);
+  }
+
+  private static Op read(long key) {
+    return Op.invoke("read", Arrays.asList(key, null));
   }
 
   @Override
   public Generator update(Context context, Op event) {
-    if (cas == 0
-        || event.type() != Type.OK
-        || !(event.value() instanceof List<?> pair && pair.get(0) instanceof Long key)
-        || !keys.isEverHot(key)) {
+    if (event.type() != Type.OK
+        || !(event.value() instanceof List<?> pair && pair.get(0) instanceof Long key)) {
       return this;
     }
+    return new StoreOps(
+        keys,
+        writes,
+        cas,
+        count,
+        cas > 0 && keys.isEverHot(key) ? seenAfter(event, key, pair) : seen,
+        event.f().equals("read") ? written : context.time());
+  }
+
+  private Map<Long, Seen> seenAfter(Op event, long key, List<?> pair) {
     Object value = event.f().equals("cas") ? ((List<?>) pair.get(1)).get(1) : pair.get(1);
     Seen known = seen.get(key);
     if (value == null || known != null && known.last.equals(value)) {
-      return this;
+      return seen;
     }
     var now = new LinkedHashMap<>(seen);
     now.remove(key);
@@ -103,6 +131,6 @@ record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long
     if (now.size() > 2 * keys.hot()) {
       now.remove(now.keySet().iterator().next());
     }
-    return new StoreOps(keys, writes, cas, count, Collections.unmodifiableMap(now));
+    return Collections.unmodifiableMap(now);
   }
 }
