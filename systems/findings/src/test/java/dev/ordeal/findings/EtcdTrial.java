@@ -144,7 +144,8 @@ class EtcdTrial {
 
   @Test
   void the_list_passes_the_keys(Trial trial) {
-    trial.on(CLUSTER).workload(store(false)).pace(0.3).allExperiments().run().assertValid();
+    var list = trial.on(CLUSTER).workload(store(false)).pace(0.3).allExperiments();
+    list.survivesLossOf(1).run().assertValid();
   }
 
   @Test

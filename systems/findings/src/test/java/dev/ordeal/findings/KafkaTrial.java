@@ -153,7 +153,7 @@ class KafkaTrial {
 
   @Test
   void the_list_passes_two_replicas_in_sync(Trial trial) {
-    list(trial, "min.insync.replicas=2").run().assertValid();
+    list(trial, "min.insync.replicas=2").survivesLossOf(1).run().assertValid();
   }
 
   /**

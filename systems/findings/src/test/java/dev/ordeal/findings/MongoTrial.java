@@ -54,7 +54,7 @@ class MongoTrial {
     mongo = mongo.leaderWhen(node -> admin(node, "{hello: 1}").getBoolean("isWritablePrimary"));
     var set = Sets.durable(node -> Outcomes.standard().reads("read").around(client(node, w)));
     var test = trial.on(Stack.of(mongo.replicas(3))).setup(MongoTrial::initiate).workload(set);
-    var run = test.concurrency(6).pace(0.3).allExperiments().failFast().run();
+    var run = test.concurrency(6).pace(0.3).survivesLossOf(1).allExperiments().failFast().run();
     if (w.equals("majority")) run.assertValid();
     else run.assertAnomaly("lost-element");
   }

@@ -16,8 +16,6 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Sets;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
@@ -84,10 +82,7 @@ class ZooKeeperSweepTrial {
 
   @Test
   void a_release_with_the_fix_passes_that_point(Trial trial) {
-    Path fixed = Path.of("target", "zookeeper").toAbsolutePath();
-    String jars =
-        fixed.resolve("zookeeper.jar") + File.pathSeparator + fixed.resolve("zookeeper-jute.jar");
-    var server = ZOOKEEPER.classPath(jars + File.pathSeparator + ZOOKEEPER.classPath());
+    var server = ZooKeeperTrial.ofLaterRelease(ZOOKEEPER);
     Seeds.configured(1).assertValid(sweep(trial, server).time(ofMinutes(10)));
   }
 }

@@ -28,6 +28,8 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Sets;
+import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -87,16 +89,28 @@ class ZooKeeperTrial {
             .does("release", op -> lock.release()));
   }
 
-  private static final Service ENSEMBLE =
-      Service.java("zk", JavaCommand.of(QuorumPeerMain.class).archived(false))
-          .replicas(3)
-          .arguments("zoo.cfg")
-          .file("zoo.cfg", SERVER)
-          .file("myid", "${number}")
-          .port("quorum", 2888)
-          .port("election", 3888)
-          .probe(Question.saying("srvr"))
-          .leaderWhen(ZooKeeperTrial::leads);
+  private static final JavaCommand PEER = JavaCommand.of(QuorumPeerMain.class).archived(false);
+  private static final Service ENSEMBLE = ensemble(PEER);
+
+  /** Returns the same command with ZooKeeper 3.9.6. */
+  static JavaCommand ofLaterRelease(JavaCommand server) {
+    Path later = Path.of("target", "zookeeper").toAbsolutePath();
+    String jars =
+        later.resolve("zookeeper.jar") + File.pathSeparator + later.resolve("zookeeper-jute.jar");
+    return server.classPath(jars + File.pathSeparator + server.classPath());
+  }
+
+  private static Service ensemble(JavaCommand server) {
+    return Service.java("zk", server)
+        .replicas(3)
+        .arguments("zoo.cfg")
+        .file("zoo.cfg", SERVER)
+        .file("myid", "${number}")
+        .port("quorum", 2888)
+        .port("election", 3888)
+        .probe(Question.saying("srvr"))
+        .leaderWhen(ZooKeeperTrial::leads);
+  }
 
   private static boolean leads(Node node) throws Exception {
     var at = node.direct(node.name());
@@ -133,12 +147,14 @@ class ZooKeeperTrial {
     locks.concurrency(3).allExperiments().failFast().run().assertAnomaly("mutual-exclusion");
   }
 
+  /** Version 3.8.4 can lose writes if its leader stops while a follower catches up. */
   @Test
   void the_list_passes_its_writes(Trial trial) {
     var clients = Outcomes.standard().within(ofSeconds(2)).reads("read");
     var set = Sets.durable(clients.connector(ZooKeeperTrial::set));
-    var list = trial.on(Stack.of(ENSEMBLE).packets()).workload(set).allExperiments();
-    var run = list.concurrency(6).pace(0.2).run().assertValid();
+    var later = Stack.of(ensemble(ofLaterRelease(PEER))).packets();
+    var list = trial.on(later).workload(set).allExperiments();
+    var run = list.concurrency(6).pace(0.2).survivesLossOf(1).run().assertValid();
 
     assertThat(run.experiments())
         .map(ExperimentResult::name)
