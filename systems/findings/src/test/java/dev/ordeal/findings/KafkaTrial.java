@@ -20,6 +20,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
+import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Logs;
 import dev.ordeal.workloads.OffsetLogs;
@@ -153,7 +154,15 @@ class KafkaTrial {
 
   @Test
   void the_list_passes_two_replicas_in_sync(Trial trial) {
-    list(trial, "min.insync.replicas=2").survivesLossOf(1).run().assertValid();
+    list(trial, "min.insync.replicas=2").run().assertValid();
+  }
+
+  /** Its session with ZooKeeper lasts, so it stays in office, and rejects every record. */
+  @Test
+  void a_leader_that_loses_only_its_followers_is_not_replaced(Trial trial) {
+    var declared = list(trial, "min.insync.replicas=2").survivesLossOf(1, ofSeconds(30));
+    ExperimentSelection.only("kafka: drop the data to the leader", declared::run)
+        .assertAnomaly("unavailable");
   }
 
   /**
