@@ -85,7 +85,7 @@ public interface Disks {
 
   /**
    * Makes each fsync call of a node take the given time. A time of zero removes the delay, even for
-   * calls that are already waiting.
+   * calls that are already waiting. On real nodes, a longer time also prolongs those calls.
    */
   void slowSync(Node node, Duration time);
 

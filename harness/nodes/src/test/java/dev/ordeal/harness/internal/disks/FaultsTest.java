@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -244,16 +245,7 @@ class FaultsTest {
     disks.slowSync(node, Duration.ofMinutes(10));
     try (var file = open("f")) {
       append(file, bytes(10, 1));
-      var sync =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  file.force(false);
-                } catch (IOException failure) {
-                  throw new IllegalStateException(failure);
-                }
-              });
-      await().atMost(Duration.ofMinutes(1)).until(() -> disks.evidence(node).syncsSlowed() == 1);
+      var sync = slowedSync(file);
       assertThat(Files.readAllBytes(data.resolve("f"))).isEqualTo(bytes(10, 1));
       try (var elsewhere = FileChannel.open(data.resolveSibling("n2").resolve("f"), OVERWRITE)) {
         append(elsewhere, bytes(10, 1));
@@ -265,6 +257,46 @@ class FaultsTest {
     }
     disks.losePower(node);
     assertThat(Files.readAllBytes(data.resolve("f"))).isEqualTo(bytes(10, 1));
+  }
+
+  /** Returns a sync that has begun to wait. */
+  private CompletableFuture<Void> slowedSync(FileChannel file) {
+    long before = disks.evidence(node).syncsSlowed();
+    var sync =
+        CompletableFuture.runAsync(
+            () -> {
+              try {
+                file.force(false);
+              } catch (IOException failure) {
+                throw new IllegalStateException(failure);
+              }
+            });
+    await().atMost(Duration.ofMinutes(1)).until(() -> disks.evidence(node).syncsSlowed() > before);
+    return sync;
+  }
+
+  /** A busy machine may need a longer first delay to prolong it in time. */
+  @Test
+  void a_longer_delay_also_holds_the_sync_in_flight() throws Exception {
+    try (var file = open("f")) {
+      for (var delay = Duration.ofMillis(400); ; delay = delay.multipliedBy(2)) {
+        disks.slowSync(node, delay);
+        long began = System.nanoTime();
+        var sync = slowedSync(file);
+        disks.slowSync(node, Duration.ofMinutes(10));
+        boolean wasInFlight = System.nanoTime() - began < delay.toNanos();
+        if (wasInFlight) {
+          long timeout = 2 * delay.toMillis();
+          assertThatThrownBy(() -> sync.get(timeout, TimeUnit.MILLISECONDS))
+              .isInstanceOf(TimeoutException.class);
+        }
+        disks.heal(node);
+        sync.get(50, TimeUnit.SECONDS);
+        if (wasInFlight) {
+          return;
+        }
+      }
+    }
   }
 
   @Test

@@ -53,13 +53,20 @@ final class Syncs {
       end(sync);
     } else {
       volume.counts().slowed();
-      timer.schedule(() -> endLater(sync), delay.toNanos(), TimeUnit.NANOSECONDS);
+      timer.schedule(() -> endLater(sync, delay), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 
-  private void endLater(Sync sync) {
+  /** The delay may have grown while the sync waited. */
+  private void endLater(Sync sync, Duration waited) {
     synchronized (volumes) {
-      end(sync);
+      Duration delay = sync.inode().volume().faults().syncDelay();
+      if (delay.compareTo(waited) > 0 && pending.containsKey(sync.unique())) {
+        timer.schedule(
+            () -> endLater(sync, delay), delay.minus(waited).toNanos(), TimeUnit.NANOSECONDS);
+      } else {
+        end(sync);
+      }
     }
   }
 
