@@ -378,9 +378,10 @@ public final class Trial {
    * Returns a copy of this trial whose clusters must keep serving when they lose any {@code nodes}
    * of their nodes. The partitions, pauses, kills and disk faults that take no more away then last
    * until the clients of the other nodes are served as without faults, and the leadership has
-   * settled. Overlapping and repeated faults are only measured. An outage of more than 65 s, or
-   * twice the reaction time if that is longer, is the anomaly {@code unavailable}. By default,
-   * outages are only measured. This needs {@link #allExperiments}.
+   * settled. That includes a follower whose links flap. Other overlapping and repeated faults are
+   * only measured. An outage of more than 65 s, or twice the reaction time if that is longer, is
+   * the anomaly {@code unavailable}. A node that returns only errors after the heal causes {@code
+   * no-progress}. By default, outages are only measured. This needs {@link #allExperiments}.
    *
    * @throws IllegalArgumentException if {@code nodes} is not positive
    */

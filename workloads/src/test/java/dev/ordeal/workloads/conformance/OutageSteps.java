@@ -59,7 +59,7 @@ record OutageSteps(Outage outage, int count, boolean isIdle, Duration pause)
                         outage.schedule(),
                         recovered(step)));
     return sequence(
-        mark(new RunEvent.Agenda(true, "", List.of(), List.of(), List.of(), false)),
+        mark(new RunEvent.Agenda(true, "", List.of(), List.of(), List.of(), false, false)),
         recovered(0),
         sequence(steps.toArray(Generator[]::new)),
         mark(new AgendaEnd(true, List.of(), List.of(), List.of(), false)));

@@ -181,7 +181,8 @@ final class EventReader {
         faults,
         in.maybeTexts("auxiliary").orElse(slow),
         in.texts("exempt"),
-        in.flag("open"));
+        in.flag("open"),
+        in.flag("service-required"));
   }
 
   /** An unknown reaction counts as a missed goal. */

@@ -161,6 +161,7 @@ final class EventWriter {
     put("auxiliary", agenda.auxiliary())
         .putIf(!agenda.service().isEmpty(), "service", agenda.service());
     put("exempt", agenda.exempt()).putIf(agenda.mayOverrun(), "open", true);
+    putIf(agenda.requiresService(), "service-required", true);
   }
 
   private void agendaEnd(AgendaEnd end) {

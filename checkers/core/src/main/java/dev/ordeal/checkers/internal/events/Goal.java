@@ -32,7 +32,7 @@ public enum Goal {
   RESTART(false),
   /** A node started without its data, which a safe node may refuse. */
   EMPTY_START(false),
-  /** A node had missed writes, and was writing after its return when it or its source crashed. */
+  /** A node had missed writes, and was writing after its return when the next fault began. */
   CATCH_UP(false),
   /** Each crash followed the start of a maintenance task that had not failed. */
   INTERRUPTION(false),

@@ -120,6 +120,7 @@ public sealed interface RunEvent {
    *     a bug, and so need not be confirmed
    * @param exempt the services and nodes that it spares
    * @param mayOverrun whether the trial is prolonged until the plan has ended
+   * @param requiresService whether the trial declares a loss that its clusters must survive
    */
   record Agenda(
       boolean isStepwise,
@@ -127,7 +128,8 @@ public sealed interface RunEvent {
       List<String> faults,
       List<String> auxiliary,
       List<String> exempt,
-      boolean mayOverrun)
+      boolean mayOverrun,
+      boolean requiresService)
       implements Request {
     /** Returns whether nothing is exempt. Up to run format 5, an agenda had only its faults. */
     public boolean sparesNothing() {
@@ -193,7 +195,7 @@ public sealed interface RunEvent {
       RESTARTED,
       /** A node whose data was erased was ready again, this long after that. */
       STARTED_EMPTY,
-      /** The node had missed writes, and was writing at a crash, this long after its return. */
+      /** The node had missed writes, and was writing at a fault, this long after its return. */
       CATCHING_UP,
       /** A crash came this long after the start of a maintenance task. */
       TASK_BEGUN,

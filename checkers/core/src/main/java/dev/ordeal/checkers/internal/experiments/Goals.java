@@ -129,7 +129,7 @@ public record Goals(
                   + " choice.")
               .formatted(service);
       case CATCH_UP ->
-          ("A crash while a node of %s catches up: it was not seen to store missed writes. If it"
+          ("A fault while a node of %s catches up: it was not seen to store missed writes. If it"
                   + " has files, keep them in ${data}, and declare .withDisks().")
               .formatted(service);
       case INTERRUPTION ->
@@ -187,7 +187,7 @@ public record Goals(
       case SEVERAL_LEADERS -> "several nodes led " + time + " after the heal";
       case RETURNED -> one.node() + " alone led after the heal";
       case RESTARTED -> "ready after " + time;
-      case CATCHING_UP -> one.node() + " was writing at the crash, " + time + " after its return";
+      case CATCHING_UP -> one.node() + " was writing at the fault, " + time + " after its return";
       case STARTED_EMPTY -> "ready without its data after " + time;
       case TASK_BEGUN -> "crashed " + time + " after the start of the task";
       case LEAVING -> "crashed " + time + " into a removal";

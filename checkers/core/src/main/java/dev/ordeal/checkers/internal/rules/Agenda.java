@@ -26,6 +26,11 @@ record Agenda(List<RunEvent.Agenda> parts) {
     return parts.stream().anyMatch(RunEvent.Agenda::isStepwise);
   }
 
+  /** Returns whether the trial declares that its nodes must serve, and not only respond. */
+  boolean requiresService() {
+    return parts.stream().anyMatch(RunEvent.Agenda::requiresService);
+  }
+
   /** Returns whether any part is responsible for the links of a service. */
   boolean covers(String service) {
     return covering(service).findAny().isPresent();

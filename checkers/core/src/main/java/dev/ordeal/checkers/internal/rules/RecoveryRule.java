@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
  * {@linkplain NodeResponses#works work} after the last fault that affected it, and must not fail
  * lastingly or crash after that.
  *
- * <p>It declares errors and rejections legal, because only a workload's checker knows better, and
- * leaves the decision to {@link Liveness}.
+ * <p>It declares rejections legal, because only a workload's checker knows better, and leaves the
+ * decision to {@link Liveness}. Errors are legal too, unless the trial requires availability.
  */
 public final class RecoveryRule {
 
@@ -116,7 +116,9 @@ public final class RecoveryRule {
     }
     if (isFailing) {
       var unserved = new Unserved(name, notRecovered(name, "it served no request"), failing);
-      new Liveness(all, Legal.ERRORS_AND_REJECTIONS, lastFault, Optional.of(window))
+      Legal legal =
+          Agenda.in(history).requiresService() ? Legal.REJECTIONS : Legal.ERRORS_AND_REJECTIONS;
+      new Liveness(all, legal, lastFault, Optional.of(window))
           .decide(
               unserved,
               anomalies::add,

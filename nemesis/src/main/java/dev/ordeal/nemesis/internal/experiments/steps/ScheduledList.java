@@ -47,8 +47,10 @@ public record ScheduledList(StackExperiments experiments, Optional<Assignment> a
   @Override
   public Generator schedule(List<String> exempt, Scope scope) {
     boolean mayOverrun = assignment.isPresent() || scope.mayOverrun();
+    boolean requiresService = experiments.events().declared().tolerance().isPresent();
+    String service = experiments.only().orElse("");
     var agenda =
-        new Agenda(true, experiments.only().orElse(""), List.of(), List.of(), exempt, mayOverrun);
+        new Agenda(true, service, List.of(), List.of(), exempt, mayOverrun, requiresService);
     return AfterOtherLists.of(
         agenda, Sequels.decided(context -> new ExperimentSchedule(this, scope, context).opening()));
   }
