@@ -22,6 +22,7 @@ final class Etcd {
           .replicas(3)
           .port("peer", 2380)
           .arguments(
+              "--pre-vote",
               "--listen-client-urls=http://${address}",
               "--advertise-client-urls=http://${address}",
               "--listen-peer-urls=http://${peer.address}",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
+import dev.ordeal.checkers.internal.timeline.AppliedFault;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
@@ -19,6 +21,8 @@ import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
+import dev.ordeal.systems.port.Bodies;
+import dev.ordeal.systems.port.ErrorCode;
 import dev.ordeal.systems.port.Host;
 import dev.ordeal.systems.port.Message;
 import dev.ordeal.systems.port.NodeProgram;
@@ -28,6 +32,7 @@ import dev.ordeal.systems.ring.RingTrials;
 import dev.ordeal.testing.ExperimentSelection;
 import dev.ordeal.workloads.Stores;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +40,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,16 +54,18 @@ class RecoveryTest {
 
   @TempDir private Path folder;
 
+  private Trial list(Backend backend) {
+    return Trial.named("recovery")
+        .seed(1)
+        .store(RunStore.at(folder).withoutReports())
+        .quiet()
+        .on(backend)
+        .workload(Stores.of(RingClient.connector()).pace(50, 10).linearizable())
+        .allExperiments();
+  }
+
   private Run run(String experiments, Backend backend) {
-    Trial list =
-        Trial.named("recovery")
-            .seed(1)
-            .store(RunStore.at(folder).withoutReports())
-            .quiet()
-            .on(backend)
-            .workload(Stores.of(RingClient.connector()).pace(50, 10).linearizable())
-            .allExperiments();
-    return ExperimentSelection.only("cluster: " + experiments, list::run);
+    return ExperimentSelection.only("cluster: " + experiments, list(backend)::run);
   }
 
   private static List<String> with(Status status, Run run) {
@@ -260,6 +269,71 @@ class RecoveryTest {
 
     assertThat(with(Status.PASSED, run)).noneMatch(name -> name.contains("erase"));
     assertThat(run.assertValid().text()).containsIgnoringWhitespaces("it did not start");
+  }
+
+  @Test
+  void the_most_outdated_node_starts_first_and_the_only_current_one_second() {
+    String name = "cluster: kill all replicas one by one";
+    Trial list = list(Clusters.simulated(5, RAFT)).reactionTime(Duration.ofSeconds(1));
+    Run run = ExperimentSelection.only(name, list::run).assertValid();
+
+    List<AppliedFault> kills =
+        FaultTimeline.inferred(run.history()).faults().stream()
+            .filter(one -> one.kind().equals("kill"))
+            .toList();
+    assertThat(with(Status.PASSED, run)).contains(name);
+    assertThat(kills).extracting(one -> one.targets().nodes().size()).containsExactly(1, 1, 2, 1);
+    assertThat(Stream.of(0, 3, 1, 2).map(at -> kills.get(at).healing().position())).isSorted();
+  }
+
+  /** Returns only errors if no peer has reached it soon after its start. */
+  private static final class GivingUp implements NodeProgram {
+    private final NodeProgram program = RAFT.get();
+    private Consumer<Message> receiver = program::receive;
+    private Runnable cancelTimeout = () -> {};
+    private List<String> peers = List.of();
+
+    @Override
+    public void start(Host host) {
+      peers = host.nodes();
+      Consumer<Message> failing =
+          request -> {
+            if (!peers.contains(request.src())) {
+              var error = ErrorCode.CRASH.body("no peers");
+              host.send(
+                  request.src(), Bodies.with(error, "in_reply_to", request.body().get("msg_id")));
+            }
+          };
+      cancelTimeout = host.after(Duration.ofMillis(900), () -> receiver = failing);
+      program.start(host);
+    }
+
+    @Override
+    public void receive(Message message) {
+      if (peers.contains(message.src())) {
+        cancelTimeout.run();
+      }
+      receiver.accept(message);
+    }
+
+    @Override
+    public boolean leads() {
+      return program.leads();
+    }
+  }
+
+  @Test
+  void errors_after_a_start_without_peers_are_an_anomaly_if_service_is_required() {
+    String name = "cluster: kill all replicas during a partition";
+    Trial buggy = list(Clusters.simulated(3, GivingUp::new));
+    Run declared = ExperimentSelection.only(name, buggy.survivesLossOf(1)::run);
+    Run correct =
+        ExperimentSelection.only(name, list(Clusters.simulated(3, RAFT)).survivesLossOf(1)::run);
+
+    assertThat(with(Status.FAILED, declared.assertAnomaly("no-progress"))).containsExactly(name);
+    assertThat(with(Status.INCONCLUSIVE, ExperimentSelection.only(name, buggy::run)))
+        .containsExactly(name);
+    assertThat(with(Status.PASSED, correct.assertValid())).contains(name);
   }
 
   private static Backend maintained(String service, CustomFault.Task task) {

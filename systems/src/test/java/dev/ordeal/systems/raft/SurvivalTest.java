@@ -110,6 +110,17 @@ class SurvivalTest {
   }
 
   @Test
+  void a_follower_whose_links_flap_must_not_keep_deposing_the_leader() {
+    String flap = "cluster: flap the links of a follower";
+    Trial buggy = list(3, () -> new RaftNode(OPTIONS, new WithoutPreVote())).survivesLossOf(1);
+
+    assertThat(named(flap, buggy).assertAnomaly("unavailable").text())
+        .containsIgnoringWhitespaces("during the fault, and kept changing");
+    assertThat(named(flap, list(3, CORRECT).survivesLossOf(1)).assertValid().details())
+        .containsPattern(flap + " \\(outlasted the reaction time of [0-9.]+ s, survived");
+  }
+
+  @Test
   void an_outage_may_not_exceed_its_declared_limit() {
     Run run = named(KILL, list(3, CORRECT).survivesLossOf(1, ofMillis(100)));
 

@@ -15,6 +15,9 @@ import java.util.Optional;
  * The condition that a node exchanges traffic with a peer again, and has since made some writes. A
  * write is a slowed fsync if the node has such a disk, and otherwise a change of its files. It also
  * holds if the node has stopped writing, or has no files. Each instance watches once.
+ *
+ * <p>The fsyncs of a node that is starting count from its start, because a packet filter reports
+ * the traffic too late for the first steps of a catch-up.
  */
 public final class CatchUpCondition implements Condition {
   /** How long an fsync of the node must take, so that the polls see each one. */
@@ -38,6 +41,7 @@ public final class CatchUpCondition implements Condition {
   private final boolean isStarting;
   private final int writes;
   private volatile int count;
+  private volatile int sinceTraffic;
   private volatile boolean hasFiles;
 
   /**
@@ -58,9 +62,14 @@ public final class CatchUpCondition implements Condition {
     return count >= writes;
   }
 
+  /** Returns how many of its writes have followed its traffic with a peer. */
+  public int writesSinceTraffic() {
+    return sinceTraffic;
+  }
+
   /** Returns whether the node has files, but did not write at all. */
   public boolean isIdle() {
-    return hasFiles && count == 0;
+    return hasFiles && sinceTraffic == 0;
   }
 
   @Override
@@ -110,10 +119,11 @@ public final class CatchUpCondition implements Condition {
         hasFiles =
             isConnected && files.map(all -> !all.list(node).isEmpty()).orElse(disks.isPresent());
       }
-      if (!isConnected) {
+      if (!isConnected && !(hasChanged && isStarting && disks.isPresent())) {
         return Optional.of(POLL);
       }
       count += hasChanged ? 1 : 0;
+      sinceTraffic += hasChanged && isConnected ? 1 : 0;
       idle = hasChanged ? Duration.ZERO : idle.plus(POLL);
       if (isWriting() || idle.compareTo(timeout()) >= 0) {
         fire();
@@ -123,7 +133,9 @@ public final class CatchUpCondition implements Condition {
     }
 
     private Duration timeout() {
-      return count > 0 ? FURTHER_WRITE : hasFiles ? FIRST_WRITE : ROUND_TRIP.multipliedBy(writes);
+      return sinceTraffic > 0
+          ? FURTHER_WRITE
+          : hasFiles ? FIRST_WRITE : ROUND_TRIP.multipliedBy(writes);
     }
 
     /**

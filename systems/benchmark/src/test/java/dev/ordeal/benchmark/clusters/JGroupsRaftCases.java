@@ -17,7 +17,7 @@ final class JGroupsRaftCases {
   private static final String STACK =
       """
       <config xmlns="urn:org:jgroups">
-        <TCP bind_addr="${host}" bind_port="${peer.port}" port_range="0" sock_conn_timeout="300"/>
+        <TCP bind_addr="${host}" bind_port="${peer.port}" port_range="0" sock_conn_timeout="100"/>
         <TCPPING port_range="0" initial_hosts="%s"/>
         <MERGE3 max_interval="2000" min_interval="1000"/>
         <FD_ALL3 timeout="3000" interval="500"/>

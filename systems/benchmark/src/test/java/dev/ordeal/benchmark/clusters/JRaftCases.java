@@ -33,7 +33,9 @@ final class JRaftCases {
             ]\
             """)
         .availability(run -> run.unavailableAtMost(ofSeconds(65)))
-        .cause(Case.UNAVAILABLE, "Vote to \\S+ error: .*Invoke timeout when invoke with callback");
+        .cause(
+            Set.of("no-progress", "unavailable"),
+            "Vote to \\S+ error: .*Invoke timeout when invoke with callback");
   }
 
   /** A follower that receives a request to install a snapshot twice never installs one again. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -179,7 +180,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   }
 
   /** Lasts until a leader has been replaced, which a safe system may refuse after such faults. */
-  private Procedure replaced(Procedure begun, Subject subject) {
+  Procedure replaced(Procedure begun, Subject subject) {
     if (!subject.leads) {
       return served(service.hasRoles() ? begun.outlastingReaction(Duration.ZERO) : begun);
     }
@@ -313,6 +314,27 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         .filter(any -> lost.size() > 1);
   }
 
+  /**
+   * A follower whose links come and go is the loss of one node, so its returns must not keep
+   * deposing the leader. Each absence gives it the time to stand for election.
+   */
+  Stream<Procedure> flappingFollower() {
+    Fault cut = isolation(second().node);
+    var reaction = new Instruction.Outlast(MOMENT);
+    Instruction[] turn = {
+      new Instruction.Heal(cut, true), reaction, new Instruction.Inject(cut, Set.of()), reaction
+    };
+    return Stream.of(
+            begin("flap the links of " + second().name)
+                .inject(cut)
+                .then(reaction)
+                .then(turn)
+                .then(new Instruction.UntilSettled(List.of(turn)))
+                .surviving()
+                .reaching(Goal.REACTION))
+        .filter(any -> service.hasOneLeader() && nodes().size() > 2);
+  }
+
   /** Isolates each node, so that each shard and any unknown leader has a failover. */
   Stream<Procedure> handovers() {
     return isolations(MEDIUM, cut -> outlasting(cut, MEDIUM).surviving().in(Category.HANDOVER))
@@ -415,11 +437,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     ofEach(one -> impairment("drop the data from %s", one, Fault.partition(from(one.node))))
         .forEach(all::add);
     if (size > 2) {
-      var sides =
-          Shape.pair(
-              String.join("+", nodes().subList(0, minority())),
-              String.join("+", nodes().subList(minority(), size - 1)));
+      Shape sides = sides(nodes().subList(0, size - 1));
       all.add(impairment("partition with a bridge", first(), partial(sides)));
+      if (service.hasOneLeader()) {
+        Fault bridged = Fault.partition(sides(nodes().subList(1, size))).withoutTraffic();
+        all.add(impairment("partition with %s as the bridge", first(), bridged));
+      }
       all.add(
           impairment(
               "partition into a ring", first(), partial(among(nodes(), Shape.MAJORITIES_RING))));
@@ -429,6 +452,13 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
       all.add(turnover("isolate", this::isolation, true));
     }
     return all.stream();
+  }
+
+  /** Returns the links between a minority and the rest of some nodes. */
+  private Shape sides(List<String> some) {
+    return Shape.pair(
+        String.join("+", some.subList(0, minority())),
+        String.join("+", some.subList(minority(), some.size())));
   }
 
   /** Two followers need not exchange traffic, and without roles, any nodes may be followers. */

@@ -63,11 +63,18 @@ public sealed interface Instruction {
    * no client has succeeded without it, or if it has files and wrote nothing at its previous
    * return.
    *
-   * @param isStarting whether its start is in flight, whose writes do not count
-   * @param writes how many of its writes to wait for, once it exchanges traffic again
+   * @param writes how many of its writes to wait for
    */
-  record CatchUp(String node, List<String> nodes, boolean isStarting, int writes)
-      implements Instruction {}
+  record CatchUp(String node, List<String> nodes, int writes) implements Instruction {
+    /** How many writes of each catch-up get a crash, even if the node is ready before. */
+    public static final int FIRST_WRITES = 4;
+  }
+
+  /**
+   * Ends the experiment if an earlier crash found the node no longer writing, or ready and past the
+   * first writes of its catch-up.
+   */
+  record EndIfCaughtUp() implements Instruction {}
 
   /**
    * Waits for a share of the time that the latest injection or heal of a task took at first, and
@@ -120,6 +127,12 @@ public sealed interface Instruction {
    * is declared to survive them.
    */
   record Survive() implements Instruction {}
+
+  /**
+   * Repeats a turn of a fault that comes and goes until the leadership has settled, or has had its
+   * time to. The leadership must last for as long as the faults before the first repetition.
+   */
+  record UntilSettled(List<Instruction> turn) implements Instruction {}
 
   /** Lets the load run for some time, and until the cluster has had the time to react. */
   record Outlast(Duration least) implements Instruction {}

@@ -20,6 +20,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.triggers.CatchUpCondition;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -36,6 +37,9 @@ record RecoveryExperiments(ClusterExperiments cluster) {
    * absence, and a crash before the first write has ended would leave nothing half done.
    */
   private static final List<Integer> OWN_CRASHES = List.of(2, 3, 4, 1);
+
+  /** The last write of a start at which a node crashes, unless it is ready before. */
+  private static final int LAST_WRITE = 32;
 
   private static final List<Integer> SOURCE_CRASHES = List.of(1, 2);
 
@@ -57,7 +61,8 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     Stream<Procedure> crashes =
         Stream.of(catchUps(), fullDisk(), Stream.of(interruptedChanges(isSimulated)), replacements)
             .flatMap(some -> some);
-    return Stream.of(cluster.ifKeepingWrites(crashes), stalledDisk(), partitionsOfMembers())
+    return Stream.of(
+            cluster.ifKeepingWrites(crashes), disconnection(), stalledDisk(), partitionsOfMembers())
         .flatMap(some -> some);
   }
 
@@ -73,21 +78,30 @@ record RecoveryExperiments(ClusterExperiments cluster) {
   }
 
   /**
-   * In each turn, the follower misses writes and returns. Its connections close, because the heal
-   * of a silent partition would deliver what it has missed. A long absence may need a snapshot.
-   * Only a slow disk makes the moments exact enough to be worth that in each turn.
+   * Lets the follower miss writes and return. Its connections close, because the heal of a silent
+   * partition would deliver what it has missed. A long absence may need a snapshot.
    */
-  private Procedure catchUp(String form, Subject victim, List<Integer> moments) {
+  private Procedure returned(Procedure begun, Duration absence) {
     Fault cut = Fault.partition(cluster.apart(List.of(follower().node())), Cut.REFUSE);
+    return missing(begun.inject(cut).support(slowdown()), absence).heal(cut);
+  }
+
+  /** The source repeats its transfer, while the follower is still busy with the first one. */
+  private Stream<Procedure> disconnection() {
+    Fault reset = Fault.disconnect(cluster.apart(List.of(follower().node())));
+    Procedure begun =
+        cluster.begin("disconnect %s while it catches up".formatted(follower().name()));
+    Procedure writing = untilWrite(1, returned(begun, MEDIUM));
+    return Stream.of(writing.inject(reset).outlastingReaction(MOMENT))
+        .filter(any -> cluster.service().fit().offers(reset));
+  }
+
+  /** Only a slow disk makes the moments exact enough to be worth a long absence in each turn. */
+  private Procedure catchUp(String form, Subject victim, List<Integer> moments) {
     Procedure all = cluster.begin(form);
     for (int writes : moments) {
       Duration absence = cluster.hasDisks() || writes == moments.get(0) ? MEDIUM : Duration.ZERO;
-      all =
-          crashedAt(
-              writes,
-              false,
-              cluster.crash(List.of(victim.node())),
-              missing(all.inject(cut).support(slowdown()), absence).heal(cut));
+      all = crashedAt(writes, cluster.crash(List.of(victim.node())), returned(all, absence));
       all = victim.leads() ? cluster.withLeader(all) : all;
     }
     return all;
@@ -113,11 +127,20 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     Fault kill = Fault.kill(follower().targets());
     Procedure interrupted =
         rejoined.apply(cluster.begin("kill %s while it %s".formatted(name, rejoins)));
-    for (int writes : OWN_CRASHES) {
-      Procedure down = missing(interrupted.support(slowdown()).inject(loss), Duration.ZERO);
+    // A start may write much before the transfer. Only a slow disk tells those steps apart.
+    var moments = new ArrayList<>(OWN_CRASHES);
+    while (cluster.hasDisks() && moments.size() < LAST_WRITE) {
+      moments.add(moments.size() + 1);
+    }
+    for (int writes : moments) {
+      Procedure next =
+          OWN_CRASHES.contains(writes)
+              ? interrupted
+              : interrupted.then(new Instruction.EndIfCaughtUp());
+      Procedure down = missing(next.support(slowdown()).inject(loss), Duration.ZERO);
       // The node may be ready only when it has caught up.
       Procedure starting = down.then(new Heal(loss, false));
-      interrupted = crashedAt(writes, true, kill, starting).lasting(MOMENT);
+      interrupted = crashedAt(writes, kill, starting).lasting(MOMENT);
     }
     return Stream.of(
         rejoined.apply(cluster.begin("%s and restart %s".formatted(verb, name))).inject(kill),
@@ -131,19 +154,20 @@ record RecoveryExperiments(ClusterExperiments cluster) {
         : cluster.slowPeers(follower().node());
   }
 
-  private static Procedure missing(Procedure absent, Duration length) {
+  /** Lets the clients write without the nodes that are absent. */
+  static Procedure missing(Procedure absent, Duration length) {
     return absent.then(SERVED).underLoad(length, 4 * Procedure.FEW);
   }
 
-  private Procedure crashedAt(int writes, boolean isStarting, Fault crash, Procedure returned) {
+  private Procedure crashedAt(int writes, Fault crash, Procedure returned) {
+    return untilWrite(writes, returned).inject(crash).heal(slowdown()).heal(crash).then(new Join());
+  }
+
+  private Procedure untilWrite(int writes, Procedure returned) {
     return returned
         .then(
-            new CatchUp(follower().node(), cluster.nodes(), isStarting, writes),
+            new CatchUp(follower().node(), cluster.nodes(), writes),
             new Await(Instruction.FAILOVER, 0, false))
-        .inject(crash)
-        .heal(slowdown())
-        .heal(crash)
-        .then(new Join())
         .reaching(Goal.CATCH_UP);
   }
 

@@ -143,6 +143,7 @@ final class StackCatalogue {
     all.addAll(all(links, one -> Stream.of(one.outage(Cut.REFUSE, MEDIUM))));
     all.addAll(all(applications, this::isolations));
     all.addAll(whole(ClusterExperiments::others));
+    all.addAll(whole(one -> new ColdStartExperiments(one).all()));
     boolean isSimulated = cluster.capability(VirtualTime.class).isPresent();
     all.addAll(whole(one -> new RecoveryExperiments(one).all(isSimulated)));
     all.addAll(whole(ClusterExperiments::lateRequests));
@@ -182,9 +183,9 @@ final class StackCatalogue {
         .toList();
   }
 
-  /** Returns the experiments that take as many nodes from each cluster as it must survive. */
+  /** Returns the experiments that only test the loss which each cluster must survive. */
   List<Procedure> losses(int nodes) {
-    return whole(one -> one.loss(nodes));
+    return whole(one -> Stream.concat(one.loss(nodes), one.flappingFollower()));
   }
 
   /** A user who excludes the silence of a link also means the silent loss of its responses. */

@@ -67,6 +67,9 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   /** Whether a node that has files wrote nothing after its return. */
   private boolean wasIdle;
 
+  /** Whether some crash has come after the last step of a catch-up that needs one. */
+  private boolean wasCaughtUp;
+
   /** Receives the node and the time of the open watch's event. */
   private ObjLongConsumer<String> onHit = (node, time) -> {};
 
@@ -173,6 +176,12 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     } else if (next instanceof Instruction.EndAtTimeout
         && (run.hasTimedOut() || hasClientTimeout)) {
       run.end();
+    } else if (next instanceof Instruction.EndIfCaughtUp && wasCaughtUp) {
+      run.end();
+    } else if (next instanceof Instruction.UntilSettled repeat
+        && outages.needsTurn(context.time(), reactions)) {
+      run.insert(List.of(repeat));
+      run.insert(repeat.turn());
     }
     hasClientTimeout = false;
     beginWatch(next, run);
@@ -235,12 +244,17 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     String returned = cast.actor(wanted.node());
     InjectionId id = watch(run, EVENT, returned + " catches up");
     var catchUp =
-        new CatchUpCondition(returned, wanted.nodes(), wanted.isStarting(), wanted.writes());
+        new CatchUpCondition(returned, wanted.nodes(), run.hasOpsInFlight(), wanted.writes());
     events.expect(id, catchUp);
+    boolean hadCaughtUp = wasCaughtUp;
+    wasCaughtUp = true;
     onHit =
         (node, time) -> {
           wasIdle = catchUp.isIdle();
-          if (catchUp.isWriting()) {
+          boolean isPastStart =
+              !run.hasOpsInFlight() && catchUp.writesSinceTraffic() >= CatchUp.FIRST_WRITES;
+          wasCaughtUp = hadCaughtUp || !catchUp.isWriting() || isPastStart;
+          if (catchUp.isWriting() && catchUp.writesSinceTraffic() > 0) {
             reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
           }
         };

@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.internal.experiments.steps.ClientCalls.Call;
 import dev.ordeal.nemesis.internal.experiments.steps.ClientCalls.Interval;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,11 @@ final class OutageWatch {
   private List<List<String>> losses = List.of();
 
   private Optional<Survival> survival = Optional.empty();
+
+  /** The least time for which a leadership must last under a fault that comes and goes. */
+  private Duration cycle = Duration.ZERO;
+
+  private boolean isSettled;
   private long began = -1;
   private long waitBegan;
   private long now;
@@ -109,8 +115,8 @@ final class OutageWatch {
    * @param since when that wait began
    */
   long due(long since, long time, Reactions reactions) {
-    if (time < nextEvaluation) {
-      return nextEvaluation;
+    if (survival.isPresent() || time < nextEvaluation) {
+      return survival.isPresent() ? 0 : nextEvaluation;
     }
     now = time;
     waitBegan = since;
@@ -119,11 +125,12 @@ final class OutageWatch {
     Duration timeout = reactions.atLeast(Instruction.FAILOVER);
     Duration allowed = tolerance.flatMap(Tolerance::longestOutage).orElse(timeout);
     // A further change may be the first of many, which a short reaction time would not show.
-    Duration quiet =
+    Duration least =
         changes.count().orElse(0) > view.lost.size()
             ? reactions.toleration(Duration.ZERO)
             : reactions.atLeast(Duration.ZERO);
-    boolean isSettled = time - Math.max(began, changes.latest()) >= quiet.toNanos();
+    Duration quiet = Collections.max(List.of(least, cycle));
+    isSettled = time - Math.max(began, changes.latest()) >= quiet.toNanos();
     boolean hasSurvived = view.isServing && isSettled;
     long wait = Math.max(began + allowed.toNanos() - since, 0) + timeout.plus(quiet).toNanos();
     boolean isMissed =
@@ -142,6 +149,12 @@ final class OutageWatch {
         Optional.of(
             new Survival(view.lost, allowed, slowdown, view.isServing, isSettled || isFutile));
     return 0;
+  }
+
+  /** Returns whether the leadership has yet to settle under a fault that comes and goes. */
+  boolean needsTurn(long time, Reactions reactions) {
+    cycle = cycle.isZero() ? Duration.ofNanos(time - began) : cycle;
+    return mustSurvive() && due(began, time, reactions) != 0 && !isSettled;
   }
 
   private void sampleMachine() {

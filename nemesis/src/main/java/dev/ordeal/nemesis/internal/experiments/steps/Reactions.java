@@ -109,6 +109,9 @@ final class Reactions {
 
   /** Records that a fault has outlasted the reaction, or that its time is unknown. */
   void outlasted() {
+    if (seen.stream().anyMatch(one -> one.kind() == Kind.OUTLASTED)) {
+      return;
+    }
     times.of(service).ifPresent(known -> add(Kind.OUTLASTED, "", known));
     if (times.isUnmeasured(service) && !hasMeasured) {
       add(Kind.UNMEASURED, "", Duration.ZERO);
