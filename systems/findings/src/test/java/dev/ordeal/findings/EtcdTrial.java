@@ -44,8 +44,8 @@ class EtcdTrial {
   private static final String START =
       """
       exec etcd --name=${name} --data-dir=${data} --heartbeat-interval=50 --election-timeout=500 \\
-        --pre-vote --listen-client-urls=http://${address} --advertise-client-urls=http://${address} \\
-        --listen-peer-urls=http://${peer.address} \\
+        --listen-client-urls=http://${address} --advertise-client-urls=http://${address} \\
+        --pre-vote --listen-peer-urls=http://${peer.address} \\
         --initial-advertise-peer-urls=http://${peer.address} --initial-cluster=\\
       n1=http://${n1.peer.address},n2=http://${n2.peer.address},n3=http://${n3.peer.address}
       """;
