@@ -204,13 +204,28 @@ public final class RecoveryRule {
     if (!faultFree.hasSuccess()) {
       return Optional.empty();
     }
-    return faultFree
-        .after(window.heal())
-        .by(at -> history.f(at) + " " + history.value(at))
-        .values()
-        .stream()
-        .flatMap(same -> keepsFailing(same.sinceSuccess(), name).stream())
+    return faultFree.after(window.heal()).by(this::request).values().stream()
+        .map(Requests::sinceSuccess)
+        .filter(failing -> !isServedElsewhere(failing))
+        .flatMap(failing -> keepsFailing(failing, name).stream())
         .findFirst();
+  }
+
+  private String request(int at) {
+    return history.f(at) + " " + history.value(at);
+  }
+
+  /** Returns whether a node has become a standby, and another has served its failing request. */
+  private boolean isServedElsewhere(Requests failing) {
+    if (failing.lastCompletion(responses::works) < 0) {
+      return false;
+    }
+    int last = failing.last();
+    return responses
+        .requests()
+        .after(window.heal())
+        .where(at -> failing.node(at) != failing.node(last) && request(at).equals(request(last)))
+        .hasSuccess();
   }
 
   private void checkCluster() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.Requests;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
@@ -15,6 +16,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -46,12 +48,13 @@ final class ServingCheck implements RecoveryCheck {
   /**
    * Begins a check.
    *
-   * @param nodes the number of nodes that have their own clients
+   * @param heal names the nodes that have their own clients, and the declared standbys
    * @param from when successes begin to count, in nanoseconds since the trial began
    * @param timeout when to give up, likewise
    * @param cap when to give up on a request that the load does not send, likewise
    */
-  ServingCheck(History history, int nodes, long from, long timeout, long cap) {
+  ServingCheck(History history, FinalHeal heal, long from, long timeout, long cap) {
+    int nodes = heal.nodes().size();
     this.from = from;
     this.nodes = ClientNodes.unnamed(nodes);
     this.timeout = timeout;
@@ -66,6 +69,8 @@ final class ServingCheck implements RecoveryCheck {
         .invocations()
         .filter(at -> active.isActive(served.node(at), ActiveNodes.function(history, at)))
         .forEach(at -> silentNodes.add(served.node(at)));
+    silentNodes.removeIf(
+        node -> heal.standbys().orElse(List.of()).contains(heal.nodes().get(node)));
   }
 
   @Override

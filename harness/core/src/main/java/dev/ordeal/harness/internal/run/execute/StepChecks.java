@@ -138,7 +138,7 @@ final class StepChecks {
     long from = consumesData() ? reconnected(now) : now;
     long timeout = from + timeout().toNanos();
     long cap = Math.max(timeout, from + heal.cap().toNanos());
-    return new ServingCheck(history.build(), heal.nodes().size(), from, timeout, cap);
+    return new ServingCheck(history.build(), heal, from, timeout, cap);
   }
 
   /**
