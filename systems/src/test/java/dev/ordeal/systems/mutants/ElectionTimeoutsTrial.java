@@ -68,7 +68,7 @@ class ElectionTimeoutsTrial {
     assertThat(passed.get(0)).contains("cluster: isolate the leader", "cluster: kill the leader");
   }
 
-  /** The manual names two more, which the quick list misses with the longest timeout. */
+  /** The manual names two more, which need a race, and so depend on the seed. */
   @ParameterizedTest
   @ValueSource(
       strings = {
