@@ -121,6 +121,15 @@ class SurvivalTest {
   }
 
   @Test
+  void the_quorum_needs_the_follower_after_its_catch_up() {
+    String crash = "cluster: kill a follower while it catches up";
+
+    assertThat(named(crash, list(3, CORRECT).survivesLossOf(1)).assertValid().details())
+        .containsPattern(crash + ".*survived");
+    assertThat(named(crash, list(3, CORRECT)).assertValid().details()).doesNotContain("survived");
+  }
+
+  @Test
   void an_outage_may_not_exceed_its_declared_limit() {
     Run run = named(KILL, list(3, CORRECT).survivesLossOf(1, ofMillis(100)));
 

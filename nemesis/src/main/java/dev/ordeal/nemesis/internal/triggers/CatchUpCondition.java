@@ -69,7 +69,7 @@ public final class CatchUpCondition implements Condition {
 
   /** Returns whether the node has files, but did not write at all. */
   public boolean isIdle() {
-    return hasFiles && sinceTraffic == 0;
+    return hasFiles && sinceTraffic == 0 && !isWriting();
   }
 
   @Override

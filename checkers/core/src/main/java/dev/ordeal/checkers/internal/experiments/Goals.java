@@ -27,6 +27,7 @@ public record Goals(
 
   private static final Set<Reaction.Kind> REPEATED =
       Set.of(
+          Reaction.Kind.RESTARTED,
           Reaction.Kind.CATCHING_UP,
           Reaction.Kind.TASK_BEGUN,
           Reaction.Kind.LEAVING,

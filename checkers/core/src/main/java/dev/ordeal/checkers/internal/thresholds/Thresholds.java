@@ -423,6 +423,13 @@ public final class Thresholds {
    */
   public static final int TAKEOVERS = 3;
 
+  /**
+   * The leadership does not settle if it changes in this many rounds of a flapping follower. One
+   * change may be a handover to a preferred leader, and a second chance. Can cause {@code
+   * unavailable}.
+   */
+  public static final int UNSETTLED_ROUNDS = 3;
+
   // Exploration.
 
   /**

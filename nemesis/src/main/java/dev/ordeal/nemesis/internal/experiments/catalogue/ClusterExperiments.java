@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -316,20 +315,22 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
 
   /**
    * A follower whose links come and go is the loss of one node, so its returns must not keep
-   * deposing the leader. Each absence gives it the time to stand for election.
+   * deposing the leader. A round has a long absence, for a node that reacts late, and two short
+   * ones.
    */
   Stream<Procedure> flappingFollower() {
     Fault cut = isolation(second().node);
-    var reaction = new Instruction.Outlast(MOMENT);
-    Instruction[] turn = {
-      new Instruction.Heal(cut, true), reaction, new Instruction.Inject(cut, Set.of()), reaction
-    };
+    Procedure round = Procedure.of("", "", "");
+    for (Duration phase : List.of(MEDIUM, MOMENT, MOMENT)) {
+      round =
+          withLeader(round.outlastingReaction(phase).heal(cut).outlastingReaction(phase))
+              .inject(cut);
+    }
     return Stream.of(
             begin("flap the links of " + second().name)
                 .inject(cut)
-                .then(reaction)
-                .then(turn)
-                .then(new Instruction.UntilSettled(List.of(turn)))
+                .then(round.instructions().toArray(Instruction[]::new))
+                .then(new Instruction.UntilSettled(round.instructions()))
                 .surviving()
                 .reaching(Goal.REACTION))
         .filter(any -> service.hasOneLeader() && nodes().size() > 2);

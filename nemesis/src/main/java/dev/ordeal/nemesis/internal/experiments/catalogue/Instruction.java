@@ -129,10 +129,16 @@ public sealed interface Instruction {
   record Survive() implements Instruction {}
 
   /**
-   * Repeats a turn of a fault that comes and goes until the leadership has settled, or has had its
-   * time to. The leadership must last for as long as the faults before the first repetition.
+   * Repeats a round of a fault that comes and goes, until the leader has stayed in most rounds, or
+   * has changed in too many.
    */
-  record UntilSettled(List<Instruction> turn) implements Instruction {}
+  record UntilSettled(List<Instruction> round) implements Instruction {}
+
+  /**
+   * Ends the experiment unless the cluster is declared to survive the loss of a minority. The next
+   * fault then counts as a loss of its own, whose outage may include the end of a catch-up.
+   */
+  record NextLoss() implements Instruction {}
 
   /** Lets the load run for some time, and until the cluster has had the time to react. */
   record Outlast(Duration least) implements Instruction {}

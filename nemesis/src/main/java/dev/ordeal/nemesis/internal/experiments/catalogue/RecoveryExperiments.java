@@ -86,14 +86,37 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     return missing(begun.inject(cut).support(slowdown()), absence).heal(cut);
   }
 
-  /** The source repeats its transfer, while the follower is still busy with the first one. */
+  /**
+   * The source repeats its transfer, while the follower is still busy with the first one. A
+   * follower may write only at the end of a transfer, so the first reset follows a round trip of
+   * its traffic.
+   */
   private Stream<Procedure> disconnection() {
     Fault reset = Fault.disconnect(cluster.apart(List.of(follower().node())));
     Procedure begun =
         cluster.begin("disconnect %s while it catches up".formatted(follower().name()));
-    Procedure writing = untilWrite(1, returned(begun, MEDIUM));
-    return Stream.of(writing.inject(reset).outlastingReaction(MOMENT))
+    Procedure receiving =
+        untilWrite(0, returned(begun, MEDIUM)).lasting(ClusterExperiments.LATENCY.multipliedBy(2));
+    Procedure writing = untilWrite(1, receiving.inject(reset).heal(reset).then(SERVED));
+    Procedure repeated = writing.inject(reset).heal(reset).outlastingReaction(MOMENT);
+    return Stream.of(inQuorum(repeated.heal(slowdown())))
         .filter(any -> cluster.service().fit().offers(reset));
+  }
+
+  /**
+   * Cuts off other followers, so that the quorum needs the one that has returned. One that never
+   * catches up could otherwise hide that by forwarding its requests.
+   */
+  private Procedure inQuorum(Procedure caughtUp) {
+    List<String> nodes = cluster.nodes();
+    if (!cluster.service().hasOneLeader() || nodes.size() < 3) {
+      return caughtUp;
+    }
+    List<String> others = nodes.subList(nodes.size() - cluster.minority(), nodes.size());
+    return caughtUp
+        .then(new Instruction.NextLoss())
+        .inject(Fault.partition(cluster.apart(others)))
+        .surviving();
   }
 
   /** Only a slow disk makes the moments exact enough to be worth a long absence in each turn. */
@@ -104,7 +127,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
       all = crashedAt(writes, cluster.crash(List.of(victim.node())), returned(all, absence));
       all = victim.leads() ? cluster.withLeader(all) : all;
     }
-    return all;
+    return inQuorum(all);
   }
 
   /**

@@ -178,10 +178,11 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       run.end();
     } else if (next instanceof Instruction.EndIfCaughtUp && wasCaughtUp) {
       run.end();
-    } else if (next instanceof Instruction.UntilSettled repeat
-        && outages.needsTurn(context.time(), reactions)) {
+    } else if (next instanceof Instruction.NextLoss && !outages.awaitNextLoss()) {
+      run.end();
+    } else if (next instanceof Instruction.UntilSettled repeat && outages.needsRound(reactions)) {
       run.insert(List.of(repeat));
-      run.insert(repeat.turn());
+      run.insert(repeat.round());
     }
     hasClientTimeout = false;
     beginWatch(next, run);

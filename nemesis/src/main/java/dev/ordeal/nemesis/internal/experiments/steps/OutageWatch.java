@@ -54,10 +54,10 @@ final class OutageWatch {
 
   private Optional<Survival> survival = Optional.empty();
 
-  /** The least time for which a leadership must last under a fault that comes and goes. */
-  private Duration cycle = Duration.ZERO;
+  /** The total of the changes of leader after each round of a fault that comes and goes. */
+  private final List<Integer> rounds = new ArrayList<>(List.of(0));
 
-  private boolean isSettled;
+  private boolean followsCatchUp;
   private long began = -1;
   private long waitBegan;
   private long now;
@@ -81,9 +81,8 @@ final class OutageWatch {
   /** Takes note of what a main fault has hit. */
   void add(FaultTargets fault) {
     faults.add(fault);
-    int minority = Math.max(1, (nodes.size() - 1) / 2);
     int declared = Math.min(nodes.size() - 1, tolerance.map(Tolerance::nodes).orElse(0));
-    losses = Loss.choices(faults, nodes, Math.max(minority, declared));
+    losses = Loss.choices(faults, nodes, Math.max(minority(), declared));
   }
 
   void record(Op event) {
@@ -123,14 +122,13 @@ final class OutageWatch {
     nextEvaluation = time + PAUSE + (time - since) / 20;
     View view = bestView().orElseThrow();
     Duration timeout = reactions.atLeast(Instruction.FAILOVER);
-    Duration allowed = tolerance.flatMap(Tolerance::longestOutage).orElse(timeout);
+    Duration allowed = allowed(reactions);
     // A further change may be the first of many, which a short reaction time would not show.
-    Duration least =
+    Duration quiet =
         changes.count().orElse(0) > view.lost.size()
             ? reactions.toleration(Duration.ZERO)
             : reactions.atLeast(Duration.ZERO);
-    Duration quiet = Collections.max(List.of(least, cycle));
-    isSettled = time - Math.max(began, changes.latest()) >= quiet.toNanos();
+    boolean isSettled = time - Math.max(began, changes.latest()) >= quiet.toNanos();
     boolean hasSurvived = view.isServing && isSettled;
     long wait = Math.max(began + allowed.toNanos() - since, 0) + timeout.plus(quiet).toNanos();
     boolean isMissed =
@@ -151,10 +149,54 @@ final class OutageWatch {
     return 0;
   }
 
-  /** Returns whether the leadership has yet to settle under a fault that comes and goes. */
-  boolean needsTurn(long time, Reactions reactions) {
-    cycle = cycle.isZero() ? Duration.ofNanos(time - began) : cycle;
-    return mustSurvive() && due(began, time, reactions) != 0 && !isSettled;
+  private Duration allowed(Reactions reactions) {
+    Duration usual = reactions.atLeast(Instruction.FAILOVER);
+    Duration declared = tolerance.flatMap(Tolerance::longestOutage).orElse(usual);
+    return followsCatchUp ? Collections.max(List.of(declared, usual)) : declared;
+  }
+
+  /**
+   * Ends a round of a fault that comes and goes, and returns whether another must follow. The fault
+   * moves to another node if its own has become the leader.
+   */
+  boolean needsRound(Reactions reactions) {
+    FaultTargets latest = faults.get(faults.size() - 1);
+    if (!Loss.choices(List.of(latest), nodes, 1).equals(losses)) {
+      forgetFaults();
+      add(latest);
+    }
+    rounds.add(changes.count().orElse(0));
+    long disturbed = rounds.stream().distinct().count() - 1;
+    if (mustSurvive() && disturbed >= Thresholds.UNSETTLED_ROUNDS) {
+      View view = bestView().orElseThrow();
+      double slowdown = machine.slowdown(RunClock.nanoTime());
+      survival =
+          Optional.of(new Survival(view.lost, allowed(reactions), slowdown, view.isServing, false));
+    }
+    return mustSurvive() && survival.isEmpty() && rounds.size() - 1 <= 2 * disturbed;
+  }
+
+  /**
+   * Returns whether the loss of a minority is declared, and if so, measures from the next fault.
+   */
+  boolean awaitNextLoss() {
+    followsCatchUp = tolerance.filter(declared -> declared.nodes() >= minority()).isPresent();
+    if (followsCatchUp) {
+      forgetFaults();
+      began = -1;
+    }
+    return followsCatchUp;
+  }
+
+  private int minority() {
+    return Math.max(1, (nodes.size() - 1) / 2);
+  }
+
+  private void forgetFaults() {
+    faults.clear();
+    calls.clear();
+    open.clear();
+    losses = List.of();
   }
 
   private void sampleMachine() {
