@@ -26,6 +26,7 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -204,9 +205,10 @@ public final class RecoveryRule {
     if (!faultFree.hasSuccess()) {
       return Optional.empty();
     }
+    var served = responses.requests().after(window.heal()).succeeded().by(this::request);
     return faultFree.after(window.heal()).by(this::request).values().stream()
         .map(Requests::sinceSuccess)
-        .filter(failing -> !isServedElsewhere(failing))
+        .filter(failing -> !isServedElsewhere(failing, served))
         .flatMap(failing -> keepsFailing(failing, name).stream())
         .findFirst();
   }
@@ -216,16 +218,13 @@ public final class RecoveryRule {
   }
 
   /** Returns whether a node has become a standby, and another has served its failing request. */
-  private boolean isServedElsewhere(Requests failing) {
+  private boolean isServedElsewhere(Requests failing, Map<String, Requests> served) {
     if (failing.lastCompletion(responses::works) < 0) {
       return false;
     }
-    int last = failing.last();
-    return responses
-        .requests()
-        .after(window.heal())
-        .where(at -> failing.node(at) != failing.node(last) && request(at).equals(request(last)))
-        .hasSuccess();
+    int node = failing.node(failing.last());
+    Requests same = served.get(request(failing.last()));
+    return same != null && same.invocations().anyMatch(at -> same.node(at) != node);
   }
 
   private void checkCluster() {

@@ -425,7 +425,7 @@ public final class Thresholds {
 
   /**
    * The leadership does not settle if it changes in this many rounds of a flapping follower. One
-   * change may be a handover to a preferred leader, and a second chance. Can cause {@code
+   * change may be a handover to a preferred leader, and another a coincidence. Can cause {@code
    * unavailable}.
    */
   public static final int UNSETTLED_ROUNDS = 3;
