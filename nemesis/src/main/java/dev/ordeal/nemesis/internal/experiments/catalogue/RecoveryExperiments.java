@@ -88,16 +88,19 @@ record RecoveryExperiments(ClusterExperiments cluster) {
 
   /**
    * The source repeats its transfer, while the follower is still busy with the first one. A
-   * follower may write only at the end of a transfer, so the first reset follows a round trip of
-   * its traffic.
+   * follower may write only at the end of a transfer, so resets after growing numbers of round
+   * trips precede the one at its write.
    */
   private Stream<Procedure> disconnection() {
     Fault reset = Fault.disconnect(cluster.apart(List.of(follower().node())));
     Procedure begun =
         cluster.begin("disconnect %s while it catches up".formatted(follower().name()));
-    Procedure receiving =
-        untilWrite(0, returned(begun, MEDIUM)).lasting(ClusterExperiments.LATENCY.multipliedBy(2));
-    Procedure writing = untilWrite(1, receiving.inject(reset).heal(reset).then(SERVED));
+    Procedure receiving = untilWrite(0, returned(begun, MEDIUM));
+    for (int trips : List.of(1, 2, 4)) {
+      Duration gap = ClusterExperiments.LATENCY.multipliedBy(2L * trips);
+      receiving = receiving.lasting(gap).inject(reset).heal(reset);
+    }
+    Procedure writing = untilWrite(1, receiving.then(SERVED));
     Procedure repeated = writing.inject(reset).heal(reset).outlastingReaction(MOMENT);
     return Stream.of(inQuorum(repeated.heal(slowdown())))
         .filter(any -> cluster.service().fit().offers(reset));
