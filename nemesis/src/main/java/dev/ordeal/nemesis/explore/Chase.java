@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.explore;
 
 import dev.ordeal.harness.cluster.internal.capabilities.Messages;
-import dev.ordeal.harness.cluster.internal.capabilities.Points;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
@@ -25,7 +24,6 @@ import java.util.stream.Collectors;
 final class Chase {
   private static final int ROUNDS = 60;
   private static final int MOST_EXTRAS = 3;
-  private static final Trigger LEAD = Trigger.reaches(Targets.all(), Points.LEAD);
   private static final Targets IT = Targets.of("it");
 
   private static final Set<FaultClass> STOPS =
@@ -57,8 +55,8 @@ final class Chase {
     this.draws = draws;
     this.nodes = profile.layout().nodes();
     Trigger event =
-        profile.events().contains(LEAD) && style.chance(0.8)
-            ? LEAD
+        profile.hasElections() && style.chance(0.8)
+            ? Profile.LEAD
             : style.one(profile.rareEvents());
     this.when = Optional.of(profile.watching(nodes, event));
   }
@@ -68,7 +66,7 @@ final class Chase {
     if (!profile.layout().isSimulated() || profile.isSparse() || profile.events().isEmpty()) {
       return 0;
     }
-    return profile.events().contains(LEAD) ? 0.5 : 0.25;
+    return profile.hasElections() ? 0.5 : 0.25;
   }
 
   /** Returns the steps for a run of this number of seconds. */

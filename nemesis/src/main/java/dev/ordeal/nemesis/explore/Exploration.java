@@ -49,13 +49,17 @@ import java.util.function.UnaryOperator;
  *       Log lines that differ only in words with digits, or in the date of their timestamp, count
  *       as one event. On real nodes, a line counts only if a node that has not been restarted logs
  *       it repeatedly, or after a fault.
- *   <li>Interrupted failovers, in about half of the simulated runs: each new leader is cut off or
- *       stopped, at once or after a delay, until the next one is. Other faults strike at the same
- *       moment. Without {@code SimulatedNode.leads()}, the search follows a random rare event
- *       instead, in a quarter of the runs.
- *   <li>Races, in about 15% of the simulated runs with three or more nodes, if the model has pauses
+ *   <li>Interrupted failovers, in about a third of the simulated runs: each new leader is cut off
+ *       or stopped, at once or after a delay, until the next one is. Other faults strike at the
+ *       same moment. Without {@code SimulatedNode.leads()}, the search follows a random rare event
+ *       instead, in about 15% of the runs.
+ *   <li>Races, in about 10% of the simulated runs with three or more nodes, if the model has pauses
  *       and crashes. Two nodes are paused while the others are down. All return at once, so that
  *       both request votes or locks at the same moment.
+ *   <li>Faults during recovery, instead of streams, in about a third of the simulated runs with
+ *       three or more nodes: partitions that change in the middle of a failover, outages that move
+ *       from node to node while members change and messages arrive late, or restarts that are
+ *       shorter than a request. The model must allow partitions of any node.
  *   <li>Background conditions: latency, jitter, message loss, reordering, duplication, sync time
  *       and a node that has left.
  *   <li>The load: up to four times the trial's clients, and from a fifth to five times its time.

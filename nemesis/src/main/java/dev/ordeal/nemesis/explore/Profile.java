@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.explore;
 
+import dev.ordeal.harness.cluster.internal.capabilities.Points;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.Trigger;
@@ -10,6 +11,9 @@ import java.util.stream.Stream;
 
 /** The random choices that all faults of one run share. */
 final class Profile {
+  /** The event that any simulated node becomes the leader. */
+  static final Trigger LEAD = Trigger.reaches(Targets.all(), Points.LEAD);
+
   private static final int FIRST_STREAM = 2;
 
   private final Survey survey;
@@ -111,8 +115,18 @@ final class Profile {
     return victims(type).equals(layout().nodes());
   }
 
+  /** Returns those of {@link FaultClass#CRASHES} that may affect every node that is not exempt. */
+  List<FaultClass> crashesOfAnyNode() {
+    return FaultClass.CRASHES.stream().filter(this::affectsAll).toList();
+  }
+
   List<Trigger> events() {
     return events;
+  }
+
+  /** Returns whether a simulated node was seen to become the leader. */
+  boolean hasElections() {
+    return events.contains(LEAD);
   }
 
   /** Returns the rarer half of the events. */

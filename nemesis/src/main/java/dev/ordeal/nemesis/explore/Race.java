@@ -34,7 +34,7 @@ final class Race {
   Race(Profile profile, Draws style, Draws draws) {
     this.profile = profile;
     this.draws = draws;
-    crash = style.one(crashes(profile));
+    crash = style.one(profile.crashesOfAnyNode());
     restartsRivals = style.chance(0.7);
     separatesRivals = profile.affectsAll(FaultClass.PARTITION) && style.chance(0.8);
     messageDelay = style.magnitude(0.003, 0.06);
@@ -50,12 +50,8 @@ final class Race {
             && !profile.isSparse()
             && profile.layout().nodes().size() >= 3
             && profile.affectsAll(FaultClass.PAUSE)
-            && !crashes(profile).isEmpty();
+            && !profile.crashesOfAnyNode().isEmpty();
     return isPossible ? 0.15 : 0;
-  }
-
-  private static List<FaultClass> crashes(Profile profile) {
-    return FaultClass.CRASHES.stream().filter(profile::affectsAll).toList();
   }
 
   /** Returns the steps for a run of this number of seconds. */
@@ -75,11 +71,12 @@ final class Race {
   private List<Step> lineUp(List<String> order, double at, double start) {
     var rivals = List.of(order.get(0), order.get(order.size() - 1));
     var steps = new ArrayList<Step>();
-    steps.add(step(at, crash(order.subList(1, order.size() - 1)), start - at - 2 * RESTART));
+    steps.add(Steps.timed(at, crash(order.subList(1, order.size() - 1)), start - at - 2 * RESTART));
     if (restartsRivals) {
-      steps.add(step(at, crash(rivals), RESTART));
+      steps.add(Steps.timed(at, crash(rivals), RESTART));
     }
-    steps.add(step(at + 3 * RESTART, Fault.pause(targets(rivals)), start - at - 3 * RESTART));
+    steps.add(
+        Steps.timed(at + 3 * RESTART, Fault.pause(targets(rivals)), start - at - 3 * RESTART));
     return steps;
   }
 
@@ -90,19 +87,20 @@ final class Race {
     if (separatesRivals) {
       String sides =
           Faults.allNodes(order.subList(0, middle), order.subList(middle + 1, order.size()));
-      steps.add(step(start - RESTART, Fault.partition(Shape.of(sides)), lasting));
+      steps.add(Steps.timed(start - RESTART, Fault.partition(Shape.of(sides)), lasting));
     }
     double contest = HOPS * messageDelay;
     Shape links = Shape.of(Faults.allNodes(order, order));
     var delay = Draws.millis(messageDelay);
     if (profile.affectsAll(FaultClass.REORDERING)) {
-      steps.add(step(start - RESTART, Fault.delayMessages(links, Messages.ANY, delay), contest));
+      steps.add(
+          Steps.timed(start - RESTART, Fault.delayMessages(links, Messages.ANY, delay), contest));
     } else if (profile.affectsAll(FaultClass.LATENCY)) {
-      steps.add(step(start - RESTART, Fault.slow(links, delay, delay), contest));
+      steps.add(Steps.timed(start - RESTART, Fault.slow(links, delay, delay), contest));
     }
     for (int count = 0; count < arbiterCrashes; count++) {
       double at = start + draws.between(messageDelay, contest);
-      steps.add(step(at, crash(List.of(order.get(middle))), RESTART));
+      steps.add(Steps.timed(at, crash(List.of(order.get(middle))), RESTART));
     }
     return steps;
   }
@@ -113,9 +111,5 @@ final class Race {
 
   private static Targets targets(List<String> nodes) {
     return Targets.named(nodes.toArray(String[]::new));
-  }
-
-  private static Step step(double at, Fault fault, double lasting) {
-    return Step.of(Draws.millis(at), fault, Draws.millis(lasting));
   }
 }

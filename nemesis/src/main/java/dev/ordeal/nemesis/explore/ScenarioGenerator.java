@@ -21,6 +21,8 @@ final class ScenarioGenerator {
 
   private static final double LOW_RATE = 10;
 
+  private static final double MOST_PACE = 4;
+
   private final Profile profile;
   private final Draws draws;
   private final boolean isSimulated;
@@ -34,17 +36,39 @@ final class ScenarioGenerator {
   /** Returns a variation of the user's own settings, with faults. */
   Scenario swarm(Scenario own) {
     var style = new Draws(profile.loadSeed());
+    var pattern = RecoveryPattern.choose(profile, new Draws(profile.loadSeed() + 2));
+    if (pattern.isPresent()) {
+      return ofRecovery(own, pattern.get(), style);
+    }
     double time = Draws.seconds(own.time()) * relativeTime(style);
     Scenario loaded =
         isSimulated && style.chance(0.4) ? minimal(own, style) : loaded(own, time, style);
     var steps = new ArrayList<>(background(time, new Draws(profile.backgroundSeed())));
     steps.addAll(new FaultStreams(profile, draws).during(time));
+    return scenario(loaded, time, steps);
+  }
+
+  /** Returns a run with so many clients that some are free while others wait for a cut-off node. */
+  private Scenario ofRecovery(Scenario own, RecoveryPattern pattern, Draws style) {
+    double time = Draws.seconds(own.time()) * pattern.relativeTime(style);
+    double pace = Math.min(MOST_PACE, pattern.operations(style) / time / profile.rate());
+    int clients = (int) Math.round(own.clients() * style.magnitude(1, 2));
+    Scenario loaded = with(own, clients, pace, style.one(List.of(1, 2, 4, 8)));
+    var steps = new ArrayList<Timeline.Step>();
+    if (style.chance(0.3)) {
+      steps.addAll(background(time, new Draws(profile.backgroundSeed())));
+    }
+    steps.addAll(pattern.during(time, profile, draws));
+    return scenario(loaded, time, steps);
+  }
+
+  private Scenario scenario(Scenario loaded, double time, List<Timeline.Step> steps) {
     return new Scenario(
         draws.seed(),
         loaded.clients(),
         loaded.load(),
         Draws.millis(time),
-        own.options(),
+        loaded.options(),
         new Timeline(steps));
   }
 
@@ -66,7 +90,7 @@ final class ScenarioGenerator {
         isSimulated
             ? style.size(least, style.chance(0.25) ? 1 : 10 * least)
             : style.magnitude(0.2, 1);
-    double pace = Math.max(Math.min(1, LOW_RATE / rate), Math.min(4, work * usual / time));
+    double pace = Math.max(Math.min(1, LOW_RATE / rate), Math.min(MOST_PACE, work * usual / time));
     double clients = style.magnitude(fewestClients(own), own.clients() * (isSimulated ? 4 : 2));
     return with(own, (int) Math.round(clients), pace, style.one(List.of(1, 1, 2, 8, 100)));
   }

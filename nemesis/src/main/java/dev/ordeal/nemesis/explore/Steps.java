@@ -15,6 +15,11 @@ import java.util.Optional;
 final class Steps {
   private Steps() {}
 
+  /** Returns a step without triggers, whose times are in seconds. */
+  static Step timed(double at, Fault fault, double lasting) {
+    return Step.of(Draws.millis(at), fault, Draws.millis(lasting));
+  }
+
   /** Returns a copy of the step with another start. */
   static Step at(Step step, Duration start) {
     return new Step(
