@@ -122,7 +122,7 @@ class SurvivalTest {
 
   @Test
   void the_quorum_needs_the_follower_after_its_catch_up() {
-    String crash = "cluster: kill a follower while it catches up";
+    String crash = "cluster: kill the leader while a follower catches up";
 
     assertThat(named(crash, list(3, CORRECT).survivesLossOf(1)).assertValid().details())
         .containsPattern(crash + ".*survived");

@@ -71,10 +71,11 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     String source = cluster.first().name();
     return Stream.of(
         catchUp("kill %s while it catches up".formatted(lagging), follower(), OWN_CRASHES),
-        catchUp(
-            "kill %s while %s catches up".formatted(source, lagging),
-            cluster.first(),
-            SOURCE_CRASHES));
+        inQuorum(
+            catchUp(
+                "kill %s while %s catches up".formatted(source, lagging),
+                cluster.first(),
+                SOURCE_CRASHES)));
   }
 
   /**
@@ -130,7 +131,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
       all = crashedAt(writes, cluster.crash(List.of(victim.node())), returned(all, absence));
       all = victim.leads() ? cluster.withLeader(all) : all;
     }
-    return inQuorum(all);
+    return all;
   }
 
   /**
