@@ -53,38 +53,41 @@
     <module.name>ordeal.unpublished</module.name>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <apiguardian.version>1.1.2</apiguardian.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <closure-compiler.version>v20240317</closure-compiler.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <grpc.version>1.76.0</grpc.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <closure-compiler.version>v20261118</closure-compiler.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
+    <!-- H2Trial expects a defect of this release. -->
     <h2.version>2.3.232</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
-    <httpcore.version>5.4.2</httpcore.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <immutables.version>2.12.3</immutables.version>
-    <jedis.version>7.5.3</jedis.version>
+    <jedis.version>8.0.2</jedis.version>
     <jgrapht.version>1.5.3</jgrapht.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <!-- Compiled against JUnit 5, Ordeal runs on both 5 and 6. -->
     <junit.version>5.14.4</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <selenium.version>4.55.0</selenium.version>
+    <!-- The binding must match the SLF4J of Testcontainers. -->
     <slf4j-nop.version>1.7.36</slf4j-nop.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <uplot.version>1.6.30</uplot.version>
-    <wiremock.version>3.13.1</wiremock.version>
+    <wiremock.version>3.13.3</wiremock.version>
 
     <!-- -DskipTests skips all tests; -DskipUnitTests goes straight to the trials. -->
     <skipTests>false</skipTests>
@@ -276,7 +279,6 @@
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
       </dependency>
-      <!-- The last one that runs on JDK 17. -->
       <dependency>
         <groupId>com.google.javascript</groupId>
         <artifactId>closure-compiler</artifactId>
@@ -410,15 +412,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -459,13 +461,13 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <!-- Replaces the property revision by its value in the poms that are installed. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>resolveCiFriendliesOnly</flattenMode>
             <updatePomFile>true</updatePomFile>
@@ -503,7 +505,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -511,16 +513,16 @@
         </plugin>
         <plugin>
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.10.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -552,7 +554,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -571,7 +573,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${testForks}</forkCount>
@@ -603,7 +605,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <includes>
               <include>**/*IT.java</include>
@@ -644,7 +646,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -682,10 +684,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.1,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions/>
               </rules>
@@ -1033,16 +1035,6 @@
       <properties>
         <skipTests>true</skipTests>
         <testHelpers>pom</testHelpers>
-      </properties>
-    </profile>
-    <profile>
-      <!-- 1.28 is the last that runs on 17, and 1.30 the first on 25; they format alike. -->
-      <id>formatter-of-newer-jdks</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
       </properties>
     </profile>
     <profile>

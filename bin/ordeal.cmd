@@ -56,7 +56,7 @@ if %ERRORLEVEL% equ 65 exit /b 1
 exit /b %ERRORLEVEL%
 
 :nostart
->&2 echo ordeal: Java did not start. It must be Java 17 or later, and accept the options in JAVA_OPTS.
+>&2 echo ordeal: Java did not start. It must be Java 25 or later, and accept the options in JAVA_OPTS.
 exit /b 127
 
 :several
@@ -69,8 +69,8 @@ exit /b 127
 >&2 echo ordeal: "%jar%" is not built. Run this in "%root%": mvn -q package -DskipTests -pl results -am
 exit /b 127
 :badhome
->&2 echo ordeal: JAVA_HOME is "%JAVA_HOME:"=%", which has no bin\java.exe. Set it to Java 17 or later.
+>&2 echo ordeal: JAVA_HOME is "%JAVA_HOME:"=%", which has no bin\java.exe. Set it to Java 25 or later.
 exit /b 127
 :nojava
->&2 echo ordeal: java is not on the PATH. Install Java 17 or later, or set JAVA_HOME.
+>&2 echo ordeal: java is not on the PATH. Install Java 25 or later, or set JAVA_HOME.
 exit /b 127

@@ -15,7 +15,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        java: ["17", "25"]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -23,14 +22,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: "25"
           cache: maven
       - run: mvn -B -q -Pdemo
       - run: mvn -B -ntp verify
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: runs-${{ matrix.os }}-${{ matrix.java }}
+          name: runs-${{ matrix.os }}
           path: results/runs
 
   # Lint and every optional test group. The FUSE tests need root.
@@ -42,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
   release:
@@ -53,7 +52,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - run: .ci/check-release.sh
 
@@ -65,7 +64,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
       - run: .ci/site

@@ -3,7 +3,7 @@ services:
     build:
       context: .
       args:
-        JRE_IMAGE: ${JRE_IMAGE:-eclipse-temurin:17-jre}
+        JRE_IMAGE: ${JRE_IMAGE:-eclipse-temurin:25-jre}
     ports: ["8080:8080"]
     environment:
       DB_URL: jdbc:postgresql://db:5432/postgres?user=postgres&password=secret

@@ -3,7 +3,7 @@ services:
     build:
       context: .
       args:
-        JRE_IMAGE: ${JRE_IMAGE:-eclipse-temurin:17-jre}
+        JRE_IMAGE: ${JRE_IMAGE:-eclipse-temurin:25-jre}
     deploy:
       replicas: 2
     ports: ["127.0.0.1::8080"]

@@ -72,11 +72,10 @@ class ServerLifecycleTest {
   @EnabledOnOs(OS.LINUX)
   void a_disabled_proxy_frees_its_port_although_processes_start_meanwhile() throws Throwable {
     try (Rig rig = Rig.echo()) {
-      ProcessStarts.repeatMeanwhile(
-          () -> {
-            rig.proxy.disable();
-            assertThatNoException().isThrownBy(rig.proxy::enable);
-          });
+      ProcessStarts.repeatMeanwhile(() -> {
+        rig.proxy.disable();
+        assertThatNoException().isThrownBy(rig.proxy::enable);
+      });
     }
   }
 
@@ -148,7 +147,7 @@ class ServerLifecycleTest {
       long loop =
           Thread.getAllStackTraces().keySet().stream()
               .filter(thread -> thread.getName().equals("toxiproxy-loop"))
-              .mapToLong(Thread::getId)
+              .mapToLong(Thread::threadId)
               .max()
               .orElseThrow();
       long before = threads.getThreadCpuTime(loop);

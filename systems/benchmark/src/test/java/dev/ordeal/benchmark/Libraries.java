@@ -126,6 +126,7 @@ final class Libraries {
   private static void javac(Path source, String libraries, Path classes) throws IOException {
     var errors = new ByteArrayOutputStream();
     String[] arguments = {
+      // Some of the old releases read the bytecode of their application.
       "--release=17",
       "-proc:none",
       "-nowarn",

@@ -44,12 +44,11 @@ import java.util.Set;
  * call under load than after it. A count above two makes the receiver's links {@code
  * link-unverified}.
  *
- * <p>{@code sock_diag} needs Linux 4.6, its module {@code tcp_diag}, and JNA 5. JDK 24 and later
- * warn once about JNA's native access, unless the test's JVM has {@code
- * --enable-native-access=ALL-UNNAMED}, or {@code =com.sun.jna} if JNA is on the module path.
- * Without {@code sock_diag}, Ordeal polls the TCP table for connections in the state TIME_WAIT, on
- * macOS with {@code netstat}. It then counts only those that the test cannot have opened, and does
- * not extrapolate.
+ * <p>{@code sock_diag} needs Linux 4.6, its module {@code tcp_diag}, and JNA 5. The JDK warns once
+ * about JNA's native access, unless the test's JVM has {@code --enable-native-access=ALL-UNNAMED},
+ * or {@code =com.sun.jna} if JNA is on the module path. Without {@code sock_diag}, Ordeal polls the
+ * TCP table for connections in the state TIME_WAIT, on macOS with {@code netstat}. It then counts
+ * only those that the test cannot have opened, and does not extrapolate.
  *
  * <p>The measurement is incomplete in these cases, which can make a link {@code link-unmeasured}.
  * The links of the clients are exempt if their proxies carried a request for each successful

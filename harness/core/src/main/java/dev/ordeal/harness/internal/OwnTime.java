@@ -63,6 +63,6 @@ public final class OwnTime {
 
   /** Returns the thread's CPU time in nanoseconds, or a negative value if it is unavailable. */
   private long work() {
-    return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
+    return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.threadId()) : -1;
   }
 }

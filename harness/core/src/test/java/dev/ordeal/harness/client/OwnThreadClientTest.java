@@ -24,10 +24,10 @@ class OwnThreadClientTest {
 
   @Test
   void all_calls_run_on_one_thread() throws Exception {
-    try (var client = Client.onOwnThread(op -> op.ok(Thread.currentThread().getId()))) {
+    try (var client = Client.onOwnThread(op -> op.ok(Thread.currentThread().threadId()))) {
       var first = client.invoke(OPERATION).value();
       assertThat(elsewhere(() -> client.invoke(OPERATION)).value()).isEqualTo(first);
-      assertThat(first).isNotEqualTo(Thread.currentThread().getId());
+      assertThat(first).isNotEqualTo(Thread.currentThread().threadId());
     }
   }
 
@@ -35,10 +35,9 @@ class OwnThreadClientTest {
   void an_exception_of_the_client_propagates_unchanged() {
     var refused = new IOException("refused");
     var client =
-        Client.onOwnThread(
-            op -> {
-              throw refused;
-            });
+        Client.onOwnThread(op -> {
+          throw refused;
+        });
     assertThatThrownBy(() -> client.invoke(OPERATION)).isSameAs(refused);
   }
 
@@ -47,16 +46,15 @@ class OwnThreadClientTest {
     var begun = new CountDownLatch(1);
     var interrupted = new CountDownLatch(1);
     var client =
-        Client.onOwnThread(
-            op -> {
-              begun.countDown();
-              try {
-                return new CountDownLatch(1).await(1, TimeUnit.MINUTES) ? op.ok() : op;
-              } catch (InterruptedException over) {
-                interrupted.countDown();
-                throw over;
-              }
-            });
+        Client.onOwnThread(op -> {
+          begun.countDown();
+          try {
+            return new CountDownLatch(1).await(1, TimeUnit.MINUTES) ? op.ok() : op;
+          } catch (InterruptedException over) {
+            interrupted.countDown();
+            throw over;
+          }
+        });
     var caller = new Thread(new FutureTask<>(() -> client.invoke(OPERATION)));
     caller.start();
     begun.await();

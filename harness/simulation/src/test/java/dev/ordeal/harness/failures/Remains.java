@@ -29,7 +29,7 @@ record Remains(Set<String> all) {
     Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("ordeal-"))
         .filter(thread -> !thread.getName().startsWith("ordeal-rpc"))
-        .forEach(thread -> all.add("thread " + thread.getId() + " " + thread.getName()));
+        .forEach(thread -> all.add("thread " + thread.threadId() + " " + thread.getName()));
     if (!Platform.current().isLinux()) {
       return new Remains(all);
     }

@@ -220,20 +220,18 @@ public final class ProcedureRun implements Generator {
   }
 
   private long due(Instruction next, Context context) {
-    if (next instanceof Wait wait) {
-      return after(wait.time(), wait.operations());
-    } else if (next instanceof WaitAtRandom wait) {
-      return since + (long) (random(context).nextExponential() * wait.mean().toNanos());
-    } else if (next instanceof Await await && isWatching()) {
-      return hasOpsInFlight() ? Long.MAX_VALUE : after(observer.timeout(await), await.operations());
-    } else if (next instanceof Join) {
-      return hasOpsInFlight() ? Long.MAX_VALUE : 0;
-    } else if (next instanceof Heal heal) {
-      return inFlight.containsKey(injections.of(heal.fault()).get(0)) ? Long.MAX_VALUE : 0;
-    } else if (next instanceof Interrupt crash) {
-      return due(crash, context.time());
-    }
-    return observer.due(next, this, context.time());
+    return switch (next) {
+      case Wait wait -> after(wait.time(), wait.operations());
+      case WaitAtRandom wait ->
+          since + (long) (random(context).nextExponential() * wait.mean().toNanos());
+      case Await await when isWatching() ->
+          hasOpsInFlight() ? Long.MAX_VALUE : after(observer.timeout(await), await.operations());
+      case Join _ -> hasOpsInFlight() ? Long.MAX_VALUE : 0;
+      case Heal heal ->
+          inFlight.containsKey(injections.of(heal.fault()).getFirst()) ? Long.MAX_VALUE : 0;
+      case Interrupt crash -> due(crash, context.time());
+      default -> observer.due(next, this, context.time());
+    };
   }
 
   /** The crash must not precede the start of its task, nor be far behind its end. */
@@ -257,21 +255,23 @@ public final class ProcedureRun implements Generator {
   private void execute(Instruction next, Context context) {
     hasTimedOut =
         next instanceof AwaitClients ? hasTimedOut : next instanceof Await && isWatching();
-    if (next instanceof Inject inject) {
-      inject(inject, context);
-    } else if (next instanceof Heal heal) {
-      offer(FaultOps.of(heal.fault()).healing(injections.heal(heal.fault())), heal.isAwaited());
-    } else if (next instanceof Join && injections.hasFailedHeal()) {
-      end();
-    } else if (next instanceof Join && injections.hasObstructedHeal()) {
-      todo.addFirst(next);
-      heal(injections.reopenObstructed());
-    } else if (next instanceof Await await && isWatching()) {
-      offer(new Unwatch(watch).op(), true);
-      watch = InjectionId.NONE;
-      if (await.isRequired()) {
-        endWithoutEvent();
+    switch (next) {
+      case Inject inject -> inject(inject, context);
+      case Heal heal ->
+          offer(FaultOps.of(heal.fault()).healing(injections.heal(heal.fault())), heal.isAwaited());
+      case Join _ when injections.hasFailedHeal() -> end();
+      case Join _ when injections.hasObstructedHeal() -> {
+        todo.addFirst(next);
+        heal(injections.reopenObstructed());
       }
+      case Await await when isWatching() -> {
+        offer(new Unwatch(watch).op(), true);
+        watch = InjectionId.NONE;
+        if (await.isRequired()) {
+          endWithoutEvent();
+        }
+      }
+      default -> {}
     }
   }
 

@@ -56,79 +56,77 @@ final class EventWriter {
   }
 
   private void request(Request event) {
-    if (event instanceof FaultRequest fault) {
-      fields.putAll(fault.parameters());
-      id(fault.id()).maybe("draw", fault.seed());
-    } else if (event instanceof HealAll heal) {
-      heal.settings().ifPresent(this::finalHeal);
-    } else if (event instanceof Phase phase) {
-      put("name", phase.name()).put("length", phase.length());
-    } else if (event instanceof Skip skip) {
-      id(skip.id()).put("fault", skip.kind());
-    } else if (event instanceof Watch watch) {
-      id(watch.id()).put("when", watch.condition()).put("plan", watch.plan());
-    } else if (event instanceof Unwatch unwatch) {
-      id(unwatch.id());
-    } else if (event instanceof Hit hit) {
-      id(hit.id()).maybe("node", hit.node()).put("saw", hit.cause());
-      maybe("fault", hit.fault()).putIf(hit.isIsolated(), "timing", "isolated");
-    } else if (event instanceof Agenda agenda) {
-      agenda(agenda);
-    } else if (event instanceof AgendaEnd end) {
-      agendaEnd(end);
-    } else if (event instanceof Step step) {
-      id(step.id()).put("name", step.name());
-      maybe("plan", step.plan()).maybe("idle", step.idleUntil());
-    } else if (event instanceof RecoveryCheck check) {
-      check.finalPhase().ifPresent(this::finalHeal);
-      id(check.id());
-    } else if (event instanceof RunEvent.Missed missed) {
-      id(missed.id())
-          .put("fault", missed.kind())
-          .put("link", missed.link())
-          .put("saw", missed.observation());
-    } else if (event instanceof RunEvent.Reaction reaction) {
-      id(reaction.id()).put("saw", word(reaction.kind())).put("service", reaction.service());
-      put("node", reaction.node()).put("time-ms", reaction.time().toMillis());
-    } else if (event instanceof RunEvent.Outage outage) {
-      outage(outage);
-    } else if (event instanceof RunEvent.Goals goals) {
-      id(goals.id()).put("service", goals.service());
-      put("goals", goals.goals().stream().map(goal -> word(goal)).toList());
-    } else if (event instanceof Recovered recovered) {
-      id(recovered.id()).putIf(recovered.defersReads(), "reads-deferred", true);
-    } else if (event instanceof Unrecovered unrecovered) {
-      id(unrecovered.id());
-    } else if (event instanceof Release release) {
-      release(release);
-    } else if (event instanceof RunEvent.RunControl control) {
-      some("open-lists", control.openLists());
-    } else if (event instanceof ListPoints list) {
-      putIf(list.isAtStarts(), "at-starts", true).putIf(list.isLast(), "ended", true).id(list.id());
+    switch (event) {
+      case FaultRequest fault -> {
+        fields.putAll(fault.parameters());
+        id(fault.id()).maybe("draw", fault.seed());
+      }
+      case HealAll heal -> heal.settings().ifPresent(this::finalHeal);
+      case Phase phase -> put("name", phase.name()).put("length", phase.length());
+      case Skip skip -> id(skip.id()).put("fault", skip.kind());
+      case Watch watch -> id(watch.id()).put("when", watch.condition()).put("plan", watch.plan());
+      case Unwatch unwatch -> id(unwatch.id());
+      case Hit hit -> {
+        id(hit.id()).maybe("node", hit.node()).put("saw", hit.cause());
+        maybe("fault", hit.fault()).putIf(hit.isIsolated(), "timing", "isolated");
+      }
+      case Agenda agenda -> agenda(agenda);
+      case AgendaEnd end -> agendaEnd(end);
+      case Step step -> {
+        id(step.id()).put("name", step.name());
+        maybe("plan", step.plan()).maybe("idle", step.idleUntil());
+      }
+      case RecoveryCheck check -> {
+        check.finalPhase().ifPresent(this::finalHeal);
+        id(check.id());
+      }
+      case RunEvent.Missed missed ->
+          id(missed.id())
+              .put("fault", missed.kind())
+              .put("link", missed.link())
+              .put("saw", missed.observation());
+      case RunEvent.Reaction reaction -> {
+        id(reaction.id()).put("saw", word(reaction.kind())).put("service", reaction.service());
+        put("node", reaction.node()).put("time-ms", reaction.time().toMillis());
+      }
+      case RunEvent.Outage outage -> outage(outage);
+      case RunEvent.Goals goals -> {
+        id(goals.id()).put("service", goals.service());
+        put("goals", goals.goals().stream().map(goal -> word(goal)).toList());
+      }
+      case Recovered recovered ->
+          id(recovered.id()).putIf(recovered.defersReads(), "reads-deferred", true);
+      case Unrecovered unrecovered -> id(unrecovered.id());
+      case Release release -> release(release);
+      case RunEvent.RunControl control -> some("open-lists", control.openLists());
+      case ListPoints list ->
+          putIf(list.isAtStarts(), "at-starts", true)
+              .putIf(list.isLast(), "ended", true)
+              .id(list.id());
+      default -> {}
     }
   }
 
   private void result(RunEvent event) {
-    if (event instanceof FaultResult result) {
-      impact(result.impact());
-      probe(result.probe()).maybe("at", result.point());
-    } else if (event instanceof AllHealed healed) {
-      some("healed", rows(healed.probes(), EventWriter::lateProbe)).nodeReport(healed.nodes());
-    } else if (event instanceof CheckBegun begun) {
-      put("down", begun.isNodeDown());
-    } else if (event instanceof Released released) {
-      put("calls", rows(released.calls(), EventWriter::endedCall))
-          .some("restarted", released.restarted());
-    } else if (event instanceof PointListing listing) {
-      listing(listing);
-    } else if (event instanceof FirstStart start) {
-      firstStart(start.report());
-    } else if (event instanceof RunEvent.Control control) {
-      putIf(!control.folder().isEmpty(), "folder", control.folder())
-          .putIf(!control.summary().isEmpty(), "saw", control.summary())
-          .putIf(!control.problem().isEmpty(), "problem", control.problem());
-    } else if (event instanceof NodeReport report) {
-      nodeReport(report);
+    switch (event) {
+      case FaultResult result -> {
+        impact(result.impact());
+        probe(result.probe()).maybe("at", result.point());
+      }
+      case AllHealed healed ->
+          some("healed", rows(healed.probes(), EventWriter::lateProbe)).nodeReport(healed.nodes());
+      case CheckBegun begun -> put("down", begun.isNodeDown());
+      case Released released ->
+          put("calls", rows(released.calls(), EventWriter::endedCall))
+              .some("restarted", released.restarted());
+      case PointListing listing -> listing(listing);
+      case FirstStart start -> firstStart(start.report());
+      case RunEvent.Control control ->
+          putIf(!control.folder().isEmpty(), "folder", control.folder())
+              .putIf(!control.summary().isEmpty(), "saw", control.summary())
+              .putIf(!control.problem().isEmpty(), "problem", control.problem());
+      case NodeReport report -> nodeReport(report);
+      default -> {}
     }
   }
 

@@ -86,8 +86,7 @@ public record JavaImage(
 
   private static JavaImage application(List<Path> classPath, String mainClass) {
     var options = new ArrayList<>(HelperJvm.SMALL);
-    // The image has no locale, from which Java 17 would derive the encoding.
-    options.addAll(List.of("-Xmx256m", "-Xss1m", "-Dfile.encoding=UTF-8"));
+    options.addAll(List.of("-Xmx256m", "-Xss1m"));
     return new JavaImage(
         classPath,
         JavaImageBuilder.jreModules(),
@@ -98,8 +97,8 @@ public record JavaImage(
 
   /**
    * Returns an image of the given directories and jars. By default, it has the modules {@code
-   * java.base}, {@code java.instrument}, {@code java.logging}, {@code jdk.crypto.ec} and {@code
-   * jdk.unsupported}, and JVM options for a fast start and a 64 MiB heap.
+   * java.base}, {@code java.instrument}, {@code java.logging} and {@code jdk.unsupported}, and JVM
+   * options for a fast start and a 64 MiB heap.
    */
   public static JavaImage of(List<Path> classPath) {
     var defaults = JavaImageBuilder.of(classPath);

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds the one {@link HttpClient} that this JVM uses by default. Java 17 cannot close a client, so
- * every additional one would leak a thread. Worker threads end after one idle second, and no thread
- * keeps the JVM alive.
+ * Holds the one {@link HttpClient} that this JVM uses by default. Every additional one would cost a
+ * thread until it is closed. Worker threads end after one idle second, and no thread keeps the JVM
+ * alive.
  */
 final class SharedHttpClient {
   private static final AtomicInteger THREADS = new AtomicInteger();

@@ -10,7 +10,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 
 /**
- * A netlink socket for sock_diag(7), which Java 17 cannot open by itself. Only {@link #await} is
+ * A netlink socket for sock_diag(7), for which the JDK has no class. Only {@link #await} is
  * thread-safe.
  */
 final class Netlink implements AutoCloseable {

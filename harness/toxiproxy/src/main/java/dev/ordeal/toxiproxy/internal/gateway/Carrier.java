@@ -50,12 +50,11 @@ final class Carrier implements Closeable {
     var done = new CompletableFuture<Boolean>();
     var unused =
         done.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
-            .thenAccept(
-                isInTime -> {
-                  if (!isInTime) {
-                    Sockets.closeQuietly(this);
-                  }
-                });
+            .thenAccept(isInTime -> {
+              if (!isInTime) {
+                Sockets.closeQuietly(this);
+              }
+            });
     try {
       return work.run();
     } finally {
@@ -69,7 +68,7 @@ final class Carrier implements Closeable {
     }
   }
 
-  /** Returns an unbuffered stream. That of {@code Channels} would block writers on Java 17. */
+  /** Returns an unbuffered stream, whose reads do not block writers. */
   DataInputStream input() {
     return new DataInputStream(
         new InputStream() {

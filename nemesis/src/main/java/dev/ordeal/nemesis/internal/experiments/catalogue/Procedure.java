@@ -251,16 +251,14 @@ public record Procedure(
   }
 
   private static Optional<Fault> fault(Instruction one) {
-    return Optional.ofNullable(
-        one instanceof Inject inject
-            ? inject.fault()
-            : one instanceof Heal heal
-                ? heal.fault()
-                : one instanceof Count count
-                    ? count.fault()
-                    : one instanceof Instruction.Interrupt crash
-                        ? crash.task()
-                        : one instanceof Admit admit ? admit.hold() : null);
+    return switch (one) {
+      case Inject inject -> Optional.of(inject.fault());
+      case Heal heal -> Optional.of(heal.fault());
+      case Count count -> Optional.of(count.fault());
+      case Instruction.Interrupt crash -> Optional.of(crash.task());
+      case Admit admit -> Optional.of(admit.hold());
+      default -> Optional.empty();
+    };
   }
 
   List<Fault> faults() {
@@ -292,11 +290,10 @@ public record Procedure(
 
   private boolean injects(String kind, Mode mode) {
     return instructions.stream()
-        .anyMatch(
-            one ->
-                one instanceof Inject inject
-                    && inject.modes().contains(mode)
-                    && inject.fault().inject().equals(kind));
+        .anyMatch(one ->
+            one instanceof Inject inject
+                && inject.modes().contains(mode)
+                && inject.fault().inject().equals(kind));
   }
 
   /** Returns whether its faults name roles, and not nodes. */
@@ -316,11 +313,10 @@ public record Procedure(
   private boolean needsReaction() {
     return awaits(Leader.RIVAL)
         || instructions.stream()
-            .anyMatch(
-                one ->
-                    one instanceof Outlast
-                        || (one instanceof AwaitClients await
-                            && await.need() == Need.SUCCESS_IF_TOLERATED));
+            .anyMatch(one ->
+                one instanceof Outlast
+                    || (one instanceof AwaitClients await
+                        && await.need() == Need.SUCCESS_IF_TOLERATED));
   }
 
   private boolean awaits(Leader wanted) {
@@ -371,10 +367,9 @@ public record Procedure(
   private Optional<Experiment.Sharing> sharing() {
     return admission()
         .map(point -> new Experiment.Sharing(point.fault(), true))
-        .or(
-            () ->
-                Optional.of(new Experiment.Sharing(form, false))
-                    .filter(any -> isDiscovered() && !restarts()));
+        .or(() ->
+            Optional.of(new Experiment.Sharing(form, false))
+                .filter(any -> isDiscovered() && !restarts()));
   }
 
   /** Returns whether it disturbs the nodes of a replicated system, at no particular request. */
@@ -435,12 +430,12 @@ public record Procedure(
   }
 
   private static Duration lengthOf(Instruction one) {
-    if (one instanceof Wait wait) {
-      return wait.time();
-    } else if (one instanceof Outlast wait) {
-      return wait.least();
-    }
-    return one instanceof WaitAtRandom wait ? wait.mean() : Duration.ZERO;
+    return switch (one) {
+      case Wait wait -> wait.time();
+      case Outlast wait -> wait.least();
+      case WaitAtRandom wait -> wait.mean();
+      default -> Duration.ZERO;
+    };
   }
 
   private Repair repair() {

@@ -160,29 +160,30 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   @Override
   public boolean execute(Instruction next, ProcedureRun run, Context context) {
-    if (next instanceof Instruction.Inject inject) {
-      followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
-    } else if (next instanceof Instruction.Heal) {
-      healed = context.time();
-      followsCrashOrHeal = true;
-    } else if (next instanceof Sharing point) {
-      run.insert(guests.at(point, run.node(), context));
-      guests.node().ifPresent(run::aimAt);
-    } else if (next instanceof AwaitHolder await) {
-      clients
-          .holder()
-          .filter(await.nodes()::contains)
-          .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
-    } else if (next instanceof Instruction.EndAtTimeout
-        && (run.hasTimedOut() || hasClientTimeout)) {
-      run.end();
-    } else if (next instanceof Instruction.EndIfCaughtUp && wasCaughtUp) {
-      run.end();
-    } else if (next instanceof Instruction.NextLoss && !outages.awaitNextLoss()) {
-      run.end();
-    } else if (next instanceof Instruction.UntilSettled repeat && outages.needsRound(reactions)) {
-      run.insert(List.of(repeat));
-      run.insert(repeat.round());
+    switch (next) {
+      case Instruction.Inject inject ->
+          followsCrashOrHeal |= FaultTraits.has(inject.fault().inject(), FaultTrait.ENDS_PROCESS);
+      case Instruction.Heal _ -> {
+        healed = context.time();
+        followsCrashOrHeal = true;
+      }
+      case Sharing point -> {
+        run.insert(guests.at(point, run.node(), context));
+        guests.node().ifPresent(run::aimAt);
+      }
+      case AwaitHolder await ->
+          clients
+              .holder()
+              .filter(await.nodes()::contains)
+              .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
+      case Instruction.EndAtTimeout _ when (run.hasTimedOut() || hasClientTimeout) -> run.end();
+      case Instruction.EndIfCaughtUp _ when wasCaughtUp -> run.end();
+      case Instruction.NextLoss _ when !outages.awaitNextLoss() -> run.end();
+      case Instruction.UntilSettled repeat when outages.needsRound(reactions) -> {
+        run.insert(List.of(repeat));
+        run.insert(repeat.round());
+      }
+      default -> {}
     }
     hasClientTimeout = false;
     beginWatch(next, run);
@@ -191,22 +192,25 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   }
 
   private void beginWatch(Instruction next, ProcedureRun run) {
-    if (next instanceof Count count && !run.injections().hasFailed(count.fault())) {
-      List<InjectionId> active = run.injections().of(count.fault());
-      String name = count.isSparse() ? InjectionId.SPARSE_WATCH : EVENT;
-      InjectionId id = watch(run, name, count.fault().inject() + " affects " + count.requests());
-      events.expectRequests(id, active.get(active.size() - 1), count.requests());
-    } else if (next instanceof Arm arm) {
-      events.expectPoint(watch(run, EVENT, arm.point().point().name()), arm.point(), arm.skipped());
-    } else if (next instanceof Elect elect) {
-      watchLeader(elect, run);
-    } else if (next instanceof CatchUp wanted) {
-      watchCatchUp(wanted, run);
-    } else if (next instanceof Instruction.Removal removal) {
-      watchRemoval(removal, run);
-    } else if (next instanceof Instruction.Reread) {
-      events.expectNothing(watch(run, InjectionId.READS_WATCH, "the clients have read their data"));
-      run.insert(List.of(new Await(Duration.ZERO, 0, false)));
+    switch (next) {
+      case Count count when !run.injections().hasFailed(count.fault()) -> {
+        List<InjectionId> active = run.injections().of(count.fault());
+        String name = count.isSparse() ? InjectionId.SPARSE_WATCH : EVENT;
+        InjectionId id = watch(run, name, count.fault().inject() + " affects " + count.requests());
+        events.expectRequests(id, active.get(active.size() - 1), count.requests());
+      }
+      case Arm arm ->
+          events.expectPoint(
+              watch(run, EVENT, arm.point().point().name()), arm.point(), arm.skipped());
+      case Elect elect -> watchLeader(elect, run);
+      case CatchUp wanted -> watchCatchUp(wanted, run);
+      case Instruction.Removal removal -> watchRemoval(removal, run);
+      case Instruction.Reread _ -> {
+        events.expectNothing(
+            watch(run, InjectionId.READS_WATCH, "the clients have read their data"));
+        run.insert(List.of(new Await(Duration.ZERO, 0, false)));
+      }
+      default -> {}
     }
   }
 
@@ -275,26 +279,25 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   private void recordReaction(Instruction next, ProcedureRun run, long now) {
     Injections injections = run.injections();
     Duration sinceFault = Duration.ofNanos(now - injections.injected());
-    if (next instanceof Instruction.Reached reached) {
-      reactions.add(reached.kind(), "", sinceFault);
-    } else if (next instanceof Interrupt crash) {
-      Duration sinceStart = Duration.ofNanos(now - injections.began(crash.task()));
-      run.interruption(crash).ifPresent(kind -> reactions.add(kind, "", sinceStart));
-    } else if (next instanceof AwaitClients await) {
-      awaited(await.need(), sinceFault, run);
-    } else if (next instanceof AwaitRestart
-        && !run.hasOpsInFlight()
-        && !injections.hasObstructedMainHeal()) {
-      reactions.add(Kind.RESTARTED, "", Duration.ofNanos(now - run.since()));
-    } else if (next instanceof Outlast && !run.hasTimedOut()) {
-      reactions.outlasted();
-    } else if (next instanceof AwaitTakeover await) {
-      Takeover measured = Objects.requireNonNull(takeover);
-      if (reactions.paused(await, cast.actor(await.node()), measured, clients.usualLatency())) {
-        run.end();
+    switch (next) {
+      case Instruction.Reached reached -> reactions.add(reached.kind(), "", sinceFault);
+      case Interrupt crash -> {
+        Duration sinceStart = Duration.ofNanos(now - injections.began(crash.task()));
+        run.interruption(crash).ifPresent(kind -> reactions.add(kind, "", sinceStart));
       }
-    } else if (next instanceof Await await && run.isWatching() && election != null) {
-      reactions.notElected(election.wanted(), await.timeout(), events.claimants());
+      case AwaitClients await -> awaited(await.need(), sinceFault, run);
+      case AwaitRestart _ when !run.hasOpsInFlight() && !injections.hasObstructedMainHeal() ->
+          reactions.add(Kind.RESTARTED, "", Duration.ofNanos(now - run.since()));
+      case Outlast _ when !run.hasTimedOut() -> reactions.outlasted();
+      case AwaitTakeover await -> {
+        Takeover measured = Objects.requireNonNull(takeover);
+        if (reactions.paused(await, cast.actor(await.node()), measured, clients.usualLatency())) {
+          run.end();
+        }
+      }
+      case Await await when run.isWatching() && election != null ->
+          reactions.notElected(election.wanted(), await.timeout(), events.claimants());
+      default -> {}
     }
   }
 

@@ -43,11 +43,8 @@ public record JavaImageBuilder(
   /** Names a dummy registry, because a mirror's prefix would be added to a name without one. */
   private static final String REPOSITORY = "localhost/ordeal/";
 
-  /** Most TLS clients need elliptic curves, which are part of java.base only from JDK 22 on. */
   private static final List<String> MODULES =
-      Stream.of("java.base", "java.instrument", "java.logging", "jdk.unsupported", "jdk.crypto.ec")
-          .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
-          .toList();
+      List.of("java.base", "java.instrument", "java.logging", "jdk.unsupported");
 
   private static final Pattern TOOLS =
       Pattern.compile(
@@ -133,13 +130,12 @@ public record JavaImageBuilder(
         images,
         name,
         () -> {
-          inFolder(
-              folder -> {
-                runtime.writeTo(folder.resolve("root"));
-                Files.writeString(
-                    folder.resolve("Dockerfile"), "FROM scratch\nCOPY root /\nENV PATH=/jre/bin\n");
-                images.build(name, "runtime", folder);
-              });
+          inFolder(folder -> {
+            runtime.writeTo(folder.resolve("root"));
+            Files.writeString(
+                folder.resolve("Dockerfile"), "FROM scratch\nCOPY root /\nENV PATH=/jre/bin\n");
+            images.build(name, "runtime", folder);
+          });
           images.clearOut("runtime", name);
         });
     return name;
@@ -186,18 +182,17 @@ public record JavaImageBuilder(
   /** Folders of classes get a layer of their own, so that images share the layer of the jars. */
   private static void buildProgram(
       Images images, String name, String dockerfile, ProgramFiles program) {
-    inFolder(
-        folder -> {
-          var jars = Files.createDirectory(folder.resolve("jars"));
-          var classes = Files.createDirectory(folder.resolve("classes"));
-          for (var file : program.files().entrySet()) {
-            var copy = (Files.isDirectory(file.getValue()) ? classes : jars).resolve(file.getKey());
-            Files.createDirectories(copy.resolveSibling(""));
-            ProgramFiles.write(file.getValue(), Files.newOutputStream(copy));
-          }
-          Files.writeString(folder.resolve("Dockerfile"), dockerfile);
-          images.build(name, "program", folder);
-        });
+    inFolder(folder -> {
+      var jars = Files.createDirectory(folder.resolve("jars"));
+      var classes = Files.createDirectory(folder.resolve("classes"));
+      for (var file : program.files().entrySet()) {
+        var copy = (Files.isDirectory(file.getValue()) ? classes : jars).resolve(file.getKey());
+        Files.createDirectories(copy.resolveSibling(""));
+        ProgramFiles.write(file.getValue(), Files.newOutputStream(copy));
+      }
+      Files.writeString(folder.resolve("Dockerfile"), dockerfile);
+      images.build(name, "program", folder);
+    });
   }
 
   private String dockerfile(String bottom, ProgramFiles program) {

@@ -30,9 +30,6 @@ record LinkedRuntime(SortedSet<String> modules) {
   /** The folder of the current JDK. */
   static final Path JDK = Path.of(System.getProperty("java.home"));
 
-  /** The first Java version whose jlink can work without the JDK's {@code jmods} folder. */
-  private static final int LINKS_WITHOUT_JMODS = 24;
-
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
@@ -73,10 +70,6 @@ record LinkedRuntime(SortedSet<String> modules) {
     }
     if (!Files.isExecutable(jdk.resolve("bin/jlink"))) {
       return Optional.of(jdk + " has no jlink");
-    }
-    if (!Files.isDirectory(jdk.resolve("jmods"))
-        && Runtime.version().feature() < LINKS_WITHOUT_JMODS) {
-      return Optional.of(jdk + " has no jmods folder, which jlink needs");
     }
     return platform.missing("ldd").stream().findAny().map(ldd -> ldd + " is not installed");
   }
