@@ -37,12 +37,11 @@ class PartitionTest {
   static ContainerBackend cluster(boolean staleReads) {
     return ContainerBackend.of(3, JavaImage.holding(StoreServer.class).modules("jdk.httpserver"))
         .command(place -> List.of("StoreServer", place.listen().host(), "" + place.listen().port()))
-        .environment(
-            place ->
-                Map.of(
-                    "NAME", place.name(),
-                    "PRIMARY", "" + place.all().get("n1"),
-                    "STALE_READS", "" + staleReads));
+        .environment(place ->
+            Map.of(
+                "NAME", place.name(),
+                "PRIMARY", "" + place.all().get("n1"),
+                "STALE_READS", "" + staleReads));
   }
 
   static Run partitioned(Trial trial) {

@@ -69,11 +69,10 @@ public class CuratorQueueLock implements QueueConsumer<String>, QueueSerializer<
                 .buildQueue()) {
       producer.start();
       producer.put("1");
-      background(
-          () -> {
-            consumer.start();
-            return null;
-          });
+      background(() -> {
+        consumer.start();
+        return null;
+      });
       proxy.setSoTimeout(60_000);
       try (var client = proxy.accept();
           var server = new Socket(LOOPBACK, port)) {
@@ -97,15 +96,14 @@ public class CuratorQueueLock implements QueueConsumer<String>, QueueSerializer<
       throws Exception {
     var isLocking = new AtomicBoolean();
     var responses =
-        background(
-            () -> {
-              for (byte[] response = read(server);
-                  !isLocking.get() || !isOfLock(response);
-                  response = read(server)) {
-                write(client, response);
-              }
-              return null;
-            });
+        background(() -> {
+          for (byte[] response = read(server);
+              !isLocking.get() || !isOfLock(response);
+              response = read(server)) {
+            write(client, response);
+          }
+          return null;
+        });
     byte[] request = read(client);
     for (; !isOfLock(request); request = read(client)) {
       write(server, request);

@@ -90,12 +90,11 @@ public class GiteaHang {
       var database = new Socket("127.0.0.1", databasePort);
       gitea.setTcpNoDelay(true);
       database.setTcpNoDelay(true);
-      inBackground(
-          () -> {
-            try (gitea) {
-              return database.getInputStream().transferTo(gitea.getOutputStream());
-            }
-          });
+      inBackground(() -> {
+        try (gitea) {
+          return database.getInputStream().transferTo(gitea.getOutputStream());
+        }
+      });
       inBackground(() -> forwardRequests(gitea, database));
     }
   }

@@ -53,14 +53,13 @@ public class JesqueReconnect {
     var events = new LinkedBlockingQueue<String>();
     Worker worker = workers.apply(job -> (Runnable) () -> events.add("ran " + job.getClassName()));
     var thread =
-        new Thread(
-            () -> {
-              try {
-                worker.run();
-              } finally {
-                events.add("the worker gave up");
-              }
-            });
+        new Thread(() -> {
+          try {
+            worker.run();
+          } finally {
+            events.add("the worker gave up");
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     enqueue(config, "first");

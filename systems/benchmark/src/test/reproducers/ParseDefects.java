@@ -126,13 +126,12 @@ public class ParseDefects {
   }
 
   private static int createNotes() throws Exception {
-    return atOnce(
-        () -> {
-          for (int i = 0; i < 10; i++) {
-            createNote();
-          }
-          return true;
-        });
+    return atOnce(() -> {
+      for (int i = 0; i < 10; i++) {
+        createNote();
+      }
+      return true;
+    });
   }
 
   private static boolean createNote() throws InterruptedException {

@@ -54,11 +54,10 @@ public final class SpringFalseSuccess {
               resetIfBefore("INSERT");
             });
       } else {
-        transaction.executeWithoutResult(
-            any -> {
-              jdbc.update("insert into orders values (?)", id);
-              resetIfBefore("COMMIT");
-            });
+        transaction.executeWithoutResult(any -> {
+          jdbc.update("insert into orders values (?)", id);
+          resetIfBefore("COMMIT");
+        });
       }
       return "stored";
     }
@@ -130,16 +129,15 @@ public final class SpringFalseSuccess {
 
   private static int proxy(int port) throws IOException {
     var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    background(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
-            connection = client;
-            reader = background(() -> forward(client, server));
-            background(() -> server.getInputStream().transferTo(client.getOutputStream()));
-          }
-        });
+    background(() -> {
+      while (true) {
+        Socket client = listener.accept();
+        Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+        connection = client;
+        reader = background(() -> forward(client, server));
+        background(() -> server.getInputStream().transferTo(client.getOutputStream()));
+      }
+    });
     return listener.getLocalPort();
   }
 
@@ -167,14 +165,13 @@ public final class SpringFalseSuccess {
 
   private static Thread background(Task task) {
     var thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException closed) {
-                // The other direction has closed the connection.
-              }
-            });
+        new Thread(() -> {
+          try {
+            task.run();
+          } catch (IOException closed) {
+            // The other direction has closed the connection.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return thread;

@@ -113,11 +113,10 @@ public class VaultTwoActive {
       await(() -> send(node, "sys/unseal", key).startsWith("200"));
       await(() -> repeatsKey ? unseal(node) : isUnsealed(send(node, "sys/seal-status", "")));
     }
-    await(
-        () -> {
-          String members = send(0, "sys/storage/raft/configuration", "");
-          return members.startsWith("200") && !members.contains("\"voter\":false");
-        });
+    await(() -> {
+      String members = send(0, "sys/storage/raft/configuration", "");
+      return members.startsWith("200") && !members.contains("\"voter\":false");
+    });
     send(0, "sys/mounts/kv", "{\"type\": \"kv\"}");
   }
 

@@ -24,14 +24,13 @@ class Payments {
   }
 
   void charge(long order) {
-    retry.invoke(
-        () -> {
-          var request = http.post().uri("/charges/{order}", order);
-          if (bug != Bug.NO_IDEMPOTENCY_KEY) {
-            request.header("Idempotency-Key", "order-" + order);
-          }
-          return request.retrieve().toBodilessEntity();
-        });
+    retry.invoke(() -> {
+      var request = http.post().uri("/charges/{order}", order);
+      if (bug != Bug.NO_IDEMPOTENCY_KEY) {
+        request.header("Idempotency-Key", "order-" + order);
+      }
+      return request.retrieve().toBodilessEntity();
+    });
   }
 
   /** Refunds the order's charge, or blocks one that is still in flight. This is idempotent. */

@@ -37,11 +37,10 @@ public final class App {
   static {
     // A library's threads must not keep an application alive that failed to start.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, failure) -> {
-              failure.printStackTrace();
-              Runtime.getRuntime().halt(1);
-            });
+        .setUncaughtExceptionHandler((thread, failure) -> {
+          failure.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        });
     Runtime.getRuntime().addShutdownHook(new Thread(App::shutDown, "shutdown"));
   }
 

@@ -65,11 +65,10 @@ class ControlSessionTest {
         };
     return trial
         .on(stack())
-        .setup(
-            nodes -> {
-              stacks.incrementAndGet();
-              hadFault.set(false);
-            })
+        .setup(nodes -> {
+          stacks.incrementAndGet();
+          hadFault.set(false);
+        })
         .workload(
             Actions.of("order", (http, id) -> http.post("/" + id))
                 .eventually(Effect.exactlyOnce("orders", rows))

@@ -89,11 +89,10 @@ class ExperimentsTest {
     assertThat(run.experiments())
         .filteredOn(one -> !one.notes().isEmpty())
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.notes().get(0)).contains("\"shipping\"", "too many requests");
-              assertThat(one.command()).contains("ordeal.experiment=", DEATH);
-            });
+        .satisfies(one -> {
+          assertThat(one.notes().get(0)).contains("\"shipping\"", "too many requests");
+          assertThat(one.command()).contains("ordeal.experiment=", DEATH);
+        });
   }
 
   @Test

@@ -158,8 +158,7 @@ class HiddenVerdictTest {
             });
     assertThat(methods)
         .hasSize(8)
-        .allSatisfy(
-            (method, result) ->
-                assertThat(result.getThrowable()).containsInstanceOf(ViolationError.class));
+        .allSatisfy((method, result) ->
+            assertThat(result.getThrowable()).containsInstanceOf(ViolationError.class));
   }
 }

@@ -52,10 +52,9 @@ public record Script(List<Op> steps) implements Plan {
   static Script of(History history) {
     return new Script(
         Events.ops(history).stream()
-            .filter(
-                op ->
-                    EventCodec.is(op, FaultRequest.class)
-                        || (op.type() == Op.Type.INVOKE && EventCodec.is(op, Phase.class)))
+            .filter(op ->
+                EventCodec.is(op, FaultRequest.class)
+                    || (op.type() == Op.Type.INVOKE && EventCodec.is(op, Phase.class)))
             .filter(op -> !impact(op, history).hadNoTarget())
             .map(op -> onSameNodes(op, impact(op, history)))
             .toList());

@@ -39,12 +39,11 @@ final class SharedMachine {
   static Machines require(Cluster cluster) {
     return cluster
         .capability(Machines.class)
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "a fault targets a machine, but the "
-                        + cluster.backend()
-                        + " backend does not know which nodes share one: add .machine(\"a\","
-                        + " \"n1\", \"n2\") to it, or spread containers over a swarm"));
+        .orElseThrow(() ->
+            new SetupFailure(
+                "a fault targets a machine, but the "
+                    + cluster.backend()
+                    + " backend does not know which nodes share one: add .machine(\"a\","
+                    + " \"n1\", \"n2\") to it, or spread containers over a swarm"));
   }
 }

@@ -84,10 +84,8 @@ class CustomFaultsTest {
             history ->
                 Verdict.of(
                     history.stream()
-                        .filter(
-                            op ->
-                                !op.isNemesis()
-                                    && String.valueOf(op.value()).contains("n2 restarted"))
+                        .filter(op ->
+                            !op.isNemesis() && String.valueOf(op.value()).contains("n2 restarted"))
                         .limit(1)
                         .map(op -> Anomaly.of("restarted", "n2 has restarted", op))
                         .toList()));
@@ -191,11 +189,10 @@ class CustomFaultsTest {
 
     assertThat(run.verdict().evidence().causes())
         .singleElement()
-        .satisfies(
-            gap -> {
-              assertThat(gap.code()).isEqualTo("fault-unconfirmed:custom/unused");
-              assertThat(gap.text()).contains("did not use the links", "n2->n1");
-            });
+        .satisfies(gap -> {
+          assertThat(gap.code()).isEqualTo("fault-unconfirmed:custom/unused");
+          assertThat(gap.text()).contains("did not use the links", "n2->n1");
+        });
   }
 
   private static Backend ownBackend(Optional<Traffic> traffic) {

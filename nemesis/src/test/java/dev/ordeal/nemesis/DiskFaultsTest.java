@@ -125,9 +125,8 @@ class DiskFaultsTest extends SimulatedFaults {
 
   @Test
   void a_backend_that_cannot_erase_data_is_rejected_before_the_trial() {
-    assertThatThrownBy(
-            () ->
-                nemesis(loseDisk(N1)).requireSupport(Lacking.of(testbed.cluster(), Storage.class)))
+    assertThatThrownBy(() ->
+            nemesis(loseDisk(N1)).requireSupport(Lacking.of(testbed.cluster(), Storage.class)))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
             "the simulated backend cannot inject lose-disk, because it cannot erase the data of"

@@ -128,9 +128,8 @@ class EverythingTest {
   private static String targets(Run run) {
     return run.history().stream()
         .filter(op -> op.isNemesis() && op.type() == Op.Type.INFO)
-        .flatMap(
-            op ->
-                op.value() instanceof Map<?, ?> result ? result.values().stream() : Stream.empty())
+        .flatMap(op ->
+            op.value() instanceof Map<?, ?> result ? result.values().stream() : Stream.empty())
         .filter(value -> value instanceof List || value instanceof Map)
         .map(String::valueOf)
         .collect(Collectors.joining(" "));

@@ -260,10 +260,9 @@ class FailedRestartTest {
   void a_setup_hook_that_throws_is_a_setup_failure_with_the_cause() {
     var trial =
         simulated(KILL_N2)
-            .setup(
-                nodes -> {
-                  throw new SQLException("no such schema");
-                });
+            .setup(nodes -> {
+              throw new SQLException("no such schema");
+            });
     assertThatThrownBy(trial::run)
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("the setup hook failed: java.sql.SQLException: no such schema")

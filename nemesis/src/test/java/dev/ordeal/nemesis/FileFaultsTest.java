@@ -75,11 +75,10 @@ class FileFaultsTest {
             Fault.truncateFile(N2, "m*"), "n2: cut meta to ",
             Fault.deleteFile(N2, "**"), "n2: deleted meta, deleted wal/7",
             Fault.revertFile(N2, "**"), "n2: reverted wal/7")
-        .forEach(
-            (fault, probe) ->
-                assertThat(probes(run(fault).assertValid()))
-                    .contains(probe)
-                    .isEqualTo(probes(run(fault))));
+        .forEach((fault, probe) ->
+            assertThat(probes(run(fault).assertValid()))
+                .contains(probe)
+                .isEqualTo(probes(run(fault))));
   }
 
   @Test
@@ -98,15 +97,13 @@ class FileFaultsTest {
     Map.of(
             Fault.deleteFile(N2, "*.wal"), "no file in the data folder matches",
             Fault.revertFile(N2, "meta"), "had not changed")
-        .forEach(
-            (fault, why) -> {
-              Run run = run(fault);
-              assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-              assertThat(run.verdict().evidence().causes())
-                  .anyMatch(
-                      gap ->
-                          gap.cause() == Gap.Cause.FAULT_UNCONFIRMED && gap.text().contains(why));
-            });
+        .forEach((fault, why) -> {
+          Run run = run(fault);
+          assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+          assertThat(run.verdict().evidence().causes())
+              .anyMatch(
+                  gap -> gap.cause() == Gap.Cause.FAULT_UNCONFIRMED && gap.text().contains(why));
+        });
   }
 
   @Test
@@ -170,20 +167,15 @@ class FileFaultsTest {
     assertThat(damage(run))
         .containsOnlyKeys(
             Set.of("meta", "wal/N").stream()
-                .flatMap(
-                    kind ->
-                        Set.of("flipped bytes", "truncation", "deletion", "an older version")
-                            .stream()
-                            .map(means -> "cluster: damage " + kind + " by " + means))
+                .flatMap(kind ->
+                    Set.of("flipped bytes", "truncation", "deletion", "an older version").stream()
+                        .map(means -> "cluster: damage " + kind + " by " + means))
                 .toList())
-        .allSatisfy(
-            (name, status) ->
-                assertThat(status)
-                    .as(name)
-                    .isEqualTo(
-                        name.endsWith("meta by an older version")
-                            ? Status.NOT_RUN
-                            : Status.PASSED));
+        .allSatisfy((name, status) ->
+            assertThat(status)
+                .as(name)
+                .isEqualTo(
+                    name.endsWith("meta by an older version") ? Status.NOT_RUN : Status.PASSED));
     assertThat(run.directory().resolve("sessions").resolve("9")).isDirectory();
   }
 

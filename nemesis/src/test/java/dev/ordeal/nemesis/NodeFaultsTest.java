@@ -158,12 +158,11 @@ class NodeFaultsTest extends SimulatedFaults {
     }
     assertThatThrownBy(() -> nemesis.heal(stubborn))
         .hasMessage("n2 does not start")
-        .satisfies(
-            thrown ->
-                assertThat(thrown.getSuppressed())
-                    .singleElement()
-                    .extracting(Throwable::getMessage)
-                    .isEqualTo("n1 does not start"));
+        .satisfies(thrown ->
+            assertThat(thrown.getSuppressed())
+                .singleElement()
+                .extracting(Throwable::getMessage)
+                .isEqualTo("n1 does not start"));
     assertThat(testbed.responding()).containsExactly("n3", "n4", "n5");
     failing.clear();
     nemesis.heal(stubborn);

@@ -85,11 +85,10 @@ class RealClockFaultsTest {
           .as(fault.words())
           .asInstanceOf(InstanceOfAssertFactories.MAP)
           .containsEntry("bit", true)
-          .satisfies(
-              reported ->
-                  assertThat(((Map<?, ?>) reported).get("probe").toString())
-                      .startsWith("n2's clock ")
-                      .contains("read by date under the same libfaketime settings"));
+          .satisfies(reported ->
+              assertThat(((Map<?, ?>) reported).get("probe").toString())
+                  .startsWith("n2's clock ")
+                  .contains("read by date under the same libfaketime settings"));
     } finally {
       nemesis.heal(cluster);
     }

@@ -48,11 +48,9 @@ class RealTriggerTest {
         .anyMatch(gap -> gap.contains("n2 logs \"nothing\""));
     await()
         .atMost(ofSeconds(60))
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .extracting(Thread::getName)
-                    .noneMatch(
-                        name -> name.startsWith("ordeal-log") || name.equals("ordeal-watch")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.startsWith("ordeal-log") || name.equals("ordeal-watch")));
   }
 }

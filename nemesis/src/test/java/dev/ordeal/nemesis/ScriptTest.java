@@ -40,11 +40,10 @@ class ScriptTest {
   void rehearse() {
     rehearsal =
         Rehearsal.in(folder)
-            .with(
-                testbed -> {
-                  testbed.elect("n2");
-                  testbed.logAfter(Duration.ofSeconds(2), "n4", "x");
-                });
+            .with(testbed -> {
+              testbed.elect("n2");
+              testbed.logAfter(Duration.ofSeconds(2), "n4", "x");
+            });
   }
 
   @Test
@@ -136,15 +135,14 @@ class ScriptTest {
 
   @Test
   void a_script_with_decreasing_times_is_rejected() {
-    assertThatThrownBy(
-            () ->
-                Plan.parse(
-                    """
-                    script [
-                      2.000s nemesis invoke kill targets n1
-                      1.000s nemesis invoke restart
-                    ]\
-                    """))
+    assertThatThrownBy(() ->
+            Plan.parse(
+                """
+                script [
+                  2.000s nemesis invoke kill targets n1
+                  1.000s nemesis invoke restart
+                ]\
+                """))
         .hasMessageContaining("must be ordered by time");
   }
 }

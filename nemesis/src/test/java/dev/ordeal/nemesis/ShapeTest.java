@@ -131,18 +131,16 @@ class ShapeTest {
     var pair = Grudge.between(List.of(List.of(name), List.of("b")));
     var apart = Grudge.between(List.of(List.of(name), List.of("a", "b")));
     Map.of(Shape.pair(name, "b"), pair, Shape.pair("b", name), pair, Shape.apart(name), apart)
-        .forEach(
-            (shape, links) -> {
-              assertThat(shape.named()).contains(name);
-              assertThat(drawn(shape, nodes, 0)).isEqualTo(links);
-              Plan plan = Fault.partition(shape).every(Duration.ofSeconds(1));
-              assertThat(Plan.parse(plan.text())).isEqualTo(plan);
-              plan.nemesis().requireSupport(cluster);
-              assertThat(
-                      ShapeParser.parse(shape.word(), cluster)
-                          .grudge(cluster, new SplittableRandom(0)))
-                  .isEqualTo(links);
-            });
+        .forEach((shape, links) -> {
+          assertThat(shape.named()).contains(name);
+          assertThat(drawn(shape, nodes, 0)).isEqualTo(links);
+          Plan plan = Fault.partition(shape).every(Duration.ofSeconds(1));
+          assertThat(Plan.parse(plan.text())).isEqualTo(plan);
+          plan.nemesis().requireSupport(cluster);
+          assertThat(
+                  ShapeParser.parse(shape.word(), cluster).grudge(cluster, new SplittableRandom(0)))
+              .isEqualTo(links);
+        });
   }
 
   @Test
@@ -205,9 +203,8 @@ class ShapeTest {
 
   private static Set<String> isolated(Set<Grudge.Link> links) {
     var isolated = new TreeSet<>(FIVE);
-    isolated.removeIf(
-        node ->
-            links.stream().filter(l -> l.from().equals(node) || l.to().equals(node)).count() != 8);
+    isolated.removeIf(node ->
+        links.stream().filter(l -> l.from().equals(node) || l.to().equals(node)).count() != 8);
     return isolated;
   }
 }

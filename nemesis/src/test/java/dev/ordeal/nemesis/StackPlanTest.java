@@ -323,9 +323,8 @@ class StackPlanTest {
     assertThat(run.experiments())
         .filteredOn(one -> one.name().endsWith("for 65 s"))
         .isNotEmpty()
-        .allMatch(
-            one ->
-                one.status() == ExperimentResult.Status.NOT_RUN && one.detail().contains("time"));
+        .allMatch(one ->
+            one.status() == ExperimentResult.Status.NOT_RUN && one.detail().contains("time"));
   }
 
   @Test

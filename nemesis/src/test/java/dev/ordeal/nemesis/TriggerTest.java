@@ -59,12 +59,11 @@ class TriggerTest {
   void a_line_of_a_log_begins_a_plan_that_hits_the_node_that_printed_it() throws IOException {
     var run =
         rehearsal
-            .with(
-                testbed -> {
-                  testbed.logAfter(ofMillis(1500), "n3", "elected in term x");
-                  testbed.logAfter(ofMillis(2500), "n4", "elected in term 12");
-                  testbed.logAfter(ofMillis(2600), "n2", "elected in term 13");
-                })
+            .with(testbed -> {
+              testbed.logAfter(ofMillis(1500), "n3", "elected in term x");
+              testbed.logAfter(ofMillis(2500), "n4", "elected in term 12");
+              testbed.logAfter(ofMillis(2600), "n2", "elected in term 13");
+            })
             .run(Plan.when(Trigger.logs(all(), "elected in term \\d+"), KILL_IT));
     assertThat(Rehearsal.hits(run))
         .containsExactly(
@@ -100,13 +99,12 @@ class TriggerTest {
   void each_change_of_the_leader_begins_the_plan_again() throws IOException {
     var run =
         rehearsal
-            .with(
-                testbed -> {
-                  testbed.elect("n1");
-                  testbed.after(ofSeconds(2), () -> testbed.elect("n2"));
-                  testbed.after(ofMillis(2500), () -> testbed.elect("n3"));
-                  testbed.after(ofSeconds(6), () -> testbed.elect("n4"));
-                })
+            .with(testbed -> {
+              testbed.elect("n1");
+              testbed.after(ofSeconds(2), () -> testbed.elect("n2"));
+              testbed.after(ofMillis(2500), () -> testbed.elect("n3"));
+              testbed.after(ofSeconds(6), () -> testbed.elect("n4"));
+            })
             .run(Plan.whenever(Trigger.newLeader(), KILL_IT));
     assertThat(Rehearsal.hits(run))
         .as("what changes while the plan runs is passed over")
@@ -155,12 +153,11 @@ class TriggerTest {
             Plan.when(Trigger.logs(all(), "y"), pause(named("n3")).once(ofSeconds(1))));
     var run =
         rehearsal
-            .with(
-                testbed -> {
-                  testbed.logAfter(ofSeconds(5), "n1", "x");
-                  testbed.logAfter(ofSeconds(5), "n1", "y");
-                  testbed.after(ofSeconds(5), () -> testbed.elect("n1"));
-                })
+            .with(testbed -> {
+              testbed.logAfter(ofSeconds(5), "n1", "x");
+              testbed.logAfter(ofSeconds(5), "n1", "y");
+              testbed.after(ofSeconds(5), () -> testbed.elect("n1"));
+            })
             .run(plan);
     assertThat(Rehearsal.ops(run)).extracting(Op::f).filteredOn("hit"::equals).hasSize(3);
     assertThat(Rehearsal.ops(run)).hasSize(3 + 3 + 6 + 1);

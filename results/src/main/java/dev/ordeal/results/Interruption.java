@@ -43,11 +43,10 @@ final class Interruption {
     Stream<Gap> findings =
         end.verdict().stream()
             .flatMap(verdict -> verdict.evidence().causes().stream())
-            .filter(
-                gap ->
-                    facts.isPresent()
-                        ? gap.text().startsWith(BEGIN)
-                        : !gap.text().equals(ENDED_AT_CHECK));
+            .filter(gap ->
+                facts.isPresent()
+                    ? gap.text().startsWith(BEGIN)
+                    : !gap.text().equals(ENDED_AT_CHECK));
     return Stream.concat(facts.flatMap(RecordedFacts::interruption).stream(), findings)
         .filter(gap -> gap.cause() == Gap.Cause.INTERRUPTED)
         .map(Gap::text)

@@ -52,10 +52,9 @@ final class LeadingFiles {
     var names = info.cluster().nodes().stream().map(node -> node + ".log").toList();
     try (var files = Files.list(run)) {
       files
-          .filter(
-              file ->
-                  names.contains(RunCopy.name(file))
-                      && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .filter(file ->
+              names.contains(RunCopy.name(file))
+                  && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .forEach(log -> tryLink(log, session.resolve(RunCopy.name(log))));
     }
   }

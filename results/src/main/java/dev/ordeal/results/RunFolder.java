@@ -129,12 +129,11 @@ public final class RunFolder {
     try {
       StoredRun run = StoredRun.open(directory);
       if (writesReport) {
-        run.draw(
-            () ->
-                StoredExperiments.in(directory)
-                    .ifPresentOrElse(
-                        StoredExperiments::writeReports,
-                        () -> AtomicFiles.write(directory.resolve(ReportPage.FILE), run.page())));
+        run.draw(() ->
+            StoredExperiments.in(directory)
+                .ifPresentOrElse(
+                    StoredExperiments::writeReports,
+                    () -> AtomicFiles.write(directory.resolve(ReportPage.FILE), run.page())));
       }
       // The text names the report only if that exists.
       String text = run.text();

@@ -122,14 +122,13 @@ public final class StoredExperiments {
     boolean isWhole = StoredRun.open(directory).interruption().isEmpty();
     return log.sessions().stream()
         .filter(one -> one.error().isEmpty())
-        .flatMap(
-            one ->
-                session(one.number())
-                    .filter(run -> run.conclusion().isPresent())
-                    .map(StoredRun::missing)
-                    .orElse(Optional.of(RunFolder.VERDICT + " is missing").filter(any -> isWhole))
-                    .map(problem -> SessionFolders.SESSIONS + "/" + one.number() + "/" + problem)
-                    .stream())
+        .flatMap(one ->
+            session(one.number())
+                .filter(run -> run.conclusion().isPresent())
+                .map(StoredRun::missing)
+                .orElse(Optional.of(RunFolder.VERDICT + " is missing").filter(any -> isWhole))
+                .map(problem -> SessionFolders.SESSIONS + "/" + one.number() + "/" + problem)
+                .stream())
         .findFirst();
   }
 

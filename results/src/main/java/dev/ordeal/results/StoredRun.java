@@ -212,11 +212,10 @@ public final class StoredRun {
     String text = VerdictText.render(info, history, conclusion, directory);
     AtomicFiles.write(directory.resolve(RunFolder.VERDICT_TEXT), text);
     if (writesReport) {
-      draw(
-          () ->
-              AtomicFiles.write(
-                  directory.resolve(ReportPage.FILE),
-                  ReportPage.render(info, history, Optional.of(conclusion), text, directory)));
+      draw(() ->
+          AtomicFiles.write(
+              directory.resolve(ReportPage.FILE),
+              ReportPage.render(info, history, Optional.of(conclusion), text, directory)));
     }
     return text;
   }
@@ -365,14 +364,11 @@ public final class StoredRun {
   private String text(Reading reading, Optional<Conclusion> conclusion) {
     Path file = directory.resolve(RunFolder.HISTORY);
     return conclusion
-        .map(
-            end ->
-                JournalRemains.problem(file, end, () -> JournalRemains.lines(reading.history()))
-                    .map(
-                        problem ->
-                            IncompleteText.render(
-                                info(), reading.history(), end, problem, directory))
-                    .orElseGet(() -> VerdictText.render(info(), reading.history(), end, directory)))
+        .map(end ->
+            JournalRemains.problem(file, end, () -> JournalRemains.lines(reading.history()))
+                .map(problem ->
+                    IncompleteText.render(info(), reading.history(), end, problem, directory))
+                .orElseGet(() -> VerdictText.render(info(), reading.history(), end, directory)))
         .orElseGet(
             () -> VerdictText.unfinished(info(), reading.history(), reading.torn(), directory));
   }

@@ -46,11 +46,10 @@ final class Summaries {
     Optional<Verdict> verdict =
         conclusion
             .flatMap(Conclusion::verdict)
-            .or(
-                () ->
-                    StoredExperiments.in(run.directory())
-                        .map(all -> all.judge().verdict())
-                        .filter(soFar -> !soFar.anomalies().isEmpty()));
+            .or(() ->
+                StoredExperiments.in(run.directory())
+                    .map(all -> all.judge().verdict())
+                    .filter(soFar -> !soFar.anomalies().isEmpty()));
     Optional<Evidence> evidence =
         verdict.map(Verdict::evidence).filter(reported -> !reported.operations().isEmpty());
     History history = evidence.isPresent() ? History.builder().build() : run.history();

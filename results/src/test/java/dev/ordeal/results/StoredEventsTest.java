@@ -40,10 +40,9 @@ class StoredEventsTest {
     boolean hasRetiredFields = run.startsWith(STORED.resolve("format-14"));
     assertThat(Events.ops(StoredRun.open(run).history()))
         .isNotEmpty()
-        .allSatisfy(
-            op ->
-                assertThat(rewritten(op))
-                    .hasToString((hasRetiredFields ? withoutRetiredFields(op) : op).toString()));
+        .allSatisfy(op ->
+            assertThat(rewritten(op))
+                .hasToString((hasRetiredFields ? withoutRetiredFields(op) : op).toString()));
   }
 
   /** The control of format 15 has replaced these fields, so no event writes them. */

@@ -57,11 +57,10 @@ public class JesqueJobs {
   }
 
   private static void call(Primary<JedisPool> redis, Primary.Use<Jedis> use) throws Exception {
-    redis.use(
-        pool -> {
-          try (var jedis = pool.getResource()) {
-            use.accept(jedis);
-          }
-        });
+    redis.use(pool -> {
+      try (var jedis = pool.getResource()) {
+        use.accept(jedis);
+      }
+    });
   }
 }

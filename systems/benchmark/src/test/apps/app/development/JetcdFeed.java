@@ -45,19 +45,18 @@ public class JetcdFeed {
   }
 
   private static synchronized void handle(WatchResponse response) {
-    App.attempt(
-        () -> {
-          long last = Files.exists(POSITION) ? Long.parseLong(Files.readString(POSITION)) : 1;
-          for (var event : response.getEvents()) {
-            if (event.getKeyValue().getModRevision() > last + 1) {
-              App.log("the watch skipped the revisions after " + last);
-            }
-            App.record(App.node(), event.getKeyValue().getValue());
-            last = event.getKeyValue().getModRevision();
-          }
-          var next = Files.writeString(Path.of("position.new"), "" + last);
-          Files.move(next, POSITION, StandardCopyOption.ATOMIC_MOVE);
-        });
+    App.attempt(() -> {
+      long last = Files.exists(POSITION) ? Long.parseLong(Files.readString(POSITION)) : 1;
+      for (var event : response.getEvents()) {
+        if (event.getKeyValue().getModRevision() > last + 1) {
+          App.log("the watch skipped the revisions after " + last);
+        }
+        App.record(App.node(), event.getKeyValue().getValue());
+        last = event.getKeyValue().getModRevision();
+      }
+      var next = Files.writeString(Path.of("position.new"), "" + last);
+      Files.move(next, POSITION, StandardCopyOption.ATOMIC_MOVE);
+    });
   }
 
   private static ByteSequence bytes(String text) {

@@ -24,12 +24,11 @@ public class MapDb1Store {
     open(home).close();
     var db = open(home);
     var orders = orders(db);
-    App.onShutdown(
-        () -> {
-          synchronized (db) {
-            db.close();
-          }
-        });
+    App.onShutdown(() -> {
+      synchronized (db) {
+        db.close();
+      }
+    });
     App.serve(
         id -> {
           synchronized (db) {

@@ -23,12 +23,11 @@ public class MapDb3Store {
     }
     var db = open(home);
     var orders = orders(db);
-    App.onShutdown(
-        () -> {
-          synchronized (db) {
-            db.close();
-          }
-        });
+    App.onShutdown(() -> {
+      synchronized (db) {
+        db.close();
+      }
+    });
     App.serve(
         id -> {
           synchronized (db) {

@@ -31,26 +31,25 @@ public class PgClientOrders {
   private static void run(PgPool pool, String sql, int seconds) throws Exception {
     var done = new CompletableFuture<Void>();
     var isSent = new AtomicBoolean();
-    pool.getConnection(
-        acquired -> {
-          if (acquired.failed()) {
-            App.log("cannot connect: " + acquired.cause());
-            done.completeExceptionally(acquired.cause());
-            return;
-          }
-          isSent.set(true);
-          var connection = acquired.result();
-          connection.query(
-              sql,
-              result -> {
-                if (result.succeeded()) {
-                  done.complete(null);
-                } else {
-                  done.completeExceptionally(result.cause());
-                }
-                App.attempt(connection::close);
-              });
-        });
+    pool.getConnection(acquired -> {
+      if (acquired.failed()) {
+        App.log("cannot connect: " + acquired.cause());
+        done.completeExceptionally(acquired.cause());
+        return;
+      }
+      isSent.set(true);
+      var connection = acquired.result();
+      connection.query(
+          sql,
+          result -> {
+            if (result.succeeded()) {
+              done.complete(null);
+            } else {
+              done.completeExceptionally(result.cause());
+            }
+            App.attempt(connection::close);
+          });
+    });
     try {
       done.get(seconds, SECONDS);
     } catch (TimeoutException timeout) {

@@ -12,10 +12,9 @@ public class JetcdPuts {
   public static void main(String[] arguments) throws Exception {
     System.setProperty("org.slf4j.simpleLogger.log.io.etcd.jetcd", "debug");
     var keys = Etcd.connect().getKVClient();
-    App.serve(
-        id -> {
-          var key = ByteSequence.from("" + id, UTF_8);
-          keys.put(key, key).get(2, SECONDS);
-        });
+    App.serve(id -> {
+      var key = ByteSequence.from("" + id, UTF_8);
+      keys.put(key, key).get(2, SECONDS);
+    });
   }
 }

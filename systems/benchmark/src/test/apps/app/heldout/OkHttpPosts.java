@@ -17,22 +17,19 @@ public class OkHttpPosts {
     var builder = new OkHttpClient.Builder().connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
     builder.connectTimeout(1, SECONDS).readTimeout(1, SECONDS).writeTimeout(1, SECONDS);
     builder.retryOnConnectionFailure(!App.safe());
-    builder.addNetworkInterceptor(
-        chain -> {
-          App.log("sending " + chain.request().url().encodedPath());
-          return chain.proceed(chain.request());
-        });
+    builder.addNetworkInterceptor(chain -> {
+      App.log("sending " + chain.request().url().encodedPath());
+      return chain.proceed(chain.request());
+    });
     var http = builder.build();
     var body = RequestBody.create(MediaType.parse("text/plain"), "charge");
-    App.serve(
-        id -> {
-          var request =
-              new Request.Builder().url("http://" + App.address("api") + "/charges/" + id);
-          var response = http.newCall(request.post(body).build()).execute();
-          response.body().close();
-          if (!response.isSuccessful()) {
-            throw new IOException("status " + response.code());
-          }
-        });
+    App.serve(id -> {
+      var request = new Request.Builder().url("http://" + App.address("api") + "/charges/" + id);
+      var response = http.newCall(request.post(body).build()).execute();
+      response.body().close();
+      if (!response.isSuccessful()) {
+        throw new IOException("status " + response.code());
+      }
+    });
   }
 }

@@ -23,10 +23,9 @@ public class QuartzRecovery implements Job {
   @Override
   public void execute(JobExecutionContext context) {
     App.log("the job runs");
-    App.attempt(
-        () -> {
-          Thread.sleep(500);
-          Db.drainInbox(db);
-        });
+    App.attempt(() -> {
+      Thread.sleep(500);
+      Db.drainInbox(db);
+    });
   }
 }

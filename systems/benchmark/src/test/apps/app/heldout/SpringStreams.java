@@ -35,13 +35,9 @@ public class SpringStreams {
     App.reportIfNoThreadRuns("StreamPollTask");
 
     var redis = new Primary<>(SpringStreams::connect, JedisConnectionFactory::destroy);
-    App.serve(
-        id ->
-            redis.use(
-                factory ->
-                    new StringRedisTemplate(factory)
-                        .opsForStream()
-                        .add("jobs", Map.of("id", "" + id))));
+    App.serve(id ->
+        redis.use(factory ->
+            new StringRedisTemplate(factory).opsForStream().add("jobs", Map.of("id", "" + id))));
   }
 
   private static JedisConnectionFactory connect() {

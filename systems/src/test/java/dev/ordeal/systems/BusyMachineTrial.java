@@ -111,14 +111,13 @@ class BusyMachineTrial {
     var client =
         Outcomes.standard()
             .reads("read")
-            .connector(
-                node ->
-                    Clients.set(
-                        id -> call(node, redis -> redis.sadd("ids", "" + id)),
-                        () ->
-                            call(node, redis -> redis.smembers("ids")).stream()
-                                .map(Long::valueOf)
-                                .toList()));
+            .connector(node ->
+                Clients.set(
+                    id -> call(node, redis -> redis.sadd("ids", "" + id)),
+                    () ->
+                        call(node, redis -> redis.smembers("ids")).stream()
+                            .map(Long::valueOf)
+                            .toList()));
     return trial
         .on(ProcessBackend.of(1, "redis-server", options.split(" ")).probe(Question.redis()))
         .workload(Sets.durable(client))

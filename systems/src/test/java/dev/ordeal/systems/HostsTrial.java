@@ -77,10 +77,8 @@ class HostsTrial {
         ring(trial, "ring-atomic")
             .faults(kill(named("n2")).every(ofSeconds(4)).lasting(ofSeconds(1)))
             .time(ofSeconds(120))
-            .setup(
-                nodes ->
-                    CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS)
-                        .execute(HostsTrial::silence))
+            .setup(nodes ->
+                CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS).execute(HostsTrial::silence))
             .run();
 
     assertThatThrownBy(run::assertValid)

@@ -51,11 +51,10 @@ final class Library {
     var modules = new LinkedHashMap<String, List<String>>();
     ROW.matcher(read(ROOT.resolve("docs/project/design.md")))
         .results()
-        .forEach(
-            row ->
-                modules.put(
-                    row.group(1),
-                    NAME.matcher(row.group(2)).results().map(one -> one.group(1)).toList()));
+        .forEach(row ->
+            modules.put(
+                row.group(1),
+                NAME.matcher(row.group(2)).results().map(one -> one.group(1)).toList()));
     return modules;
   }
 

@@ -136,12 +136,11 @@ class MainTest {
     int port = readyPort(lines);
     var complaints = new AtomicInteger();
     var reader =
-        new Thread(
-            () ->
-                lines
-                    .lines()
-                    .filter(line -> line.contains("could not accept a connection"))
-                    .forEach(line -> complaints.incrementAndGet()));
+        new Thread(() ->
+            lines
+                .lines()
+                .filter(line -> line.contains("could not accept a connection"))
+                .forEach(line -> complaints.incrementAndGet()));
     reader.setDaemon(true);
     reader.start();
     var guests = new ArrayList<Socket>();

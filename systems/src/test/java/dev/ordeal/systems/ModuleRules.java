@@ -72,25 +72,23 @@ abstract class ModuleRules {
   @Test
   void a_module_uses_only_those_in_its_row() {
     var offences = new TreeSet<String>();
-    forEachDependency(
-        (from, to) -> {
-          String module = MODULE_OF_PACKAGE.get(from.getPackageName());
-          if (module != null && !mayUse(module, MODULE_OF_PACKAGE.get(to.getPackageName()))) {
-            offences.add(from.getName() + " uses " + to.getName());
-          }
-        });
+    forEachDependency((from, to) -> {
+      String module = MODULE_OF_PACKAGE.get(from.getPackageName());
+      if (module != null && !mayUse(module, MODULE_OF_PACKAGE.get(to.getPackageName()))) {
+        offences.add(from.getName() + " uses " + to.getName());
+      }
+    });
     assertThat(offences).isEmpty();
   }
 
   @Test
   void other_artifacts_use_exactly_the_exported_internal_packages() {
     var used = new TreeSet<String>();
-    forEachDependency(
-        (from, to) -> {
-          if (to.getPackageName().contains(".internal") && !artifact(from).equals(artifact(to))) {
-            used.add(to.getPackageName().replace("dev.ordeal.", ""));
-          }
-        });
+    forEachDependency((from, to) -> {
+      if (to.getPackageName().contains(".internal") && !artifact(from).equals(artifact(to))) {
+        used.add(to.getPackageName().replace("dev.ordeal.", ""));
+      }
+    });
     assertThat(used).containsExactlyInAnyOrderElementsOf(EXPORTED);
   }
 

@@ -60,18 +60,17 @@ class ReferenceTablesTest {
         comments("checkers/core/src/main/java/dev/ordeal/checkers/Gap.java", CONSTANT).entrySet()) {
       Stream.of(Cause.values())
           .filter(cause -> cause.name().equals(constant.getKey()))
-          .forEach(
-              cause ->
-                  rows.add(
-                      row(
-                          code(cause.code()),
-                          new Gap(cause, "")
-                              .category()
-                              .name()
-                              .toLowerCase(Locale.ROOT)
-                              .replace('_', ' '),
-                          constant.getValue(),
-                          cause.hint().isEmpty() ? "see the message" : cause.hint())));
+          .forEach(cause ->
+              rows.add(
+                  row(
+                      code(cause.code()),
+                      new Gap(cause, "")
+                          .category()
+                          .name()
+                          .toLowerCase(Locale.ROOT)
+                          .replace('_', ' '),
+                      constant.getValue(),
+                      cause.hint().isEmpty() ? "see the message" : cause.hint())));
     }
     // One cause is deprecated.
     assertThat(rows).hasSize(Cause.values().length - 1);

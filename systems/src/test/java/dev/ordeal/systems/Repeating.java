@@ -27,11 +27,10 @@ public final class Repeating {
     var attempt = rpc.call(request, timeout);
     return again == 0
         ? attempt
-        : attempt.exceptionallyCompose(
-            failure ->
-                call(rpc, request, timeout, again - 1)
-                    .exceptionallyCompose(
-                        later -> CompletableFuture.failedFuture(worse(failure, later))));
+        : attempt.exceptionallyCompose(failure ->
+            call(rpc, request, timeout, again - 1)
+                .exceptionallyCompose(
+                    later -> CompletableFuture.failedFuture(worse(failure, later))));
   }
 
   private static Throwable worse(Throwable failure, Throwable later) {

@@ -79,13 +79,12 @@ class TidyTest {
     var offences = new ArrayList<String>();
     for (Path file : sources("src/main/java")) {
       String text = Files.readString(file);
-      BANNED.forEach(
-          (banned, instead) -> {
-            boolean allowed = EXCEPTIONS.containsKey(file.getFileName().toString());
-            if (text.contains(banned) && !allowed) {
-              offences.add(file + " says " + banned + ": " + instead);
-            }
-          });
+      BANNED.forEach((banned, instead) -> {
+        boolean allowed = EXCEPTIONS.containsKey(file.getFileName().toString());
+        if (text.contains(banned) && !allowed) {
+          offences.add(file + " says " + banned + ": " + instead);
+        }
+      });
     }
     assertThat(offences).isEmpty();
   }

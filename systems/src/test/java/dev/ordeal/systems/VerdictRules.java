@@ -91,15 +91,11 @@ abstract class VerdictRules {
   @Test
   void no_rule_has_a_threshold_of_its_own() {
     var constants = new ArrayList<String>();
-    SOURCES.forEach(
-        (name, source) -> {
-          if (DECIDING.matcher(name).matches()) {
-            NUMBER
-                .matcher(source)
-                .results()
-                .forEach(one -> constants.add(name + "." + one.group(1)));
-          }
-        });
+    SOURCES.forEach((name, source) -> {
+      if (DECIDING.matcher(name).matches()) {
+        NUMBER.matcher(source).results().forEach(one -> constants.add(name + "." + one.group(1)));
+      }
+    });
 
     assertThat(constants)
         .isNotEmpty()
@@ -116,17 +112,14 @@ abstract class VerdictRules {
     assertThat(Thresholds.class.getFields())
         .isNotEmpty()
         .extracting(Field::getName)
-        .allSatisfy(
-            name -> {
-              assertThat(containing("Thresholds\\." + name + "\\b"))
-                  .as("readers of " + name)
-                  .isNotEmpty();
-              assertThat(text)
-                  .containsPattern(
-                      "\\. Can cause [^*]+\\*/ public static final (\\w+|List<\\w+>) "
-                          + name
-                          + " =");
-            });
+        .allSatisfy(name -> {
+          assertThat(containing("Thresholds\\." + name + "\\b"))
+              .as("readers of " + name)
+              .isNotEmpty();
+          assertThat(text)
+              .containsPattern(
+                  "\\. Can cause [^*]+\\*/ public static final (\\w+|List<\\w+>) " + name + " =");
+        });
   }
 
   private static List<String> containing(String regex) {

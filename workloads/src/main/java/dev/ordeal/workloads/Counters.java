@@ -148,9 +148,8 @@ public final class Counters {
     return NAMES
         .all(written.time())
         .filter(name -> name == PROBED || written.wasUsed(name))
-        .map(
-            name ->
-                finalRead(written, name, Arrays.asList(name, null), pair -> Written.part(pair, 1)))
+        .map(name ->
+            finalRead(written, name, Arrays.asList(name, null), pair -> Written.part(pair, 1)))
         .toList();
   }
 

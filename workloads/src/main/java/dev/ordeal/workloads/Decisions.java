@@ -67,10 +67,9 @@ public final class Decisions {
     return SLOTS
         .all(written.time())
         .filter(written::mayHold)
-        .map(
-            slot ->
-                FinalRead.until(
-                    Op.invoke("decide", List.of(slot, -1L)), pair -> Written.part(pair, 1) != null))
+        .map(slot ->
+            FinalRead.until(
+                Op.invoke("decide", List.of(slot, -1L)), pair -> Written.part(pair, 1) != null))
         .toList();
   }
 }

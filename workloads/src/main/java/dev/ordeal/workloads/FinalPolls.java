@@ -80,13 +80,12 @@ public final class FinalPolls {
    */
   public static Generator until(Op read, BiPredicate<History, @Nullable Object> isComplete) {
     Op invocation = FinalRead.of(read).op();
-    return Polling.of(
-        written ->
-            List.of(
-                new FinalRead(
-                    invocation,
-                    all ->
-                        all.stream()
-                            .allMatch(one -> isComplete.test(written.history(), one.value())))));
+    return Polling.of(written ->
+        List.of(
+            new FinalRead(
+                invocation,
+                all ->
+                    all.stream()
+                        .allMatch(one -> isComplete.test(written.history(), one.value())))));
   }
 }

@@ -37,11 +37,9 @@ final class Growing {
 
   /** Polls until all nodes return the same elements, including every acknowledged one. */
   private static Goal.Factory finalReads(String read) {
-    return Polling.repeatable(
-        written ->
-            List.of(
-                FinalRead.until(Op.invoke(read), written::hasAllElements)
-                    .agreeingOn(
-                        all -> new HashSet<>(all instanceof List<?> list ? list : List.of()))));
+    return Polling.repeatable(written ->
+        List.of(
+            FinalRead.until(Op.invoke(read), written::hasAllElements)
+                .agreeingOn(all -> new HashSet<>(all instanceof List<?> list ? list : List.of()))));
   }
 }

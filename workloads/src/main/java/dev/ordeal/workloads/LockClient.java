@@ -157,9 +157,8 @@ class LockClient implements Client {
       }
       CompletionStage<Op> stage = async.begin(op);
       return stage
-          .handle(
-              (result, thrown) ->
-                  isIndeterminate(result, thrown) ? cleanUp(op, super.cleanups, stage) : stage)
+          .handle((result, thrown) ->
+              isIndeterminate(result, thrown) ? cleanUp(op, super.cleanups, stage) : stage)
           .thenCompose(Function.identity());
     }
 

@@ -61,12 +61,11 @@ record LogHandlers(LogClient log) {
     }
     return op.ok(
         IntStream.range(0, messages.size())
-            .mapToObj(
-                i ->
-                    List.of(
-                        "send",
-                        messages.get(i).key(),
-                        List.of(offsets.get(i), messages.get(i).value())))
+            .mapToObj(i ->
+                List.of(
+                    "send",
+                    messages.get(i).key(),
+                    List.of(offsets.get(i), messages.get(i).value())))
             .toList());
   }
 

@@ -158,9 +158,8 @@ public final class Registers {
     MovingKeys shared = load.moving(load.keys());
     MovingKeys singles = load.moving(SINGLES);
     Generator txns =
-        Numbered.ops(
-            (random, number, context) ->
-                lookingBack(txn(shared, random, number, context), shared, random, context));
+        Numbered.ops((random, number, context) ->
+            lookingBack(txn(shared, random, number, context), shared, random, context));
     return workload(
         hasSingles(level)
             ? mix(

@@ -93,10 +93,9 @@ record ReleaseGate(
     }
     boolean isServing = lastRejection > crashes.outages().changed();
     return context.free().without(grant.process()).stream()
-        .filter(
-            process ->
-                crashes.challenges() == 0
-                    || (crashes.challenges() == 1 && isServing && process == crashes.rejected()))
+        .filter(process ->
+            crashes.challenges() == 0
+                || (crashes.challenges() == 1 && isServing && process == crashes.rejected()))
         .findFirst();
   }
 

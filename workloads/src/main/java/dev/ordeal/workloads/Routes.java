@@ -94,11 +94,10 @@ public final class Routes {
         Arrays.stream(mesh.split("[|,]")).map(String::strip).distinct().sorted().toList();
     // In turn, so that clients that wait for an unreachable node still try all the others.
     Generator reach =
-        Numbered.ops(
-            (random, number, context) -> {
-              long turn = context.random(0).nextInt(nodes.size()) + number;
-              return Op.invoke("reach", Map.of("to", nodes.get((int) (turn % nodes.size()))));
-            });
+        Numbered.ops((random, number, context) -> {
+          long turn = context.random(0).nextInt(nodes.size()) + number;
+          return Op.invoke("reach", Map.of("to", nodes.get((int) (turn % nodes.size()))));
+        });
     Generator requests = eachProcess(reach).stagger(pace(within, nodes.size()));
     return new Workload(
         "routes",

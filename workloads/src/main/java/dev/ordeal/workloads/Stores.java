@@ -116,11 +116,10 @@ public final class Stores {
    * second (default 100).
    */
   public Stores pace(double newOpsPerSecond, double newKeysPerSecond) {
-    return with(
-        stores -> {
-          stores.opsPerSecond = newOpsPerSecond;
-          stores.keysPerSecond = newKeysPerSecond;
-        });
+    return with(stores -> {
+      stores.opsPerSecond = newOpsPerSecond;
+      stores.keysPerSecond = newKeysPerSecond;
+    });
   }
 
   /**

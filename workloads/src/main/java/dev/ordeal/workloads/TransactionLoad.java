@@ -103,10 +103,9 @@ record TransactionLoad(
       Checker checker) {
     var decided = FinalRead.until(Op.invoke("doubts"), TransactionLoad::hasNoDoubts);
     Goal.Factory end =
-        Polling.repeatable(
-            written ->
-                Stream.concat(reads.apply(written), Stream.ofNullable(doubts ? decided : null))
-                    .toList());
+        Polling.repeatable(written ->
+            Stream.concat(reads.apply(written), Stream.ofNullable(doubts ? decided : null))
+                .toList());
     return new Workload(
         name, connector, work, WriteProbe.following(end, write), checkerName, checker);
   }
@@ -137,9 +136,8 @@ record TransactionLoad(
         result ->
             result instanceof List<?> steps
                 && steps.stream()
-                    .allMatch(
-                        step ->
-                            Written.part(step, 1) instanceof String key
-                                && isComplete.test(key, Written.part(step, 2))));
+                    .allMatch(step ->
+                        Written.part(step, 1) instanceof String key
+                            && isComplete.test(key, Written.part(step, 2))));
   }
 }

@@ -184,9 +184,8 @@ class ActionsTest {
                 orders()
                     .eventually(
                         exactlyOnce(this::charges),
-                        exactlyOnce(
-                            () ->
-                                charges.stream().filter(id -> charges.indexOf(id) != 3).toList())))
+                        exactlyOnce(() ->
+                            charges.stream().filter(id -> charges.indexOf(id) != 3).toList())))
             .run()
             .assertAnomaly("lost-effect");
 
@@ -256,11 +255,10 @@ class ActionsTest {
     long late = settled.time(settled.size() - 1) - ofSeconds(4).toNanos();
     var delayed =
         settled.stream()
-            .map(
-                op ->
-                    op.time() < late && op.f().equals("observe:charges") && op.type() == Op.Type.OK
-                        ? op.withValue(List.of())
-                        : op);
+            .map(op ->
+                op.time() < late && op.f().equals("observe:charges") && op.type() == Op.Type.OK
+                    ? op.withValue(List.of())
+                    : op);
     Verdict verdict = Checkers.named("actions").orElseThrow().check(History.of(delayed.toList()));
     assertThat(verdict.reason()).contains("quietPeriod of 8.0 s");
   }

@@ -158,15 +158,14 @@ class DatabaseTest {
     var closed = new CountDownLatch(1);
     var isPartitioned = new AtomicBoolean();
     DataSource pool =
-        intercepted(
-            method -> {
-              if (isPartitioned.get() && List.of(blocking, "abort").contains(method)) {
-                heal.await();
-              }
-              if (isPartitioned.get() && method.equals("close")) {
-                closed.countDown();
-              }
-            });
+        intercepted(method -> {
+          if (isPartitioned.get() && List.of(blocking, "abort").contains(method)) {
+            heal.await();
+          }
+          if (isPartitioned.get() && method.equals("close")) {
+            closed.countDown();
+          }
+        });
     Client client = client(Database.of(pool).timeout(Duration.ofSeconds(1)));
     while (client.invoke(READ).type() != Op.Type.OK) {
       Thread.onSpinWait();
@@ -295,12 +294,11 @@ class DatabaseTest {
    */
   private DataSource failing(String failing, String state) {
     var isTableMade = new AtomicBoolean(!failing.equals("commit"));
-    return intercepted(
-        method -> {
-          if (method.equals(failing) && isTableMade.getAndSet(true)) {
-            throw new SQLException("failed", state);
-          }
-        });
+    return intercepted(method -> {
+      if (method.equals(failing) && isTableMade.getAndSet(true)) {
+        throw new SQLException("failed", state);
+      }
+    });
   }
 
   private interface Interceptor {

@@ -93,16 +93,15 @@ class DeletesTest extends NotesFixture {
     var step =
         Actions.of(
             "delete",
-            HTTP.connector(
-                http ->
-                    op ->
-                        http.delete("/notes/" + op.value())
-                            .complete(
-                                op,
-                                any -> {
-                                  acknowledged.add(op.value());
-                                  return op.ok();
-                                })));
+            HTTP.connector(http ->
+                op ->
+                    http.delete("/notes/" + op.value())
+                        .complete(
+                            op,
+                            any -> {
+                              acknowledged.add(op.value());
+                              return op.ok();
+                            })));
     Observer index =
         node ->
             everCreated().observe(node).stream().filter(id -> !acknowledged.contains(id)).toList();

@@ -196,18 +196,16 @@ class FlowsTest {
     assertRechecks(run);
     var indeterminate =
         run.history().stream()
-            .filter(
-                op ->
-                    op.type() == Op.Type.INFO
-                        && op.f().equals("book")
-                        && op.time() < ofMillis(500).toNanos());
+            .filter(op ->
+                op.type() == Op.Type.INFO
+                    && op.f().equals("book")
+                    && op.time() < ofMillis(500).toNanos());
     assertThat(indeterminate)
         .isNotEmpty()
-        .allMatch(
-            lost ->
-                run.history()
-                    .oks("book")
-                    .anyMatch(ok -> run.history().invocation(ok).value().equals(lost.value())));
+        .allMatch(lost ->
+            run.history()
+                .oks("book")
+                .anyMatch(ok -> run.history().invocation(ok).value().equals(lost.value())));
   }
 
   @Test

@@ -171,16 +171,15 @@ class LocksTest {
     assertThat(fs(fenced)).containsExactlyInAnyOrder("acquire", "release", "write", "read");
     fenced
         .clientOps()
-        .forEach(
-            op -> {
-              boolean ok = op.type() == Op.Type.OK;
-              switch (op.f()) {
-                case "acquire" -> assertThat(keys(op)).isEqualTo(ok ? Set.of("token") : Set.of());
-                case "release" -> assertThat(keys(op)).isEqualTo(Set.of("token"));
-                case "write" -> assertThat(keys(op)).isEqualTo(Set.of("token", "value"));
-                default -> assertThat(keys(op)).isEqualTo(ok ? Set.of("token", "value") : Set.of());
-              }
-            });
+        .forEach(op -> {
+          boolean ok = op.type() == Op.Type.OK;
+          switch (op.f()) {
+            case "acquire" -> assertThat(keys(op)).isEqualTo(ok ? Set.of("token") : Set.of());
+            case "release" -> assertThat(keys(op)).isEqualTo(Set.of("token"));
+            case "write" -> assertThat(keys(op)).isEqualTo(Set.of("token", "value"));
+            default -> assertThat(keys(op)).isEqualTo(ok ? Set.of("token", "value") : Set.of());
+          }
+        });
     var exclusive = run(Locks.exclusive(MemoryLock.withoutLease(Defect.NONE).connector()));
     assertThat(fs(exclusive)).containsExactlyInAnyOrder("acquire", "release");
   }
@@ -203,27 +202,24 @@ class LocksTest {
     var first = history.oks("acquire").findFirst().orElseThrow();
     var next = history.oks("acquire").skip(1).findFirst().orElseThrow();
     assertThat(history.oks("read"))
-        .anyMatch(
-            read ->
-                read.index() > first.index()
-                    && read.index() < next.index()
-                    && read.process() != first.process());
+        .anyMatch(read ->
+            read.index() > first.index()
+                && read.index() < next.index()
+                && read.process() != first.process());
   }
 
   @Test
   void a_client_writes_once_more_after_releasing_a_fenced_lock() {
     var history = run(Locks.fenced(MemoryLock.withLease(Defect.NONE, LONG_LEASE).connector()));
     assertThat(history.oks("release"))
-        .anyMatch(
-            release ->
-                history
-                    .clientOps()
-                    .anyMatch(
-                        op ->
-                            op.f().equals("write")
-                                && op.index() > release.index()
-                                && op.process() == release.process()
-                                && token(op).equals(token(release))));
+        .anyMatch(release ->
+            history
+                .clientOps()
+                .anyMatch(op ->
+                    op.f().equals("write")
+                        && op.index() > release.index()
+                        && op.process() == release.process()
+                        && token(op).equals(token(release))));
   }
 
   private static Object token(Op op) {

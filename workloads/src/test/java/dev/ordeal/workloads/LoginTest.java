@@ -42,11 +42,10 @@ class LoginTest extends NotesFixture {
     assertThat(run.directory().resolve("history.jsonl")).content().contains("failed for");
     try (var files = Files.walk(run.directory())) {
       assertThat(files.filter(Files::isRegularFile))
-          .allSatisfy(
-              file ->
-                  assertThat(file)
-                      .content(StandardCharsets.ISO_8859_1)
-                      .doesNotContain(NotesServer.PASSWORD, server.tokens.iterator().next()));
+          .allSatisfy(file ->
+              assertThat(file)
+                  .content(StandardCharsets.ISO_8859_1)
+                  .doesNotContain(NotesServer.PASSWORD, server.tokens.iterator().next()));
     }
   }
 

@@ -26,14 +26,13 @@ class RoutesTest {
   @Test
   void an_unreachable_pair_is_reported() {
     var silent =
-        over(
-            node ->
-                op -> {
-                  if (node.name().equals("n1") && op.value().equals(Map.of("to", "n3"))) {
-                    throw new IllegalStateException("no answer");
-                  }
-                  return op.ok();
-                });
+        over(node ->
+            op -> {
+              if (node.name().equals("n1") && op.value().equals(Map.of("to", "n3"))) {
+                throw new IllegalStateException("no answer");
+              }
+              return op.ok();
+            });
     var run = Trio.run(silent, store).assertAnomaly("unreachable");
     assertThat(run.verdict().anomalies().get(0).because()).startsWith("n1 could not reach n3");
   }

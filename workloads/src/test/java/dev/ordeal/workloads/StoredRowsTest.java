@@ -248,9 +248,8 @@ class StoredRowsTest extends NotesFixture {
             .toList();
     assertThat(requests)
         .hasSize(2)
-        .allMatch(
-            n ->
-                because(run, "invariant-violation").contains("s" + n / 2)
-                    && because(run, "invariant-violation").contains("create " + n));
+        .allMatch(n ->
+            because(run, "invariant-violation").contains("s" + n / 2)
+                && because(run, "invariant-violation").contains("create " + n));
   }
 }

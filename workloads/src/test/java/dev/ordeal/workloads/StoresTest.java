@@ -117,11 +117,10 @@ class StoresTest {
         .clientOps()
         .filter(op -> op.type() == Type.INVOKE && !op.f().equals("read"))
         .map(op -> ((List<?>) op.value()).get(1))
-        .forEach(
-            value -> {
-              Object written = value instanceof List<?> change ? change.get(1) : value;
-              assertThat(values.add(written)).as("%s is new", written).isTrue();
-            });
+        .forEach(value -> {
+          Object written = value instanceof List<?> change ? change.get(1) : value;
+          assertThat(values.add(written)).as("%s is new", written).isTrue();
+        });
     assertThat(values).hasSizeGreaterThan(100);
   }
 

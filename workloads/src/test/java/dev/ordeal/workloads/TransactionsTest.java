@@ -172,11 +172,10 @@ class TransactionsTest {
     var read = new HashSet<Object>();
     run.history()
         .oks("txn")
-        .forEach(
-            op ->
-                steps(op)
-                    .filter(step -> step.get(0).equals(op.index() > heal ? "r" : "append"))
-                    .forEach(step -> (op.index() > heal ? read : appended).add(step.get(1))));
+        .forEach(op ->
+            steps(op)
+                .filter(step -> step.get(0).equals(op.index() > heal ? "r" : "append"))
+                .forEach(step -> (op.index() > heal ? read : appended).add(step.get(1))));
     assertThat(appended).hasSizeBetween(20, 30);
     assertThat(read).containsAll(appended);
   }

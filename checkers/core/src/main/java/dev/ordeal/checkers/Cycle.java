@@ -52,15 +52,14 @@ public record Cycle(List<Step> steps) {
    */
   public List<Map<String, Object>> plain() {
     return steps.stream()
-        .map(
-            step ->
-                Map.<String, Object>of(
-                    "transaction",
-                    (long) step.transaction,
-                    "reason",
-                    step.reason.name().toLowerCase(Locale.ROOT),
-                    "because",
-                    step.because))
+        .map(step ->
+            Map.<String, Object>of(
+                "transaction",
+                (long) step.transaction,
+                "reason",
+                step.reason.name().toLowerCase(Locale.ROOT),
+                "because",
+                step.because))
         .toList();
   }
 

@@ -48,10 +48,9 @@ public record Phase(Part part, String kind) {
     @Deprecated
     public static Optional<Part> of(String gap) {
       return Gap.ofStored(gap)
-          .filter(
-              one ->
-                  one.cause() == Gap.Cause.NOT_INVOKED
-                      || (one.cause() == Gap.Cause.NO_SUCCESS && one.part() != ANYTIME))
+          .filter(one ->
+              one.cause() == Gap.Cause.NOT_INVOKED
+                  || (one.cause() == Gap.Cause.NO_SUCCESS && one.part() != ANYTIME))
           .map(Gap::part);
     }
   }

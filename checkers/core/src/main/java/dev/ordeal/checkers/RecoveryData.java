@@ -63,13 +63,12 @@ final class RecoveryData {
     data.put("operations", load.operations());
     data.put("ok", load.ok());
     load.latency()
-        .ifPresent(
-            latency -> {
-              data.put("p50_ns", latency.p50().toNanos());
-              data.put("p95_ns", latency.p95().toNanos());
-              data.put("p99_ns", latency.p99().toNanos());
-              data.put("max_ns", latency.max().toNanos());
-            });
+        .ifPresent(latency -> {
+          data.put("p50_ns", latency.p50().toNanos());
+          data.put("p95_ns", latency.p95().toNanos());
+          data.put("p99_ns", latency.p99().toNanos());
+          data.put("max_ns", latency.max().toNanos());
+        });
     return data;
   }
 

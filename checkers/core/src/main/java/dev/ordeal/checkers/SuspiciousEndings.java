@@ -96,17 +96,16 @@ public final class SuspiciousEndings {
 
     Optional<String> unsent() {
       return Optional.ofNullable(firstUnsent)
-          .map(
-              first ->
-                  ("%d of %d operations are indeterminate (info) although they were never sent,"
-                       + " first %s at %s (%s). Record them as fail, as Outcomes.standard() does,"
-                       + " or they can hide a bug.")
-                      .formatted(
-                          unsent,
-                          all,
-                          first.f(),
-                          Notation.moment(first.time()),
-                          Excerpts.brief(first.error())));
+          .map(first ->
+              ("%d of %d operations are indeterminate (info) although they were never sent,"
+                      + " first %s at %s (%s). Record them as fail, as Outcomes.standard() does,"
+                      + " or they can hide a bug.")
+                  .formatted(
+                      unsent,
+                      all,
+                      first.f(),
+                      Notation.moment(first.time()),
+                      Excerpts.brief(first.error())));
     }
 
     /**
@@ -130,11 +129,10 @@ public final class SuspiciousEndings {
     List<String> unknown() {
       return unknown.entrySet().stream()
           .filter(of -> of.getValue() >= ENOUGH && !known.contains(of.getKey()))
-          .map(
-              of ->
-                  ("All %d %s operations are indeterminate (info), so they prove nothing: check"
-                          + " which exception the client throws.")
-                      .formatted(of.getValue(), of.getKey()))
+          .map(of ->
+              ("All %d %s operations are indeterminate (info), so they prove nothing: check"
+                      + " which exception the client throws.")
+                  .formatted(of.getValue(), of.getKey()))
           .toList();
     }
   }

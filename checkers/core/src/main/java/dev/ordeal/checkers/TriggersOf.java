@@ -87,11 +87,10 @@ public final class TriggersOf {
       }
     }
     var triggers = new ArrayList<Trigger>();
-    alike.forEach(
-        (what, ids) -> {
-          var times = ids.stream().flatMap(id -> Stream.ofNullable(hits.get(id))).toList();
-          triggers.add(new Trigger(what.get(0), what.get(1), ids.size(), times));
-        });
+    alike.forEach((what, ids) -> {
+      var times = ids.stream().flatMap(id -> Stream.ofNullable(hits.get(id))).toList();
+      triggers.add(new Trigger(what.get(0), what.get(1), ids.size(), times));
+    });
     return triggers;
   }
 }

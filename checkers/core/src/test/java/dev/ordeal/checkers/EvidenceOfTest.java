@@ -234,10 +234,8 @@ class EvidenceOfTest {
             () -> new Verdict(Validity.INVALID, List.of(), "", Evidence.none(), Map.of(), Map.of()))
         .hasMessageContaining("if and only if");
     var anomaly = Anomaly.of("stale-read", "because", Op.invoke("read"));
-    assertThatThrownBy(
-            () ->
-                new Verdict(
-                    Validity.VALID, List.of(anomaly), "", Evidence.none(), Map.of(), Map.of()))
+    assertThatThrownBy(() ->
+            new Verdict(Validity.VALID, List.of(anomaly), "", Evidence.none(), Map.of(), Map.of()))
         .hasMessageContaining("if and only if");
     assertThatThrownBy(() -> Anomaly.of("stale-read", "because"))
         .hasMessageContaining("must not be empty");

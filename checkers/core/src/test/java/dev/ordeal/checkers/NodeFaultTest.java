@@ -30,16 +30,15 @@ class NodeFaultTest {
             """);
     assertThat(faults).extracting(NodeFault::node).containsExactly("n2", "n3");
     assertThat(faults)
-        .allSatisfy(
-            fault -> {
-              assertThat(fault.how()).isEqualTo(How.DOWN);
-              assertThat(fault.asked()).isEqualTo(SECOND);
-              assertThat(fault.done()).isEqualTo(2 * SECOND);
-              assertThat(fault.healing()).isEqualTo(5 * SECOND);
-              assertThat(fault.healed()).isEqualTo(6 * SECOND);
-              assertThat(fault.meets(6 * SECOND, 7 * SECOND)).isTrue();
-              assertThat(fault.meets(7 * SECOND, 8 * SECOND)).isFalse();
-            });
+        .allSatisfy(fault -> {
+          assertThat(fault.how()).isEqualTo(How.DOWN);
+          assertThat(fault.asked()).isEqualTo(SECOND);
+          assertThat(fault.done()).isEqualTo(2 * SECOND);
+          assertThat(fault.healing()).isEqualTo(5 * SECOND);
+          assertThat(fault.healed()).isEqualTo(6 * SECOND);
+          assertThat(fault.meets(6 * SECOND, 7 * SECOND)).isTrue();
+          assertThat(fault.meets(7 * SECOND, 8 * SECOND)).isFalse();
+        });
   }
 
   @Test

@@ -99,22 +99,19 @@ class RecoveryFuzzTest {
 
   private static boolean isUnderFault(History history, List<AppliedFault> injections, long time) {
     return injections.stream()
-        .anyMatch(
-            one ->
-                history.time(one.began().position()) <= time
-                    && (!one.isHealed() || time < history.time(one.healed().position())));
+        .anyMatch(one ->
+            history.time(one.began().position()) <= time
+                && (!one.isHealed() || time < history.time(one.healed().position())));
   }
 
   private static long began(History history, List<AppliedFault> injections) {
     return history
         .operations()
-        .filter(
-            operation ->
-                injections.stream()
-                    .anyMatch(
-                        one ->
-                            one.began().position() < operation.invoke().index()
-                                && operation.invoke().index() < one.healed().position()))
+        .filter(operation ->
+            injections.stream()
+                .anyMatch(one ->
+                    one.began().position() < operation.invoke().index()
+                        && operation.invoke().index() < one.healed().position()))
         .count();
   }
 

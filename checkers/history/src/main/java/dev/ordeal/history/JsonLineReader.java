@@ -149,10 +149,9 @@ final class JsonLineReader {
       Delta delta =
           Delta.in(fields.remove(Delta.FIELD))
               .filter(any -> !fields.containsKey("value"))
-              .orElseThrow(
-                  () ->
-                      new MalformedHistoryException(
-                          "a delta must have a base and parts, and replaces the value"));
+              .orElseThrow(() ->
+                  new MalformedHistoryException(
+                      "a delta must have a base and parts, and replaces the value"));
       fields.put("value", builder.expanded(String.valueOf(fields.get("f")), delta));
     }
     return fields;
@@ -206,10 +205,9 @@ final class JsonLineReader {
 
   private static FailureCause cause(Object key) {
     return FailureCause.ofKey(key.toString())
-        .orElseThrow(
-            () ->
-                new MalformedHistoryException(
-                    "cause must be not-sent, no-response, rejected or error, but was " + key));
+        .orElseThrow(() ->
+            new MalformedHistoryException(
+                "cause must be not-sent, no-response, rejected or error, but was " + key));
   }
 
   private static @Nullable Object required(Map<String, @Nullable Object> fields, String name) {

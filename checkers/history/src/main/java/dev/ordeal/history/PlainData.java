@@ -151,13 +151,12 @@ public final class PlainData {
 
   private static Map<String, @Nullable Object> ofMap(Map<?, ?> map) {
     var plain = new LinkedHashMap<String, @Nullable Object>();
-    map.forEach(
-        (key, item) -> {
-          if (!(key instanceof String name)) {
-            throw new IllegalArgumentException("a map key must be a string, but was " + key);
-          }
-          plain.put(text(name), of(item));
-        });
+    map.forEach((key, item) -> {
+      if (!(key instanceof String name)) {
+        throw new IllegalArgumentException("a map key must be a string, but was " + key);
+      }
+      plain.put(text(name), of(item));
+    });
     return map(plain);
   }
 

@@ -73,10 +73,9 @@ class CoordinationDifferentialTest {
         history -> isInvalid(ElectionCheckers.terms(WITHIN).check(history)),
         history ->
             claims(history).stream()
-                .anyMatch(
-                    a ->
-                        claims(history).stream()
-                            .anyMatch(b -> !same(a, b, "node") && same(a, b, "term"))));
+                .anyMatch(a ->
+                    claims(history).stream()
+                        .anyMatch(b -> !same(a, b, "node") && same(a, b, "term"))));
   }
 
   @Test
@@ -190,11 +189,8 @@ class CoordinationDifferentialTest {
     return !neverResponded
         && since.keySet().stream()
             .filter(p -> !waits.containsKey(p) && end - since.get(p) >= enough)
-            .anyMatch(
-                p ->
-                    history
-                        .clientOps()
-                        .noneMatch(op -> op.process() == p && op.type() == Type.INFO));
+            .anyMatch(p ->
+                history.clientOps().noneMatch(op -> op.process() == p && op.type() == Type.INFO));
   }
 
   @Test
@@ -212,20 +208,18 @@ class CoordinationDifferentialTest {
     var counted =
         history
             .operations()
-            .filter(
-                one ->
-                    one.outcome() == Type.OK
-                        || withRejected
-                            && one.outcome() == Type.FAIL
-                            && one.completion().get().cause() == FailureCause.REJECTED)
+            .filter(one ->
+                one.outcome() == Type.OK
+                    || withRejected
+                        && one.outcome() == Type.FAIL
+                        && one.completion().get().cause() == FailureCause.REJECTED)
             .toList();
     return oks(history).stream()
-        .anyMatch(
-            first ->
-                counted.stream()
-                        .filter(one -> begin(one) >= begin(first) && end(one) < begin(first) + span)
-                        .count()
-                    > 2);
+        .anyMatch(first ->
+            counted.stream()
+                    .filter(one -> begin(one) >= begin(first) && end(one) < begin(first) + span)
+                    .count()
+                > 2);
   }
 
   private static void agree(

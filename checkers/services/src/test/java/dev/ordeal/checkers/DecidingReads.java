@@ -74,13 +74,12 @@ public final class DecidingReads {
   /** Returns the final reads among the successful reads of an object with the given updates. */
   public List<Operation> finals(List<Operation> reads, List<Operation> updates) {
     return reads.stream()
-        .filter(
-            read ->
-                heal >= 0
-                    ? isAfterHeal(read)
-                    : begin(read) > 0
-                        && updates.stream()
-                            .allMatch(one -> one.outcome() != Op.Type.OK || end(one) < begin(read)))
+        .filter(read ->
+            heal >= 0
+                ? isAfterHeal(read)
+                : begin(read) > 0
+                    && updates.stream()
+                        .allMatch(one -> one.outcome() != Op.Type.OK || end(one) < begin(read)))
         .toList();
   }
 
@@ -122,11 +121,10 @@ public final class DecidingReads {
             .filter(one -> one.f().equals(read.f()))
             .reduce((first, second) -> second)
             .filter(last -> last.outcome() != Op.Type.OK)
-            .filter(
-                last ->
-                    later.stream()
-                        .filter(one -> one.invoke().index() <= last.invoke().index())
-                        .anyMatch(one -> pauseBefore(one) > end(read) - lastUpdate))
+            .filter(last ->
+                later.stream()
+                    .filter(one -> one.invoke().index() <= last.invoke().index())
+                    .anyMatch(one -> pauseBefore(one) > end(read) - lastUpdate))
             .isPresent();
   }
 
@@ -178,12 +176,9 @@ public final class DecidingReads {
         || heal < 0 && isInClosingRound(finals.indexOf(read), finals)
         || history
                 .operations()
-                .noneMatch(
-                    one ->
-                        one.process() == read.process()
-                            && one.completion()
-                                .filter(end -> end.type() == Op.Type.INFO)
-                                .isPresent())
+                .noneMatch(one ->
+                    one.process() == read.process()
+                        && one.completion().filter(end -> end.type() == Op.Type.INFO).isPresent())
             && 2 * begin(read) > begin(finals.get(0)) + begin(last);
   }
 }

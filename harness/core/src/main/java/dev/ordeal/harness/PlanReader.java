@@ -45,13 +45,12 @@ public interface PlanReader {
     var reader =
         ServiceLoader.load(PlanReader.class)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "-D"
-                            + PROPERTY
-                            + " is set, but no plan parser is on the class path: add the dependency"
-                            + " ordeal-nemesis"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "-D"
+                        + PROPERTY
+                        + " is set, but no plan parser is on the class path: add the dependency"
+                        + " ordeal-nemesis"));
     try {
       return reader.read(text);
     } catch (IllegalArgumentException unreadable) {

@@ -326,11 +326,10 @@ public final class Run {
    * @throws InconclusiveError if clients invoked none of the functions while a fault was active
    */
   public Run staysAvailable(String... functions) {
-    return claim(
-        (claims, own) ->
-            claims.staysAvailable(
-                AvailabilityOf.history(own, trial.faults().kinds(), trial.workload().expected()),
-                List.of(functions)));
+    return claim((claims, own) ->
+        claims.staysAvailable(
+            AvailabilityOf.history(own, trial.faults().kinds(), trial.workload().expected()),
+            List.of(functions)));
   }
 
   /**

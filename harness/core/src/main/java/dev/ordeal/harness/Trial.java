@@ -170,12 +170,11 @@ public final class Trial {
    * closes it at the end.
    */
   public Trial on(Backend newBackend) {
-    return with(
-        trial -> {
-          trial.backend = newBackend;
-          trial.cluster = null;
-          trial.folder = null;
-        });
+    return with(trial -> {
+      trial.backend = newBackend;
+      trial.cluster = null;
+      trial.folder = null;
+    });
   }
 
   /**
@@ -183,11 +182,10 @@ public final class Trial {
    * the cluster. Its logs are not moved to the directory of the run.
    */
   public Trial on(Cluster open) {
-    return with(
-        trial -> {
-          trial.cluster = open;
-          trial.folder = null;
-        });
+    return with(trial -> {
+      trial.cluster = open;
+      trial.folder = null;
+    });
   }
 
   /**
@@ -196,11 +194,10 @@ public final class Trial {
    * must close the cluster.
    */
   public Trial on(Cluster open, RunFolder openFolder) {
-    return with(
-        trial -> {
-          trial.cluster = open;
-          trial.folder = openFolder;
-        });
+    return with(trial -> {
+      trial.cluster = open;
+      trial.folder = openFolder;
+    });
   }
 
   /**
@@ -262,10 +259,8 @@ public final class Trial {
       throw new IllegalArgumentException(
           "regex must not match an empty line, but was '" + regex + "'");
     }
-    return with(
-        trial ->
-            trial.forbiddenLines =
-                Stream.concat(forbiddenLines.stream(), Stream.of(line)).toList());
+    return with(trial ->
+        trial.forbiddenLines = Stream.concat(forbiddenLines.stream(), Stream.of(line)).toList());
   }
 
   /**
@@ -652,11 +647,10 @@ public final class Trial {
 
   /** Returns a copy that uses this plan, even if {@code -Dordeal.plan} is set. */
   Trial under(FaultPlan plan) {
-    return with(
-        trial -> {
-          trial.faults = plan;
-          trial.replay = Optional.empty();
-        });
+    return with(trial -> {
+      trial.faults = plan;
+      trial.replay = Optional.empty();
+    });
   }
 
   Load load() {
@@ -677,11 +671,10 @@ public final class Trial {
 
   /** Returns a copy for a search, which chooses the plan and the time of each run itself. */
   Trial derived() {
-    return with(
-        trial -> {
-          trial.isDerived = true;
-          trial.experiments = ExperimentOptions.DEFAULT;
-        });
+    return with(trial -> {
+      trial.isDerived = true;
+      trial.experiments = ExperimentOptions.DEFAULT;
+    });
   }
 
   /** Returns a copy whose checker gives up after this time, even if the step timeout is longer. */

@@ -266,13 +266,12 @@ class SeedsTest {
     var firstRun = new AtomicInteger();
     return trial()
         .workload(
-            Registers.judgedBy(
-                history -> {
-                  // Counts runs instead of calls, so that a recheck gets the same verdict.
-                  int run = RunStore.at(store).runs().size();
-                  firstRun.compareAndSet(0, run);
-                  return run == firstRun.get() ? first : Verdict.valid();
-                }));
+            Registers.judgedBy(history -> {
+              // Counts runs instead of calls, so that a recheck gets the same verdict.
+              int run = RunStore.at(store).runs().size();
+              firstRun.compareAndSet(0, run);
+              return run == firstRun.get() ? first : Verdict.valid();
+            }));
   }
 
   @Test

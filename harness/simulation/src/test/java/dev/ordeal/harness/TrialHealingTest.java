@@ -161,12 +161,11 @@ class TrialHealingTest {
   @Test
   void a_healing_that_fails_once_is_tried_again() {
     var plan =
-        OnePlan.healing(
-            number -> {
-              if (number == 1) {
-                throw new IllegalStateException("the wrench slipped");
-              }
-            });
+        OnePlan.healing(number -> {
+          if (number == 1) {
+            throw new IllegalStateException("the wrench slipped");
+          }
+        });
     var run = trial().faults(plan).run().assertValid();
     assertThat(marks(run.history())).hasSize(4);
     assertThat(marks(run.history()).get(1).value())
@@ -176,10 +175,9 @@ class TrialHealingTest {
   @Test
   void an_outage_after_a_failed_heal_is_no_violation() {
     var plan =
-        OnePlan.healing(
-            number -> {
-              throw new IllegalStateException("n2 does not start");
-            });
+        OnePlan.healing(number -> {
+          throw new IllegalStateException("n2 does not start");
+        });
     assertThatThrownBy(() -> trial().faults(plan).workload(workAndEnd()).run())
         .isInstanceOf(HarnessFailure.class)
         .hasMessageContaining("the nemesis could not heal")
@@ -190,10 +188,9 @@ class TrialHealingTest {
   @Test
   void a_violation_is_reported_even_if_the_heal_fails() {
     var plan =
-        OnePlan.healing(
-            number -> {
-              throw new IllegalStateException("n2 does not start");
-            });
+        OnePlan.healing(number -> {
+          throw new IllegalStateException("n2 does not start");
+        });
     var run = trial().on(Registers.brokenBackend()).faults(plan).run();
     run.assertAnomaly("stale-read");
     assertThat(run.text()).contains("n2 does not start");

@@ -138,9 +138,8 @@ class TrialOutcomesTest {
     var lossy =
         trial()
             .workload(
-                Registers.judgedBy(
-                    h ->
-                        Verdict.of(List.of(Anomaly.of("lost-element", "7 is missing", h.get(0))))));
+                Registers.judgedBy(h ->
+                    Verdict.of(List.of(Anomaly.of("lost-element", "7 is missing", h.get(0))))));
     Run run = lossy.patience(Duration.ofMinutes(1)).run();
 
     run.assertAnomaly("lost-element").assertConvicted("lost-write");
@@ -227,10 +226,9 @@ class TrialOutcomesTest {
     for (Throwable cause : causes) {
       var backend = OddBackend.counting(Registers.backend());
       var broken =
-          Registers.judgedBy(
-              history -> {
-                throw sneaky(cause);
-              });
+          Registers.judgedBy(history -> {
+            throw sneaky(cause);
+          });
       var failure = harnessFailure(trial().on(backend).workload(broken));
       assertThat(failure)
           .hasMessageContaining("the checker failed on the history: " + cause)

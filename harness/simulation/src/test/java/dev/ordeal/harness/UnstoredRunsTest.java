@@ -97,12 +97,11 @@ class UnstoredRunsTest {
   void logs_can_still_be_followed() {
     var lines = new ArrayList<String>();
     var follow =
-        OnePlan.doing(
-            cluster ->
-                cluster
-                    .capability(Logs.class)
-                    .orElseThrow()
-                    .follow(cluster.nodes().get(0), lines::add));
+        OnePlan.doing(cluster ->
+            cluster
+                .capability(Logs.class)
+                .orElseThrow()
+                .follow(cluster.nodes().get(0), lines::add));
     var unused = UnstoredRuns.run(receiving(host -> host.log("received")).faults(follow));
     assertThat(lines).contains("received");
   }
@@ -144,13 +143,12 @@ class UnstoredRunsTest {
     var running = new CountDownLatch(1);
     var trial = receiving(host -> running.countDown()).time(Duration.ofDays(1));
     var task =
-        new FutureTask<>(
-            () -> {
-              assertThatThrownBy(() -> UnstoredRuns.run(trial))
-                  .isInstanceOf(HarnessFailure.class)
-                  .hasCauseInstanceOf(InterruptedException.class);
-              return Thread.interrupted();
-            });
+        new FutureTask<>(() -> {
+          assertThatThrownBy(() -> UnstoredRuns.run(trial))
+              .isInstanceOf(HarnessFailure.class)
+              .hasCauseInstanceOf(InterruptedException.class);
+          return Thread.interrupted();
+        });
     var thread = new Thread(task);
     thread.start();
     running.await();

@@ -131,11 +131,10 @@ class DataTest {
       long[] jitter = {0};
       // The byte may reach the toxic after an update, so repeat the update until it is released.
       await()
-          .until(
-              () -> {
-                latency.setJitter(++jitter[0]);
-                return socket.getInputStream().available() > 0;
-              });
+          .until(() -> {
+            latency.setJitter(++jitter[0]);
+            return socket.getInputStream().available() > 0;
+          });
       assertThat(socket.getInputStream().read()).isEqualTo(1);
       socket.getOutputStream().write(2);
       assertNothingComes(socket);
@@ -148,14 +147,13 @@ class DataTest {
   void chunks_of_two_bytes_arrive_whole_and_in_order_while_toxics_come_and_go() throws Exception {
     int chunks = 65_535;
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              OutputStream out = socket.getOutputStream();
-              socket.getInputStream().read();
-              for (int i = 0; i < chunks; i++) {
-                out.write(new byte[] {(byte) (i >>> 8), (byte) i});
-              }
-            })) {
+        Rig.of(socket -> {
+          OutputStream out = socket.getOutputStream();
+          socket.getInputStream().read();
+          for (int i = 0; i < chunks; i++) {
+            out.write(new byte[] {(byte) (i >>> 8), (byte) i});
+          }
+        })) {
       Socket socket = rig.connect();
       AtomicBoolean done = new AtomicBoolean();
       CompletableFuture<Integer> changes =
@@ -202,14 +200,13 @@ class DataTest {
   void a_timeout_swallows_one_direction_only() throws Exception {
     CountDownLatch received = new CountDownLatch(3);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              InputStream in = socket.getInputStream();
-              for (int b = in.read(); b >= 0; b = in.read()) {
-                received.countDown();
-                socket.getOutputStream().write(b);
-              }
-            })) {
+        Rig.of(socket -> {
+          InputStream in = socket.getInputStream();
+          for (int b = in.read(); b >= 0; b = in.read()) {
+            received.countDown();
+            socket.getOutputStream().write(b);
+          }
+        })) {
       Socket socket = rig.connect();
       assertThat(Rig.echo(socket, 1)).isEqualTo(1);
       rig.proxy.toxics().timeout("hole", DOWNSTREAM, 0);
@@ -260,11 +257,10 @@ class DataTest {
   void a_client_disconnect_is_propagated_to_the_server() throws Exception {
     CountDownLatch gone = new CountDownLatch(1);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              socket.getInputStream().readAllBytes();
-              gone.countDown();
-            })) {
+        Rig.of(socket -> {
+          socket.getInputStream().readAllBytes();
+          gone.countDown();
+        })) {
       rig.connect().close();
       assertThat(gone.await(20, TimeUnit.SECONDS)).isTrue();
     }
@@ -276,14 +272,13 @@ class DataTest {
     long limit = 512L << 20;
     long[] written = {0};
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              socket.getInputStream().read();
-              while (written[0] < limit) {
-                socket.getOutputStream().write(megabyte);
-                written[0] += megabyte.length;
-              }
-            })) {
+        Rig.of(socket -> {
+          socket.getInputStream().read();
+          while (written[0] < limit) {
+            socket.getOutputStream().write(megabyte);
+            written[0] += megabyte.length;
+          }
+        })) {
       Socket stuck = rig.connect();
       stuck.getOutputStream().write(1);
       for (int i = 0; i < 20; i++) {
@@ -352,11 +347,10 @@ class DataTest {
   void disabling_delivers_what_had_left_the_proxy_and_then_the_end() throws Exception {
     byte[] sent = noise(7, 100_000);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              socket.getOutputStream().write(sent);
-              socket.getInputStream().read();
-            })) {
+        Rig.of(socket -> {
+          socket.getOutputStream().write(sent);
+          socket.getInputStream().read();
+        })) {
       Socket socket = rig.connect();
       byte[] head = socket.getInputStream().readNBytes(sent.length);
       rig.proxy.disable();

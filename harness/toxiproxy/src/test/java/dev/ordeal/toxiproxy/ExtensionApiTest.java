@@ -195,14 +195,13 @@ class ExtensionApiTest {
     Resets.assumeReported();
     CompletableFuture<Exception> atServer = new CompletableFuture<>();
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              try {
-                Rig.echoing(socket);
-              } catch (IOException e) {
-                atServer.complete(e);
-              }
-            })) {
+        Rig.of(socket -> {
+          try {
+            Rig.echoing(socket);
+          } catch (IOException e) {
+            atServer.complete(e);
+          }
+        })) {
       Socket socket = rig.connect();
       assertThat(Rig.echo(socket, 1)).isEqualTo(1);
       assertThat(rig.wire().post("/ordeal/proxies/p/reset", "").body()).isEqualTo("{\"reset\":1}");
@@ -249,12 +248,11 @@ class ExtensionApiTest {
   void by_default_a_half_close_closes_both_directions_as_in_the_original() throws Exception {
     CountDownLatch responded = new CountDownLatch(1);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              socket.getInputStream().readAllBytes();
-              responded.await();
-              socket.getOutputStream().write(1);
-            })) {
+        Rig.of(socket -> {
+          socket.getInputStream().readAllBytes();
+          responded.await();
+          socket.getOutputStream().write(1);
+        })) {
       Socket socket = rig.connect();
       socket.shutdownOutput();
       assertThat(socket.getInputStream().read()).isEqualTo(-1);

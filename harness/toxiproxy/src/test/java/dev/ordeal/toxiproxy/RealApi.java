@@ -208,11 +208,10 @@ interface RealApi extends AutoCloseable {
           ServerServiceDefinition.builder("Echo")
               .addMethod(
                   UNARY,
-                  ServerCalls.asyncUnaryCall(
-                      (request, responses) -> {
-                        echo(responses).onNext(request);
-                        responses.onCompleted();
-                      }))
+                  ServerCalls.asyncUnaryCall((request, responses) -> {
+                    echo(responses).onNext(request);
+                    responses.onCompleted();
+                  }))
               .addMethod(STREAM, ServerCalls.asyncBidiStreamingCall(this::echo));
       server =
           NettyServerBuilder.forAddress(

@@ -159,10 +159,9 @@ class RealClientsTest {
     add(rig, "silence_requests", "");
     await()
         .atMost(LONG)
-        .until(
-            () ->
-                api.call("lost", "", brief).equals(TIMEOUT)
-                    && rig.wire().get("/ordeal/faults/f").body().contains("1"));
+        .until(() ->
+            api.call("lost", "", brief).equals(TIMEOUT)
+                && rig.wire().get("/ordeal/faults/f").body().contains("1"));
     remove(rig);
     await().atMost(LONG).until(() -> pendingRequests() == 0);
     assertThat(api.call("next", "", LONG)).isEqualTo(OK);

@@ -51,9 +51,8 @@ class TlsTest {
   private static void assertObstacle(Rig rig, String kind) {
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () ->
-                assertThat(rig.wire().get("/ordeal/obstacles").body()).contains('"' + kind + '"'));
+        .untilAsserted(() ->
+            assertThat(rig.wire().get("/ordeal/obstacles").body()).contains('"' + kind + '"'));
   }
 
   @ParameterizedTest
@@ -63,12 +62,11 @@ class TlsTest {
     var offer = new CompletableFuture<List<Object>>();
     Consumer<SSLSocket> settings =
         socket ->
-            socket.setHandshakeApplicationProtocolSelector(
-                (any, protocols) -> {
-                  var session = (ExtendedSSLSession) socket.getHandshakeSession();
-                  offer.complete(List.of(protocols, session.getRequestedServerNames()));
-                  return "second";
-                });
+            socket.setHandshakeApplicationProtocolSelector((any, protocols) -> {
+              var session = (ExtendedSSLSession) socket.getHandshakeSession();
+              offer.complete(List.of(protocols, session.getRequestedServerNames()));
+              return "second";
+            });
     byte[] data = new byte[3_000_000];
     new SplittableRandom(1).nextBytes(data);
     try (Rig rig = rig(settings)) {

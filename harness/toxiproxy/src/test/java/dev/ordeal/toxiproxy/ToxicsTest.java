@@ -97,12 +97,11 @@ class ToxicsTest {
   void slow_close_keeps_the_end_back_in_its_own_direction_only() throws Exception {
     CountDownLatch gone = new CountDownLatch(1);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              if (socket.getInputStream().read() < 0) {
-                gone.countDown();
-              }
-            })) {
+        Rig.of(socket -> {
+          if (socket.getInputStream().read() < 0) {
+            gone.countDown();
+          }
+        })) {
       rig.proxy.toxics().slowClose("s", DOWNSTREAM, 100);
       Socket closes = rig.connect();
       closes.close();
@@ -121,11 +120,10 @@ class ToxicsTest {
   void limit_data_passes_that_many_bytes_and_then_ends(int limit) throws Exception {
     byte[] sent = noise(100_000);
     try (Rig rig =
-        Rig.of(
-            socket -> {
-              socket.getOutputStream().write(sent);
-              socket.getInputStream().read();
-            })) {
+        Rig.of(socket -> {
+          socket.getOutputStream().write(sent);
+          socket.getInputStream().read();
+        })) {
       rig.proxy.toxics().limitData("l", DOWNSTREAM, limit);
       assertThat(rig.connect().getInputStream().readAllBytes()).hasSize(limit);
     }

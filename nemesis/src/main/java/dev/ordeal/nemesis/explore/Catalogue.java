@@ -108,12 +108,11 @@ final class Catalogue {
   /** Returns the class of any kind of fault. */
   static FaultClass classOf(String kind) {
     return Faults.classOf(kind)
-        .or(
-            () ->
-                BY_TRAIT.stream()
-                    .filter(row -> FaultTraits.has(kind, row.getKey()))
-                    .map(Map.Entry::getValue)
-                    .findFirst())
+        .or(() ->
+            BY_TRAIT.stream()
+                .filter(row -> FaultTraits.has(kind, row.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst())
         .orElse(FaultClass.OTHER);
   }
 

@@ -80,9 +80,8 @@ final class Coverage {
     successes += evidence.operations().values().stream().mapToLong(Evidence.Tally::ok).sum();
     evidence
         .faults()
-        .forEach(
-            (kind, tally) ->
-                confirmed.merge(Catalogue.classOf(kind), (long) tally.bit(), Long::sum));
+        .forEach((kind, tally) ->
+            confirmed.merge(Catalogue.classOf(kind), (long) tally.bit(), Long::sum));
     for (Obligation one : evidence.obligations()) {
       if (one.status() == Obligation.Status.WAIVED) {
         waived.addAll(one.codes());
@@ -139,12 +138,11 @@ final class Coverage {
         .distinct()
         .filter(type -> confirmed.getOrDefault(type, 0L) == 0)
         .forEach(type -> missing.add(type.word() + ": no such fault took effect"));
-    sometimes.forEach(
-        (name, held) -> {
-          if (!held) {
-            missing.add("sometimes \"" + name + "\": it never held");
-          }
-        });
+    sometimes.forEach((name, held) -> {
+      if (!held) {
+        missing.add("sometimes \"" + name + "\": it never held");
+      }
+    });
     return missing;
   }
 

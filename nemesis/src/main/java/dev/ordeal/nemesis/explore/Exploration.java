@@ -187,11 +187,10 @@ public final class Exploration {
 
   /** Returns a copy that uses only these techniques, and measures its budgets on this clock. */
   Exploration measured(Set<Technique> used, LongSupplier nanos) {
-    return with(
-        copy -> {
-          copy.techniques = Set.copyOf(used);
-          copy.clock = nanos;
-        });
+    return with(copy -> {
+      copy.techniques = Set.copyOf(used);
+      copy.clock = nanos;
+    });
   }
 
   /**

@@ -63,9 +63,8 @@ final class Injections {
       var when =
           fault
               .point()
-              .<Trigger>map(
-                  point ->
-                      Trigger.reaches(Targets.of(joined(fault.targets().nodes(), ",")), point));
+              .<Trigger>map(point ->
+                  Trigger.reaches(Targets.of(joined(fault.targets().nodes(), ",")), point));
       steps.add(
           new Timeline.Step(
               Duration.ofNanos(Math.max(0, began - origin)),
@@ -111,22 +110,20 @@ final class Injections {
   /** Returns a shape for the links of a map from each receiver to its senders. */
   private static String links(Map<String, List<String>> senders) {
     var receivers = new TreeMap<String, List<Object>>();
-    senders.forEach(
-        (receiver, names) -> {
-          if (!names.isEmpty()) {
-            receivers.computeIfAbsent(joined(names, "+"), any -> new ArrayList<>()).add(receiver);
-          }
-        });
+    senders.forEach((receiver, names) -> {
+      if (!names.isEmpty()) {
+        receivers.computeIfAbsent(joined(names, "+"), any -> new ArrayList<>()).add(receiver);
+      }
+    });
     var parts = new ArrayList<String>();
-    receivers.forEach(
-        (from, names) -> {
-          String to = joined(names, "+");
-          if (!joined(receivers.getOrDefault(to, List.of()), "+").equals(from)) {
-            parts.add(from + "->" + to);
-          } else if (from.compareTo(to) <= 0) {
-            parts.add(from + "|" + to);
-          }
-        });
+    receivers.forEach((from, names) -> {
+      String to = joined(names, "+");
+      if (!joined(receivers.getOrDefault(to, List.of()), "+").equals(from)) {
+        parts.add(from + "->" + to);
+      } else if (from.compareTo(to) <= 0) {
+        parts.add(from + "|" + to);
+      }
+    });
     return String.join("&", parts);
   }
 
@@ -157,11 +154,10 @@ final class Injections {
     var starts = starts(plan, run);
     return injected.stream()
         .map(plan.steps()::get)
-        .map(
-            step ->
-                chained.contains(step.when())
-                    ? step
-                    : Steps.at(step, starts.apply(step).orElse(step.at())))
+        .map(step ->
+            chained.contains(step.when())
+                ? step
+                : Steps.at(step, starts.apply(step).orElse(step.at())))
         .toList();
   }
 

@@ -65,13 +65,12 @@ final class Observation {
     cluster.capability(Points.class).ifPresent(all -> all.follow(this::reached));
     cluster
         .capability(JvmPoints.class)
-        .ifPresent(
-            jvms ->
-                jvms.discover(
-                    cluster.nodes(),
-                    List.of(),
-                    List.of(),
-                    point -> survey.saw(Trigger.reaches(Targets.all(), point.name()), 1)));
+        .ifPresent(jvms ->
+            jvms.discover(
+                cluster.nodes(),
+                List.of(),
+                List.of(),
+                point -> survey.saw(Trigger.reaches(Targets.all(), point.name()), 1)));
     var followed = new ArrayList<Logs.Following>();
     for (Node node : cluster.nodes()) {
       cluster

@@ -38,18 +38,17 @@ final class RuntimeLines {
   synchronized Map<String, Long> counts(List<AppliedFault> faults, Instant began) {
     Instant firstFault = first(faults, began);
     var counts = new TreeMap<String, Long>();
-    times.forEach(
-        (line, all) -> {
-          var endings =
-              faults.stream()
-                  .filter(fault -> fault.has(FaultTrait.ENDS_PROCESS))
-                  .filter(fault -> fault.targets().mayAffect(line.node))
-                  .toList();
-          var before = all.stream().filter(first(endings, began)::isAfter).toList();
-          if (before.size() > 1 || before.stream().anyMatch(firstFault::isBefore)) {
-            counts.merge(line.template, (long) before.size(), Long::sum);
-          }
-        });
+    times.forEach((line, all) -> {
+      var endings =
+          faults.stream()
+              .filter(fault -> fault.has(FaultTrait.ENDS_PROCESS))
+              .filter(fault -> fault.targets().mayAffect(line.node))
+              .toList();
+      var before = all.stream().filter(first(endings, began)::isAfter).toList();
+      if (before.size() > 1 || before.stream().anyMatch(firstFault::isBefore)) {
+        counts.merge(line.template, (long) before.size(), Long::sum);
+      }
+    });
     return counts;
   }
 

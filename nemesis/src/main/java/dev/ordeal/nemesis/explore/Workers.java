@@ -145,13 +145,12 @@ final class Workers {
       reported = now;
       progress.run();
     }
-    running.forEach(
-        (thread, run) -> {
-          if (now - run.since() > run.limit().toNanos() && running.remove(thread, run)) {
-            broken.compareAndSet(null, stuck(thread, run));
-            done.countDown();
-          }
-        });
+    running.forEach((thread, run) -> {
+      if (now - run.since() > run.limit().toNanos() && running.remove(thread, run)) {
+        broken.compareAndSet(null, stuck(thread, run));
+        done.countDown();
+      }
+    });
   }
 
   private HarnessFailure stuck(Thread thread, Running run) {

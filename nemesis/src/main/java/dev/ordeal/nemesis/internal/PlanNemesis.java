@@ -83,14 +83,13 @@ public final class PlanNemesis
     }
     this.sweep = sweeps.stream().findFirst();
     this.sweeper =
-        sweep.map(
-            one ->
-                new PointSweeper(
-                    cluster -> one.nodes().choose(cluster, new SplittableRandom(0)),
-                    one.packages(),
-                    one.methods(),
-                    new SweepActions(one.actions())::at,
-                    holds));
+        sweep.map(one ->
+            new PointSweeper(
+                cluster -> one.nodes().choose(cluster, new SplittableRandom(0)),
+                one.packages(),
+                one.methods(),
+                new SweepActions(one.actions())::at,
+                holds));
   }
 
   /** Creates a nemesis for the faults, triggers and progress markers of a plan. */

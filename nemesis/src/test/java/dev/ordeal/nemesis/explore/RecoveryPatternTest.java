@@ -147,10 +147,9 @@ class RecoveryPatternTest {
         assertThat(aim(leave, Parameters.TARGETS).split(",", -1)).hasSizeBetween(1, 2);
         assertThat(only("leave", steps)).noneMatch(other -> isDuring(leave.at(), other));
         assertThat(only("partition", steps))
-            .anyMatch(
-                cut ->
-                    cut.at().plusMillis(5).compareTo(leave.at()) > 0
-                        && cut.at().compareTo(leave.at()) < 0);
+            .anyMatch(cut ->
+                cut.at().plusMillis(5).compareTo(leave.at()) > 0
+                    && cut.at().compareTo(leave.at()) < 0);
       }
     }
   }
@@ -172,14 +171,12 @@ class RecoveryPatternTest {
   void a_rotation_holds_messages_across_several_partitions() {
     var partitionsPerHold =
         plans(ROTATION, 3, ALL).stream()
-            .flatMap(
-                steps ->
-                    only("hold-messages", steps).stream()
-                        .map(
-                            hold ->
-                                only("partition", steps).stream()
-                                    .filter(cut -> isDuring(cut.at(), hold))
-                                    .count()));
+            .flatMap(steps ->
+                only("hold-messages", steps).stream()
+                    .map(hold ->
+                        only("partition", steps).stream()
+                            .filter(cut -> isDuring(cut.at(), hold))
+                            .count()));
     assertThat(partitionsPerHold).contains(1L, 2L, 3L, 4L);
   }
 
@@ -195,13 +192,12 @@ class RecoveryPatternTest {
       assertThat(sides).matches("n\\d\\+n\\d\\|n\\d\\+n\\d");
       assertThat(only("power-loss", steps))
           .isNotEmpty()
-          .allSatisfy(
-              restart -> {
-                String node = aim(restart, Parameters.TARGETS);
-                assertThat(sides).doesNotContain(node);
-                assertThat(restart.when().orElseThrow().words())
-                    .matches(node + " reaches \"(send vote|write term)\"");
-              });
+          .allSatisfy(restart -> {
+            String node = aim(restart, Parameters.TARGETS);
+            assertThat(sides).doesNotContain(node);
+            assertThat(restart.when().orElseThrow().words())
+                .matches(node + " reaches \"(send vote|write term)\"");
+          });
     }
   }
 }

@@ -48,12 +48,11 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     IntFunction<String> places = at -> "";
     try (var progress = ProgressLine.onTerminal(err())) {
       Optional<Mapping.Details> imported =
-          runner.reading(
-              () ->
-                  read(
-                      progress,
-                      new VocabularySignatures(checker.vocabulary()),
-                      choice.traits(checker)));
+          runner.reading(() ->
+              read(
+                  progress,
+                  new VocabularySignatures(checker.vocabulary()),
+                  choice.traits(checker)));
       if (imported.isEmpty()) {
         verdict =
             Verdict.unknown(

@@ -125,10 +125,8 @@ final class CheckerChoice {
   Checker checkerOf(RunInfo run, Supplier<String> byTest) {
     if (isDefault()) {
       return Recheck.checkerOf(run)
-          .orElseThrow(
-              () ->
-                  wrong(
-                      "the checker \"" + run.checker() + "\" is the test's own. " + byTest.get()));
+          .orElseThrow(() ->
+              wrong("the checker \"" + run.checker() + "\" is the test's own. " + byTest.get()));
     }
     if (initial != null && COUNTER.equals(modelName)) {
       throw wrong(
@@ -238,13 +236,12 @@ final class CheckerChoice {
       unused.keySet().removeIf(f -> ofNemesis.contains(renamed.get(f)));
     }
     var notes = new ArrayList<String>();
-    unused.forEach(
-        (f, option) ->
-            notes.add(
-                (ofNemesis.contains(f)
-                        ? "%s had no effect: \"%s\" is a function of the nemesis."
-                        : "%s had no effect: the history has no function \"%s\".")
-                    .formatted(option, f)));
+    unused.forEach((f, option) ->
+        notes.add(
+            (ofNemesis.contains(f)
+                    ? "%s had no effect: \"%s\" is a function of the nemesis."
+                    : "%s had no effect: the history has no function \"%s\".")
+                .formatted(option, f)));
     if (verdict.validity() == Validity.VALID
         && new Reads(checker.vocabulary(), history).areMissing()) {
       notes.add("No read succeeded, so this history cannot show a lost or stale value.");
@@ -352,13 +349,8 @@ final class CheckerChoice {
 
   private Isolation level(String name) {
     return Isolation.named(name)
-        .orElseThrow(
-            () ->
-                wrong(
-                    "unknown isolation level \""
-                        + name
-                        + "\": choose one of "
-                        + Isolation.words()));
+        .orElseThrow(() ->
+            wrong("unknown isolation level \"" + name + "\": choose one of " + Isolation.words()));
   }
 
   private Checker named(String name) {

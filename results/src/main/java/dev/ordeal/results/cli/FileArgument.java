@@ -196,16 +196,15 @@ abstract class FileArgument {
   HistoryFormat format(String name, Predicate<HistoryFormat> passes) {
     return HistoryFormat.named(name)
         .filter(passes)
-        .orElseThrow(
-            () ->
-                wrong(
-                    "unsupported format \""
-                        + name
-                        + "\": choose one of "
-                        + Arrays.stream(HistoryFormat.values())
-                            .filter(passes)
-                            .map(HistoryFormat::word)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            wrong(
+                "unsupported format \""
+                    + name
+                    + "\": choose one of "
+                    + Arrays.stream(HistoryFormat.values())
+                        .filter(passes)
+                        .map(HistoryFormat::word)
+                        .collect(Collectors.joining(", "))));
   }
 
   /** Returns the file name without its directory. */

@@ -163,24 +163,23 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
 
   private IntPredicate withKey(String key, StoredRun run, History history) {
     return KeySelection.of(key, run, history)
-        .orElseThrow(
-            () -> {
-              var known =
-                  history
-                      .invocations()
-                      .boxed()
-                      .flatMap(at -> OperationKeys.of(history, at).stream())
-                      .distinct()
-                      .limit(LISTED_KEYS)
-                      .toList();
-              return wrong(
-                  "no operation has the key \""
-                      + key
-                      + "\": "
-                      + (known.isEmpty()
-                          ? "this history has no keys, so omit --key"
-                          : "the first keys are " + String.join(", ", known)));
-            });
+        .orElseThrow(() -> {
+          var known =
+              history
+                  .invocations()
+                  .boxed()
+                  .flatMap(at -> OperationKeys.of(history, at).stream())
+                  .distinct()
+                  .limit(LISTED_KEYS)
+                  .toList();
+          return wrong(
+              "no operation has the key \""
+                  + key
+                  + "\": "
+                  + (known.isEmpty()
+                      ? "this history has no keys, so omit --key"
+                      : "the first keys are " + String.join(", ", known)));
+        });
   }
 
   /** Gives the same result for an invocation and its completion. */

@@ -53,13 +53,12 @@ final class HistoryFiles {
         .map(file::resolve)
         .filter(one -> Files.isRegularFile(one) && one.toFile().length() > 0)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    file
-                        + " is not a regular file, and has no history in "
-                        + String.join(", ", IN_FOLDER)
-                        + ": specify the folder of one run, or the files of its history"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                file
+                    + " is not a regular file, and has no history in "
+                    + String.join(", ", IN_FOLDER)
+                    + ": specify the folder of one run, or the files of its history"));
   }
 
   private static boolean isStandardInput(Path file) {

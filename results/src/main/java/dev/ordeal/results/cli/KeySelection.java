@@ -30,12 +30,11 @@ final class KeySelection {
             .flatMap(verdict -> verdict.anomalies().stream())
             .filter(anomaly -> anomaly.because().startsWith("key " + key + ": "))
             .flatMap(anomaly -> anomaly.witness().stream())
-            .filter(
-                op ->
-                    op.type() == Op.Type.INVOKE
-                        && !op.isNemesis()
-                        && op.index() >= 0
-                        && op.index() < history.size())
+            .filter(op ->
+                op.type() == Op.Type.INVOKE
+                    && !op.isNemesis()
+                    && op.index() >= 0
+                    && op.index() < history.size())
             .toList();
     var inputs = witness.stream().map(Op::value).collect(Collectors.toCollection(HashSet::new));
     IntPredicate isClient = at -> history.process(at) != Op.NEMESIS;

@@ -183,16 +183,14 @@ public final class Main implements Runnable {
       // Picocli takes a missing argument file for an ordinary argument, an invalid path on Windows.
       String text =
           Stream.of(argv)
-              .filter(
-                  one ->
-                      one.startsWith("@")
-                          && (e instanceof CommandLine.UnmatchedArgumentException
-                              || one.equals(e.getValue()))
-                          && !new File(one.substring(1)).exists())
-              .map(
-                  one ->
-                      "ordeal: no such file of options: "
-                          + ValueText.escape(one.substring(1), MESSAGE_WIDTH))
+              .filter(one ->
+                  one.startsWith("@")
+                      && (e instanceof CommandLine.UnmatchedArgumentException
+                          || one.equals(e.getValue()))
+                      && !new File(one.substring(1)).exists())
+              .map(one ->
+                  "ordeal: no such file of options: "
+                      + ValueText.escape(one.substring(1), MESSAGE_WIDTH))
               .findFirst()
               .orElse(message(e));
       err.println(text + "; see: " + help);

@@ -60,15 +60,14 @@ final class OperationKeys {
 
   private void addFields(Map<?, ?> fields) {
     boolean hasKey = fields.containsKey("key");
-    fields.forEach(
-        (name, value) -> {
-          if (hasKey ? name.equals("key") : KEY_FIELDS.contains(String.valueOf(name))) {
-            add("", value);
-          } else if (!hasKey) {
-            add("", name);
-          }
-          add(name + "=", value);
-        });
+    fields.forEach((name, value) -> {
+      if (hasKey ? name.equals("key") : KEY_FIELDS.contains(String.valueOf(name))) {
+        add("", value);
+      } else if (!hasKey) {
+        add("", name);
+      }
+      add(name + "=", value);
+    });
   }
 
   private void add(String prefix, @Nullable Object key) {

@@ -165,10 +165,9 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
         + now.word()
         + codes
             .filter(old -> !old.equals(Recheck.codes(verdict)))
-            .map(
-                old ->
-                    ", but its codes DIFFER: they were %s, now they are %s"
-                        .formatted(old, Recheck.codes(verdict)))
+            .map(old ->
+                ", but its codes DIFFER: they were %s, now they are %s"
+                    .formatted(old, Recheck.codes(verdict)))
             .map(text -> ValueText.escape(text, Integer.MAX_VALUE))
             .orElse("");
   }

@@ -74,15 +74,13 @@ final class ShardAudit {
     Share first = given.get(0);
     var earlier =
         store.runs().stream()
-            .filter(
-                run ->
-                    Objects.equals(run.getParent(), first.directory().getParent())
-                        && !merged.contains(run))
+            .filter(run ->
+                Objects.equals(run.getParent(), first.directory().getParent())
+                    && !merged.contains(run))
             .flatMap(run -> share(run).stream())
-            .filter(
-                one ->
-                    one.info().commit().equals(first.info().commit())
-                        && one.shard().count() == first.shard().count())
+            .filter(one ->
+                one.info().commit().equals(first.info().commit())
+                    && one.shard().count() == first.shard().count())
             .toList();
     var shards = given.stream().map(Share::shard).toList();
     return earlier.stream().map(Share::shard).anyMatch(shards::contains)
@@ -93,21 +91,19 @@ final class ShardAudit {
   private static Optional<Share> share(Path directory) {
     try {
       return StoredExperiments.in(directory)
-          .flatMap(
-              all ->
-                  all.log()
-                      .shard()
-                      .map(
-                          shard -> {
-                            StoredRun run = StoredRun.open(directory);
-                            return new Share(
-                                directory,
-                                run.info(),
-                                shard,
-                                all.judge(),
-                                run.interruption().or(run::missing).isEmpty(),
-                                all);
-                          }));
+          .flatMap(all ->
+              all.log()
+                  .shard()
+                  .map(shard -> {
+                    StoredRun run = StoredRun.open(directory);
+                    return new Share(
+                        directory,
+                        run.info(),
+                        shard,
+                        all.judge(),
+                        run.interruption().or(run::missing).isEmpty(),
+                        all);
+                  }));
     } catch (CorruptRunException | NoSuchRunException unreadable) {
       // The other shards report this one as missing.
       return Optional.empty();
@@ -117,16 +113,14 @@ final class ShardAudit {
   /** Returns the joint count of the results. */
   String summary() {
     var joint = new LinkedHashMap<String, ExperimentRow>();
-    shares.forEach(
-        one ->
-            one.judge()
-                .rows()
-                .forEach(
-                    row ->
-                        joint.merge(
-                            row.name(),
-                            row,
-                            BinaryOperator.maxBy(Comparator.comparing(ExperimentRow::status)))));
+    shares.forEach(one ->
+        one.judge()
+            .rows()
+            .forEach(row ->
+                joint.merge(
+                    row.name(),
+                    row,
+                    BinaryOperator.maxBy(Comparator.comparing(ExperimentRow::status)))));
     var rows = List.copyOf(joint.values());
     return "%s: %s in %d of %d shards: %s"
         .formatted(

@@ -56,11 +56,9 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       both.put("run", RunJson.plain(run.info()));
       both.put("conclusion", conclusion.map(RunJson::plain).orElse(null));
       StoredExperiments.in(run.directory())
-          .ifPresent(
-              list ->
-                  both.put(
-                      "experiments",
-                      list.judge().rows().stream().map(ExperimentJson::plain).toList()));
+          .ifPresent(list ->
+              both.put(
+                  "experiments", list.judge().rows().stream().map(ExperimentJson::plain).toList()));
       missing.ifPresent(problem -> both.put("missing", problem));
       out().print(Json.print(both));
     } else {
@@ -69,13 +67,12 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       ReplacedVerdicts.original(run)
           .map(Conclusion::outcome)
           .filter(first -> !conclusion.map(Conclusion::outcome).equals(Optional.of(first)))
-          .ifPresent(
-              first ->
-                  out()
-                      .printf(
-                          "recheck --write replaced the first outcome, which was %s: see"
-                              + " verdict.1.json%n",
-                          first.word()));
+          .ifPresent(first ->
+              out()
+                  .printf(
+                      "recheck --write replaced the first outcome, which was %s: see"
+                          + " verdict.1.json%n",
+                      first.word()));
     }
     if (phases) {
       out().print(PhaseText.table(conclusion.map(Conclusion::phases).orElseGet(run::phases)));

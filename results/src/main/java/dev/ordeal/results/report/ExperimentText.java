@@ -151,13 +151,10 @@ public final class ExperimentText {
             + coverage;
     String tail =
         run.conclusion()
-            .map(
-                end ->
-                    (run.isMeasured()
-                            ? FailureText.reportedCount(run.verdict()) + " operations, "
-                            : "")
-                        + Duration.between(run.info().started(), end.ended()).toSeconds()
-                        + " s")
+            .map(end ->
+                (run.isMeasured() ? FailureText.reportedCount(run.verdict()) + " operations, " : "")
+                    + Duration.between(run.info().started(), end.ended()).toSeconds()
+                    + " s")
             .orElse("killed or still running");
     String whole = head + ", " + tail;
     screen.all(whole.length() <= Screen.COLUMNS ? List.of(whole) : List.of(head, "  " + tail));

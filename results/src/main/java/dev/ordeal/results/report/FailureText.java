@@ -254,11 +254,10 @@ public final class FailureText {
   /** Adds the meaning and the usual cause of an anomaly, if its name is known. */
   static void explain(Screen below, Anomaly anomaly, OddResponses responses) {
     AnomalyTable.named(anomaly.name())
-        .ifPresent(
-            kind ->
-                below
-                    .paragraph("meaning:     ", kind.explained(), 1)
-                    .paragraph("usual cause: ", responses.causes(anomaly, kind), 2));
+        .ifPresent(kind ->
+            below
+                .paragraph("meaning:     ", kind.explained(), 1)
+                .paragraph("usual cause: ", responses.causes(anomaly, kind), 2));
   }
 
   /** Formats the node that the interpreter assigned to each process of the witness. */

@@ -61,21 +61,18 @@ public final class RecoveryText {
     var text = new StringBuilder();
     recovery
         .calmThroughput()
-        .ifPresent(
-            rate ->
-                text.append(
-                    String.format(
-                        Locale.ROOT, "%.0f successful operations/s without faults", rate)));
+        .ifPresent(rate ->
+            text.append(
+                String.format(Locale.ROOT, "%.0f successful operations/s without faults", rate)));
     if (!text.isEmpty()) {
       recovery
           .calm()
           .latency()
-          .ifPresent(
-              latency ->
-                  text.append("; latency p50 ")
-                      .append(words(latency.p50()))
-                      .append(", p99 ")
-                      .append(words(latency.p99())));
+          .ifPresent(latency ->
+              text.append("; latency p50 ")
+                  .append(words(latency.p50()))
+                  .append(", p99 ")
+                  .append(words(latency.p99())));
     }
     return text.toString();
   }
@@ -105,18 +102,16 @@ public final class RecoveryText {
       Function<OfKind, Optional<Duration>> time,
       Function<OfKind, Integer> times) {
     return recovery.kinds().entrySet().stream()
-        .map(
-            entry -> {
-              OfKind kind = entry.getValue();
-              int seen = times.apply(kind);
-              String name = names.apply(entry.getKey()) + " ";
-              String part =
-                  seen == kind.injected()
-                      ? ""
-                      : " (seen after " + seen + " of " + kind.injected() + " faults)";
-              return name
-                  + time.apply(kind).map(worst -> words(worst) + part).orElse("not observed");
-            })
+        .map(entry -> {
+          OfKind kind = entry.getValue();
+          int seen = times.apply(kind);
+          String name = names.apply(entry.getKey()) + " ";
+          String part =
+              seen == kind.injected()
+                  ? ""
+                  : " (seen after " + seen + " of " + kind.injected() + " faults)";
+          return name + time.apply(kind).map(worst -> words(worst) + part).orElse("not observed");
+        })
         .collect(Collectors.joining(", "));
   }
 

@@ -97,31 +97,28 @@ final class ConclusionJson {
     var operations = new LinkedHashMap<String, @Nullable Object>();
     evidence
         .operations()
-        .forEach(
-            (f, tally) -> {
-              var counts = new LinkedHashMap<String, @Nullable Object>();
-              counts.put("invoked", tally.invoked());
-              counts.put("ok", tally.ok());
-              counts.put("fail", tally.fail());
-              counts.put("info", tally.info());
-              operations.put(f, counts);
-            });
+        .forEach((f, tally) -> {
+          var counts = new LinkedHashMap<String, @Nullable Object>();
+          counts.put("invoked", tally.invoked());
+          counts.put("ok", tally.ok());
+          counts.put("fail", tally.fail());
+          counts.put("info", tally.info());
+          operations.put(f, counts);
+        });
     var faults = new LinkedHashMap<String, @Nullable Object>();
     evidence
         .faults()
-        .forEach(
-            (f, tally) -> {
-              var counts = new LinkedHashMap<String, @Nullable Object>();
-              counts.put("applied", tally.applied());
-              counts.put("bit", tally.bit());
-              counts.put("healed", tally.healed());
-              counts.put("in_flight", tally.inFlight());
-              if (!tally.unprobed().isEmpty()) {
-                counts.put(
-                    "unprobed", tally.unprobed().stream().map(ConclusionJson::plain).toList());
-              }
-              faults.put(f, counts);
-            });
+        .forEach((f, tally) -> {
+          var counts = new LinkedHashMap<String, @Nullable Object>();
+          counts.put("applied", tally.applied());
+          counts.put("bit", tally.bit());
+          counts.put("healed", tally.healed());
+          counts.put("in_flight", tally.inFlight());
+          if (!tally.unprobed().isEmpty()) {
+            counts.put("unprobed", tally.unprobed().stream().map(ConclusionJson::plain).toList());
+          }
+          faults.put(f, counts);
+        });
     var json = new LinkedHashMap<String, @Nullable Object>();
     json.put("operations", operations);
     json.put("faults", faults);

@@ -94,11 +94,10 @@ public final class ExperimentJson {
     json.put("command", entry.command());
     entry
         .omission()
-        .ifPresent(
-            one -> {
-              json.put("omitted", PlainFields.word(one.reason()));
-              json.put("because", Secrets.redact(one.text()));
-            });
+        .ifPresent(one -> {
+          json.put("omitted", PlainFields.word(one.reason()));
+          json.put("because", Secrets.redact(one.text()));
+        });
     return json;
   }
 

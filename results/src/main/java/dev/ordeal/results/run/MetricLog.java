@@ -48,18 +48,11 @@ final class MetricLog {
   /** Returns the metrics, sorted by name. */
   List<Figure> metrics() {
     var summed = new ArrayList<Figure>();
-    found.forEach(
-        (name, wholes) ->
-            wholes.forEach(
-                (whole, all) ->
-                    summed.add(
-                        new Figure(
-                            name,
-                            whole,
-                            all.getCount(),
-                            all.getMin(),
-                            all.getAverage(),
-                            all.getMax()))));
+    found.forEach((name, wholes) ->
+        wholes.forEach((whole, all) ->
+            summed.add(
+                new Figure(
+                    name, whole, all.getCount(), all.getMin(), all.getAverage(), all.getMax()))));
     return List.copyOf(summed);
   }
 }

@@ -60,12 +60,11 @@ public final class PhaseLog {
   List<Phase> phases() {
     var phases = new ArrayList<Phase>();
     new TreeMap<>(all)
-        .forEach(
-            (name, tally) -> {
-              var nodes = new TreeMap<String, Phase.Times>();
-              byNode.getOrDefault(name, Map.of()).forEach((n, of) -> nodes.put(n, of.times()));
-              phases.add(new Phase(name, tally.times(), nodes));
-            });
+        .forEach((name, tally) -> {
+          var nodes = new TreeMap<String, Phase.Times>();
+          byNode.getOrDefault(name, Map.of()).forEach((n, of) -> nodes.put(n, of.times()));
+          phases.add(new Phase(name, tally.times(), nodes));
+        });
     return List.copyOf(phases);
   }
 

@@ -55,14 +55,13 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
   public static Wording among(Map<String, String> options) {
     var renamed = new LinkedHashMap<String, String>();
     var ignored = new LinkedHashSet<String>();
-    options.forEach(
-        (option, value) -> {
-          if (option.startsWith(RENAME)) {
-            renamed.put(option.substring(RENAME.length()), value);
-          } else if (option.startsWith(IGNORE)) {
-            ignored.add(option.substring(IGNORE.length()));
-          }
-        });
+    options.forEach((option, value) -> {
+      if (option.startsWith(RENAME)) {
+        renamed.put(option.substring(RENAME.length()), value);
+      } else if (option.startsWith(IGNORE)) {
+        ignored.add(option.substring(IGNORE.length()));
+      }
+    });
     return new Wording(renamed, ignored);
   }
 

@@ -41,16 +41,15 @@ class EarlierRunsTest {
     try (var files = Files.walk(runs)) {
       files
           .filter(Files::isRegularFile)
-          .forEach(
-              file -> {
-                Path to = store.resolve(runs.relativize(file).toString());
-                try {
-                  Files.createDirectories(to.getParent());
-                  Files.copy(file, to);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          .forEach(file -> {
+            Path to = store.resolve(runs.relativize(file).toString());
+            try {
+              Files.createDirectories(to.getParent());
+              Files.copy(file, to);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
     }
   }
 

@@ -350,11 +350,10 @@ class MappingTest {
         schema.getAsJsonArray("required").asList().stream().map(JsonElement::getAsString).toList();
     assertThat(Files.readAllLines(converted))
         .isNotEmpty()
-        .allSatisfy(
-            line ->
-                assertThat(JsonParser.parseString(line).getAsJsonObject().keySet())
-                    .containsAll(required)
-                    .isSubsetOf(schema.getAsJsonObject("properties").keySet()));
+        .allSatisfy(line ->
+            assertThat(JsonParser.parseString(line).getAsJsonObject().keySet())
+                .containsAll(required)
+                .isSubsetOf(schema.getAsJsonObject("properties").keySet()));
   }
 
   static boolean hasJq() {

@@ -56,11 +56,10 @@ class ThirdPartyFilesTest {
   /** Returns the valid samples that need no option or signature which {@code convert} lacks. */
   static List<Sample> valid() {
     return samples().stream()
-        .filter(
-            sample ->
-                sample.exit() == 0
-                    && !sample.options().contains("--initial")
-                    && !sample.options().contains("--rename"))
+        .filter(sample ->
+            sample.exit() == 0
+                && !sample.options().contains("--initial")
+                && !sample.options().contains("--rename"))
         .toList();
   }
 

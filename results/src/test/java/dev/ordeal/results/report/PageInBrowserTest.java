@@ -371,11 +371,10 @@ class PageInBrowserTest {
   /** Returns the text of each table row, with bars between its cells. */
   private static List<String> cells(String rows) {
     return browser.findElements(By.cssSelector(rows)).stream()
-        .map(
-            row ->
-                row.findElements(By.cssSelector("th, td")).stream()
-                    .map(WebElement::getText)
-                    .collect(Collectors.joining("|")))
+        .map(row ->
+            row.findElements(By.cssSelector("th, td")).stream()
+                .map(WebElement::getText)
+                .collect(Collectors.joining("|")))
         .toList();
   }
 

@@ -289,9 +289,7 @@ class ReportsTest {
   private static String localized(String text) {
     return Pattern.compile("-D(ordeal.plan)='(.*)'")
         .matcher(text.replace(DIR.toString().replace(File.separatorChar, '/'), DIR.toString()))
-        .replaceAll(
-            plan ->
-                Matcher.quoteReplacement(
-                    ShellSyntax.local().property(plan.group(1), plan.group(2))));
+        .replaceAll(plan ->
+            Matcher.quoteReplacement(ShellSyntax.local().property(plan.group(1), plan.group(2))));
   }
 }

@@ -63,14 +63,13 @@ public final class Benchmark implements Callable<Integer> {
   static int execute(String... arguments) {
     return new CommandLine(new Benchmark())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setExecutionExceptionHandler(
-            (failure, command, parsed) -> {
-              if (failure instanceof IllegalArgumentException) {
-                command.getErr().println(failure.getMessage());
-                return CommandLine.ExitCode.USAGE;
-              }
-              throw failure;
-            })
+        .setExecutionExceptionHandler((failure, command, parsed) -> {
+          if (failure instanceof IllegalArgumentException) {
+            command.getErr().println(failure.getMessage());
+            return CommandLine.ExitCode.USAGE;
+          }
+          throw failure;
+        })
         .execute(arguments);
   }
 
@@ -107,9 +106,8 @@ public final class Benchmark implements Callable<Integer> {
       for (Variant variant : variants) {
         cases.stream()
             .filter(subject -> subject.has(variant))
-            .forEach(
-                subject ->
-                    attempts.add(new Attempt(subject, variant, plan, ofSeconds(seconds), seed)));
+            .forEach(subject ->
+                attempts.add(new Attempt(subject, variant, plan, ofSeconds(seconds), seed)));
       }
     }
     return attempts;
@@ -122,13 +120,12 @@ public final class Benchmark implements Callable<Integer> {
       var runs = new ArrayList<Future<?>>();
       for (Attempt attempt : attempts) {
         runs.add(
-            pool.submit(
-                () -> {
-                  Result result = attempt.run(store);
-                  result.appendTo(file);
-                  System.out.println(result.line());
-                  return null;
-                }));
+            pool.submit(() -> {
+              Result result = attempt.run(store);
+              result.appendTo(file);
+              System.out.println(result.line());
+              return null;
+            }));
       }
       for (Future<?> run : runs) {
         run.get();

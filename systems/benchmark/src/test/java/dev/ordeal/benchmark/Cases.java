@@ -35,10 +35,9 @@ final class Cases {
   private static List<Subject> named(String name, List<Subject> all) {
     var found =
         all.stream()
-            .filter(
-                bug ->
-                    name.equals(bug.name)
-                        || (bug.established && List.of("all", "" + bug.group).contains(name)))
+            .filter(bug ->
+                name.equals(bug.name)
+                    || (bug.established && List.of("all", "" + bug.group).contains(name)))
             .toList();
     if (found.isEmpty()) {
       var known = all.stream().map(bug -> bug.name).toList();

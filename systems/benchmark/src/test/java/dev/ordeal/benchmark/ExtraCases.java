@@ -20,11 +20,9 @@ final class ExtraCases {
             .application("development.JetcdFeed", LOGGING)
             .needs(Fixture::etcd)
             .options(app -> app.replicas(2))
-            .invariants(
-                (fixture, actions) ->
-                    actions.eventually(
-                        atLeastOnce(fixture.recorded("app-1")),
-                        atLeastOnce(fixture.recorded("app-2"))))
+            .invariants((fixture, actions) ->
+                actions.eventually(
+                    atLeastOnce(fixture.recorded("app-1")), atLeastOnce(fixture.recorded("app-2"))))
             .plan(40, "reset app->etcd, about 20 ms with gaps of about 600 ms")
             .cause(MISSING, "the watch skipped the revisions"),
         new Case("mapdb-current", "MapDB", "jankotek/mapdb/issues/944")

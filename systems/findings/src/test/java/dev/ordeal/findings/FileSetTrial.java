@@ -23,10 +23,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FileSetTrial {
   private static final Client.Connector CLIENT =
       Http.within(ofSeconds(2))
-          .connector(
-              http ->
-                  Client.on("add", op -> http.post("/elements").json(op.value()).complete(op))
-                      .on("read", op -> http.get("/elements").complete(op)));
+          .connector(http ->
+              Client.on("add", op -> http.post("/elements").json(op.value()).complete(op))
+                  .on("read", op -> http.get("/elements").complete(op)));
 
   @Test
   void a_service_that_syncs_withstands_everything(Trial trial) {

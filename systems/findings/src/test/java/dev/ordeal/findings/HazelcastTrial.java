@@ -77,13 +77,12 @@ class HazelcastTrial {
 
   private static Client.Connector each(Function<HazelcastInstance, Handlers> client) {
     var outcomes = Outcomes.standard().within(ofSeconds(5)).reads("read");
-    return outcomes.connector(
-        node -> {
-          var config = new ClientConfig();
-          config.getNetworkConfig().addAddress("" + node.hostPort()).setSmartRouting(false);
-          var hazelcast = HazelcastClient.newHazelcastClient(config);
-          return client.apply(hazelcast).closing(hazelcast::shutdown);
-        });
+    return outcomes.connector(node -> {
+      var config = new ClientConfig();
+      config.getNetworkConfig().addAddress("" + node.hostPort()).setSmartRouting(false);
+      var hazelcast = HazelcastClient.newHazelcastClient(config);
+      return client.apply(hazelcast).closing(hazelcast::shutdown);
+    });
   }
 
   @Test

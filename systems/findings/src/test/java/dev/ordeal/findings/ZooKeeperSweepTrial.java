@@ -50,14 +50,13 @@ class ZooKeeperSweepTrial {
       Outcomes.standard()
           .within(ofSeconds(3))
           .reads("read")
-          .connector(
-              node -> {
-                var zooKeeper = new ZooKeeper("" + node.hostPort(), 30_000, event -> {});
-                return Clients.set(
-                        id -> zooKeeper.create("/" + id, new byte[0], OPEN_ACL_UNSAFE, PERSISTENT),
-                        () -> ids(zooKeeper.getChildren("/", false)))
-                    .closing(() -> zooKeeper.close(100));
-              });
+          .connector(node -> {
+            var zooKeeper = new ZooKeeper("" + node.hostPort(), 30_000, event -> {});
+            return Clients.set(
+                    id -> zooKeeper.create("/" + id, new byte[0], OPEN_ACL_UNSAFE, PERSISTENT),
+                    () -> ids(zooKeeper.getChildren("/", false)))
+                .closing(() -> zooKeeper.close(100));
+          });
 
   private static List<Long> ids(List<String> children) {
     return children.stream().filter(name -> !name.equals("zookeeper")).map(Long::valueOf).toList();

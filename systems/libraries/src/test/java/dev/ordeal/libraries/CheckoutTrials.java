@@ -109,13 +109,12 @@ final class CheckoutTrials implements AutoCloseable {
   /** Returns the id of the order of each charge. */
   List<Long> charged() {
     var ids = new ArrayList<Long>();
-    charges.forEach(
-        (uri, times) -> {
-          if (uri.startsWith("/charge?")) {
-            long id = Long.parseLong(uri.substring("/charge?".length()));
-            ids.addAll(Collections.nCopies(times.intValue(), id));
-          }
-        });
+    charges.forEach((uri, times) -> {
+      if (uri.startsWith("/charge?")) {
+        long id = Long.parseLong(uri.substring("/charge?".length()));
+        ids.addAll(Collections.nCopies(times.intValue(), id));
+      }
+    });
     return ids;
   }
 

@@ -40,11 +40,10 @@ class H2SweepTrial {
       Outcomes.standard()
           .within(ofSeconds(5))
           .reads("read")
-          .connector(
-              node ->
-                  Clients.set(
-                      id -> execute(node, "insert into elements values (" + id + ")"),
-                      () -> execute(node, "select id from elements")));
+          .connector(node ->
+              Clients.set(
+                  id -> execute(node, "insert into elements values (" + id + ")"),
+                  () -> execute(node, "select id from elements")));
 
   /** Uses a new connection, because H2 compacts its file when the last connection closes. */
   private static List<Long> execute(Node node, String sql) throws SQLException {

@@ -160,12 +160,9 @@ class MicroRaftTrial {
 
     private static void complete(HttpExchange call, CompletableFuture<Ordered<Object>> result) {
       var unused =
-          result.whenComplete(
-              (done, failure) ->
-                  respond(
-                      call,
-                      failure == null ? 200 : 500,
-                      failure == null ? done.getResult() : failure));
+          result.whenComplete((done, failure) ->
+              respond(
+                  call, failure == null ? 200 : 500, failure == null ? done.getResult() : failure));
     }
 
     private static HttpServer listen(String host, String port) throws IOException {

@@ -62,19 +62,18 @@ class RatisSweepTrial {
       Outcomes.standard()
           .within(ofSeconds(3))
           .reads("read")
-          .connector(
-              node -> {
-                var client =
-                    RaftClient.newBuilder()
-                        .setProperties(Server.netty())
-                        .setRaftGroup(Server.group("" + node.hostPort()))
-                        .setRetryPolicy(RetryPolicies.noRetry())
-                        .build();
-                return Clients.set(
-                        id -> ids(client.io().send(Message.valueOf("" + id))),
-                        () -> ids(client.io().sendReadOnly(Message.EMPTY)))
-                    .closing(client);
-              });
+          .connector(node -> {
+            var client =
+                RaftClient.newBuilder()
+                    .setProperties(Server.netty())
+                    .setRaftGroup(Server.group("" + node.hostPort()))
+                    .setRetryPolicy(RetryPolicies.noRetry())
+                    .build();
+            return Clients.set(
+                    id -> ids(client.io().send(Message.valueOf("" + id))),
+                    () -> ids(client.io().sendReadOnly(Message.EMPTY)))
+                .closing(client);
+          });
 
   private static List<Long> ids(RaftClientReply reply) throws IOException {
     if (!reply.isSuccess()) {

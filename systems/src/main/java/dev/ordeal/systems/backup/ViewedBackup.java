@@ -56,12 +56,11 @@ final class ViewedBackup extends StoreNode implements Primary.Node {
             new CasPaxos(host(), storage(), timings.timeout(), timings.heartbeat()), first);
     log = new ReplicatedLog(storage(), host().random(), new Members(nodes));
     applier = new Applier(log, SNAPSHOT_AFTER);
-    applier.listener(
-        (index, response) -> {
-          if (leaderState != null) {
-            leaderState.applied(index, response);
-          }
-        });
+    applier.listener((index, response) -> {
+      if (leaderState != null) {
+        leaderState.applied(index, response);
+      }
+    });
     failover = new Failover(host());
     receiver = new LogReceiver(log, applier, this::respond);
     silence = new Silence(host(), timings.suspect(), this::missPrimary);

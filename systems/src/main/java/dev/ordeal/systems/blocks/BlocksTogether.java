@@ -120,11 +120,10 @@ final class BlocksTogether implements Keeper {
 
   private void commit(long next, List<Long> saved, long began) {
     log.compact(next, Bodies.of(VERSIONS, saved));
-    storage.whenDurable(
-        () -> {
-          versions = saved;
-          host.phase("blocks-save", Duration.ofNanos(host.now() - began));
-          host.after(every, this::save);
-        });
+    storage.whenDurable(() -> {
+      versions = saved;
+      host.phase("blocks-save", Duration.ofNanos(host.now() - began));
+      host.after(every, this::save);
+    });
   }
 }

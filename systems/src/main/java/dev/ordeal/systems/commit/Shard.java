@@ -36,13 +36,12 @@ final class Shard {
   /** Writes only the pages that are missing or older than the given log sequence number. */
   void redo(Map<Object, @Nullable Object> writes, long lsn) {
     var lost = new LinkedHashMap<Object, @Nullable Object>();
-    writes.forEach(
-        (key, value) -> {
-          long last = storage.read(page(key)).map(page -> Bodies.number(page, "lsn")).orElse(0L);
-          if (last < lsn) {
-            lost.put(key, value);
-          }
-        });
+    writes.forEach((key, value) -> {
+      long last = storage.read(page(key)).map(page -> Bodies.number(page, "lsn")).orElse(0L);
+      if (last < lsn) {
+        lost.put(key, value);
+      }
+    });
     apply(lost, lsn);
   }
 }

@@ -90,12 +90,11 @@ final class Proposer {
     long incarnation = storage.next(INCARNATION);
     proposer = Ballot.proposer(quorum.self(), incarnation);
     lastId = incarnation << 40;
-    storage.whenDurable(
-        () -> {
-          ready = true;
-          early.forEach(Runnable::run);
-          early.clear();
-        });
+    storage.whenDurable(() -> {
+      ready = true;
+      early.forEach(Runnable::run);
+      early.clear();
+    });
   }
 
   void change(String key, Change change, Consumer<Outcome> done) {

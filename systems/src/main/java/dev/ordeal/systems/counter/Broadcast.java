@@ -55,12 +55,11 @@ final class Broadcast extends ServiceNode {
   }
 
   private void lookForOthers() {
-    standings.forEach(
-        (other, standing) -> {
-          if (!standing.isReplica()) {
-            host().send(other, Bodies.of("type", "look"));
-          }
-        });
+    standings.forEach((other, standing) -> {
+      if (!standing.isReplica()) {
+        host().send(other, Bodies.of("type", "look"));
+      }
+    });
   }
 
   @Override

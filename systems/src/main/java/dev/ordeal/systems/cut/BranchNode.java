@@ -119,12 +119,11 @@ abstract class BranchNode extends ServiceNode {
   final void whenDurable(Runnable then) {
     long posted = branch().mail().posted();
     storage()
-        .whenDurable(
-            () -> {
-              branch().mail().durable(posted);
-              branch().mail().unsent().forEach(this::send);
-              then.run();
-            });
+        .whenDurable(() -> {
+          branch().mail().durable(posted);
+          branch().mail().unsent().forEach(this::send);
+          then.run();
+        });
   }
 
   /** Replaces the log with a checkpoint of the current state. */

@@ -118,16 +118,15 @@ final class Mail {
 
   Map<String, @Nullable Object> record() {
     var sent = new ArrayList<Map<String, @Nullable Object>>();
-    boxes.forEach(
-        (dest, box) ->
-            sent.add(
-                Bodies.of(
-                    "dest",
-                    dest,
-                    "first",
-                    box.first,
-                    "letters",
-                    box.letters.stream().map(Letter::text).toList())));
+    boxes.forEach((dest, box) ->
+        sent.add(
+            Bodies.of(
+                "dest",
+                dest,
+                "first",
+                box.first,
+                "letters",
+                box.letters.stream().map(Letter::text).toList())));
     return Bodies.of("sent", sent, "received", Map.copyOf(received));
   }
 

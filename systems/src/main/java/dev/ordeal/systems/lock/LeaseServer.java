@@ -39,12 +39,11 @@ final class LeaseServer {
     this.leaseNanos = lease.toNanos();
     storage
         .read(RECORD)
-        .ifPresent(
-            saved -> {
-              token = Bodies.number(saved, "token");
-              owner = Bodies.textOrNull(saved, "owner");
-              leaseEnd = clock.getAsLong() + leaseNanos;
-            });
+        .ifPresent(saved -> {
+          token = Bodies.number(saved, "token");
+          owner = Bodies.textOrNull(saved, "owner");
+          leaseEnd = clock.getAsLong() + leaseNanos;
+        });
   }
 
   void serve(Map<String, @Nullable Object> call, Consumer<Map<String, @Nullable Object>> respond) {

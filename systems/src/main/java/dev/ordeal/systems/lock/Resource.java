@@ -30,10 +30,8 @@ final class Resource {
 
   void read(Consumer<Map<String, @Nullable Object>> respond) {
     Map<String, @Nullable Object> seen = content;
-    storage.whenDurable(
-        () ->
-            respond.accept(
-                Bodies.of(
-                    "type", "read_ok", "token", seen.get("token"), "value", seen.get("value"))));
+    storage.whenDurable(() ->
+        respond.accept(
+            Bodies.of("type", "read_ok", "token", seen.get("token"), "value", seen.get("value"))));
   }
 }

@@ -87,11 +87,10 @@ final class Leadership {
       return;
     }
     new TreeMap<>(open)
-        .forEach(
-            (slot, proposal) ->
-                host.nodes().stream()
-                    .filter(node -> !proposal.acceptedBy.contains(node))
-                    .forEach(node -> sendAccept(node, slot, proposal.commands)));
+        .forEach((slot, proposal) ->
+            host.nodes().stream()
+                .filter(node -> !proposal.acceptedBy.contains(node))
+                .forEach(node -> sendAccept(node, slot, proposal.commands)));
     broadcast();
     host.after(retry, this::tick);
   }

@@ -148,13 +148,12 @@ final class MajorityVotes extends DecisionNode {
   private void confirmed(long slot, Object value) {
     storage().write(record(slot), Bodies.of("value", value));
     storage()
-        .whenDurable(
-            () -> {
-              Poll poll = polls.remove(slot);
-              if (poll != null) {
-                poll.waiting.forEach(request -> request.answer(decided(slot, value)));
-                poll.waiting.clear();
-              }
-            });
+        .whenDurable(() -> {
+          Poll poll = polls.remove(slot);
+          if (poll != null) {
+            poll.waiting.forEach(request -> request.answer(decided(slot, value)));
+            poll.waiting.clear();
+          }
+        });
   }
 }

@@ -95,11 +95,10 @@ final class Slots {
   List<Map<String, @Nullable Object>> part(long from, long upTo) {
     return from > upTo
         ? List.of()
-        : Weight.fitting(
-            () ->
-                accepted.subMap(from, true, upTo, true).entrySet().stream()
-                    .map(slot -> slot.getValue().body(slot.getKey()))
-                    .iterator());
+        : Weight.fitting(() ->
+            accepted.subMap(from, true, upTo, true).entrySet().stream()
+                .map(slot -> slot.getValue().body(slot.getKey()))
+                .iterator());
   }
 
   /** Returns whether the storage record for this slot is free to be written. */

@@ -32,11 +32,10 @@ public final class Checksum {
     if (value instanceof Map<?, ?> map) {
       mark('{', map.size());
       new TreeMap<Object, @Nullable Object>(map)
-          .forEach(
-              (name, field) -> {
-                add(name);
-                add(field);
-              });
+          .forEach((name, field) -> {
+            add(name);
+            add(field);
+          });
     } else if (value instanceof List<?> list) {
       mark('[', list.size());
       list.forEach(this::add);

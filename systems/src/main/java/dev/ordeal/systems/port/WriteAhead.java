@@ -50,10 +50,9 @@ public final class WriteAhead {
       return;
     }
     long upTo = written;
-    storage.sync(
-        () -> {
-          durable = Math.max(durable, upTo);
-          respond.run();
-        });
+    storage.sync(() -> {
+      durable = Math.max(durable, upTo);
+      respond.run();
+    });
   }
 }

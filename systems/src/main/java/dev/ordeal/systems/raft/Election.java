@@ -89,12 +89,11 @@ final class Election {
       server.term.voteFor(server.self());
       standing = true;
     }
-    server.storage.whenDurable(
-        () -> {
-          if (server.term.number() == (preVote ? term - 1 : term)) {
-            requestVotes(term, preVote);
-          }
-        });
+    server.storage.whenDurable(() -> {
+      if (server.term.number() == (preVote ? term - 1 : term)) {
+        requestVotes(term, preVote);
+      }
+    });
   }
 
   private void requestVotes(long term, boolean preVote) {

@@ -33,12 +33,11 @@ final class RaftNode extends StoreNode {
     server = new Server(host(), storage(), options, rules, this);
     receiver = new LogReceiver(server.log, server.applier, this::respond);
     election = new Election(server, new Transitions());
-    server.applier.listener(
-        (index, response) -> {
-          if (leaderState != null) {
-            leaderState.applied(index, response);
-          }
-        });
+    server.applier.listener((index, response) -> {
+      if (leaderState != null) {
+        leaderState.applied(index, response);
+      }
+    });
   }
 
   /**

@@ -19,11 +19,10 @@ final class Term {
     this.remembered = remembered;
     storage
         .read(RECORD)
-        .ifPresent(
-            saved -> {
-              number = Bodies.number(saved, "number");
-              vote = Bodies.textOrNull(saved, "vote");
-            });
+        .ifPresent(saved -> {
+          number = Bodies.number(saved, "number");
+          vote = Bodies.textOrNull(saved, "vote");
+        });
   }
 
   long number() {

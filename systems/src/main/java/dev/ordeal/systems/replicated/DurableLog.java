@@ -69,13 +69,12 @@ public final class DurableLog {
   private void load() {
     storage
         .read(name)
-        .ifPresent(
-            head -> {
-              first = Bodies.number(head, INDEX);
-              before = Bodies.number(head, AFTER);
-              next = Bodies.number(head, NEXT);
-              snapshot = Bodies.fields(head, "snapshot");
-            });
+        .ifPresent(head -> {
+          first = Bodies.number(head, INDEX);
+          before = Bodies.number(head, AFTER);
+          next = Bodies.number(head, NEXT);
+          snapshot = Bodies.fields(head, "snapshot");
+        });
     var used = new HashSet<Long>();
     used.add(next);
     slots = next + 1;

@@ -65,14 +65,13 @@ abstract class RingNode extends ServiceNode {
   /** Reports the end of recovery once this node has read the current view from the register. */
   private void confirmView() {
     views()
-        .refresh(
-            known -> {
-              if (known) {
-                resumed();
-              } else {
-                confirmView();
-              }
-            });
+        .refresh(known -> {
+          if (known) {
+            resumed();
+          } else {
+            confirmView();
+          }
+        });
   }
 
   final Duration since(long began) {

@@ -37,13 +37,12 @@ final class JsonWriter {
       return raw(written.text(JsonWriter::of));
     }
     put('{');
-    fields.forEach(
-        (name, value) -> {
-          string((String) name);
-          put(':');
-          value(value);
-          put(',');
-        });
+    fields.forEach((name, value) -> {
+      string((String) name);
+      put(':');
+      value(value);
+      put(',');
+    });
     return end('}');
   }
 

@@ -88,13 +88,12 @@ public final class NodeServer implements AutoCloseable {
     var load = Duration.ofNanos(System.nanoTime() - begin);
     place.peers.forEach((peer, address) -> peers.put(peer, new PeerLink(loop, peer, address, log)));
     var host = new RealHost();
-    loop.post(
-        () -> {
-          host.phase("recovery-load", load);
-          program.start(host);
-          noteRole();
-          watchClock();
-        });
+    loop.post(() -> {
+      host.phase("recovery-load", load);
+      program.start(host);
+      noteRole();
+      watchClock();
+    });
     loop.register(listener, SelectionKey.OP_ACCEPT, this::accept);
     loop.start();
   }

@@ -85,12 +85,11 @@ final class DiskCall {
 
   private List<String> outdated() {
     var outdated = new ArrayList<String>();
-    responses.forEach(
-        (node, response) -> {
-          if (label.isOutdated(host.nodes().indexOf(node), response)) {
-            outdated.add(node);
-          }
-        });
+    responses.forEach((node, response) -> {
+      if (label.isOutdated(host.nodes().indexOf(node), response)) {
+        outdated.add(node);
+      }
+    });
     return outdated;
   }
 

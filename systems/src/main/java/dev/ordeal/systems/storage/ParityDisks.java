@@ -94,13 +94,12 @@ final class ParityDisks extends RedundantDisks {
   /** Returns the fragments in the responses, by disk index. */
   private Map<Integer, byte[]> parts(Map<String, Map<String, @Nullable Object>> responses) {
     var parts = new HashMap<Integer, byte[]>();
-    responses.forEach(
-        (node, response) -> {
-          String part = Bodies.textOrNull(response, "part");
-          if (part != null) {
-            parts.put(host().nodes().indexOf(node), Parts.bytes(part));
-          }
-        });
+    responses.forEach((node, response) -> {
+      String part = Bodies.textOrNull(response, "part");
+      if (part != null) {
+        parts.put(host().nodes().indexOf(node), Parts.bytes(part));
+      }
+    });
     return parts;
   }
 

@@ -46,12 +46,11 @@ final class Repairer {
             done.run();
           }
         };
-    disks.countLoss(
-        () -> {
-          for (int lane = 0; lane < LANES; lane++) {
-            rebuild(lane, rebuilt);
-          }
-        });
+    disks.countLoss(() -> {
+      for (int lane = 0; lane < LANES; lane++) {
+        rebuild(lane, rebuilt);
+      }
+    });
   }
 
   /** Rebuilds a region, and then the next region in its lane. */
@@ -90,11 +89,10 @@ final class Repairer {
   private void copy(int region, Set<String> keys, Runnable done) {
     Runnable copied =
         () ->
-            disks.whenDurable(
-                () -> {
-                  blocks.complete(region);
-                  done.run();
-                });
+            disks.whenDurable(() -> {
+              blocks.complete(region);
+              done.run();
+            });
     if (keys.isEmpty()) {
       copied.run();
       return;

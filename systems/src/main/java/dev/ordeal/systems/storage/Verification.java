@@ -80,13 +80,12 @@ final class Verification {
         .map(response -> Bodies.records(response, "copies"))
         .flatMap(List::stream)
         .forEach(copy -> disks.keep(Bodies.text(copy, "key"), MirroredDisks.copy(copy)));
-    disks.whenDurable(
-        () -> {
-          blocks.complete(region);
-          if (blocks.isWhole()) {
-            host.log("verified all regions");
-            done.run();
-          }
-        });
+    disks.whenDurable(() -> {
+      blocks.complete(region);
+      if (blocks.isWhole()) {
+        host.log("verified all regions");
+        done.run();
+      }
+    });
   }
 }

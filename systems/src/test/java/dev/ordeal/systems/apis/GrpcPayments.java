@@ -42,12 +42,11 @@ final class GrpcPayments implements MethodDescriptor.Marshaller<String> {
         ServerServiceDefinition.builder("Payments")
             .addMethod(
                 CHARGE,
-                ServerCalls.asyncUnaryCall(
-                    (id, response) -> {
-                      charges.add(id);
-                      response.onNext(id);
-                      response.onCompleted();
-                    }));
+                ServerCalls.asyncUnaryCall((id, response) -> {
+                  charges.add(id);
+                  response.onNext(id);
+                  response.onCompleted();
+                }));
     var server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0), credentials(scheme))
             .addService(service.build())

@@ -81,10 +81,9 @@ class ViewStepsTest {
     simulator.filter((from, to, body) -> !(to.equals(primary) && Simulator.is(body, "accepted")));
     simulator.start(away);
     simulator.run(LESS_THAN_A_SUSPICION);
-    simulator.filter(
-        (from, to, body) ->
-            !(to.equals(primary) && Simulator.is(body, "accepted"))
-                && !(to.equals(away) && Simulator.is(body, "append")));
+    simulator.filter((from, to, body) ->
+        !(to.equals(primary) && Simulator.is(body, "accepted"))
+            && !(to.equals(away) && Simulator.is(body, "append")));
     var writer = client("writer", primary);
     long write = writer.send("type", "write", "key", "k", "value", 1L);
     simulator.run(LESS_THAN_A_SUSPICION);
@@ -94,13 +93,12 @@ class ViewStepsTest {
   @Test
   void a_primary_that_restarts_begins_another_view() {
     var numbers = new ArrayList<Long>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (Simulator.is(body, "append") && from.equals(primary)) {
-            numbers.add(Bodies.number(Bodies.fields(body, "view"), "number"));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (Simulator.is(body, "append") && from.equals(primary)) {
+        numbers.add(Bodies.number(Bodies.fields(body, "view"), "number"));
+      }
+      return true;
+    });
     simulator.run(LESS_THAN_A_SUSPICION);
     long before = numbers.get(numbers.size() - 1);
     NODES.forEach(simulator::kill);
@@ -134,13 +132,12 @@ class ViewStepsTest {
    * predicate.
    */
   private void noteMembers(Set<String> members, BiPredicate<String, List<?>> passes) {
-    simulator.filter(
-        (from, to, body) -> {
-          if (!Simulator.is(body, "append")) {
-            return true;
-          }
-          members.addAll(Bodies.texts(Bodies.fields(body, "view"), "members"));
-          return passes.test(to, Bodies.records(body, "entries"));
-        });
+    simulator.filter((from, to, body) -> {
+      if (!Simulator.is(body, "append")) {
+        return true;
+      }
+      members.addAll(Bodies.texts(Bodies.fields(body, "view"), "members"));
+      return passes.test(to, Bodies.records(body, "entries"));
+    });
   }
 }

@@ -69,20 +69,19 @@ public final class HealBench {
   private static ProcessBackend backend() {
     var java =
         JavaCommand.of(Main.class)
-            .arguments(
-                place ->
-                    List.of(
-                        "--system",
-                        "raft",
-                        "--name",
-                        place.name(),
-                        "--listen",
-                        place.listen().toString(),
-                        "--peers",
-                        place.peersText(),
-                        "--data",
-                        place.data(),
-                        "--until-stdin-ends"));
+            .arguments(place ->
+                List.of(
+                    "--system",
+                    "raft",
+                    "--name",
+                    place.name(),
+                    "--listen",
+                    place.listen().toString(),
+                    "--peers",
+                    place.peersText(),
+                    "--data",
+                    place.data(),
+                    "--until-stdin-ends"));
     return ProcessBackend.of(
         3,
         place -> {
@@ -96,10 +95,9 @@ public final class HealBench {
   private static List<Double> lateness(History history, String heal) {
     var restarts = invocations(history, "restart");
     return invocations(history, heal).stream()
-        .filter(
-            op ->
-                restarts.stream()
-                    .anyMatch(one -> one.time() <= planned(op) && planned(op) < end(history, one)))
+        .filter(op ->
+            restarts.stream()
+                .anyMatch(one -> one.time() <= planned(op) && planned(op) < end(history, one)))
         .map(op -> (end(history, op) - planned(op)) / NANOS_PER_MILLI)
         .sorted()
         .toList();

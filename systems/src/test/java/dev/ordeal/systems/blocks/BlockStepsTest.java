@@ -105,12 +105,11 @@ class BlockStepsTest {
 
   private void damageRecord(String name) {
     disk.read(name)
-        .ifPresent(
-            record -> {
-              whole.put(name, record);
-              var other = Bodies.with(Bodies.fields(record, "record"), "damaged", true);
-              disk.write(name, Bodies.of("checksum", record.get("checksum"), "record", other));
-            });
+        .ifPresent(record -> {
+          whole.put(name, record);
+          var other = Bodies.with(Bodies.fields(record, "record"), "damaged", true);
+          disk.write(name, Bodies.of("checksum", record.get("checksum"), "record", other));
+        });
   }
 
   @Test

@@ -153,17 +153,16 @@ class AtMostOnceTest {
     var incarnations = new ArrayList<Object>();
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              boolean greets = is(body, "hello", "welcome");
-              if (greets && from.equals("n2") && to.equals("n1")) {
-                incarnations.add(Bodies.number(body, "life"));
-                stage
-                    .simulator()
-                    .after(Duration.ZERO, () -> stage.simulator().powerLoss("n2", key -> false));
-              }
-              return true;
-            });
+        .filter((from, to, body) -> {
+          boolean greets = is(body, "hello", "welcome");
+          if (greets && from.equals("n2") && to.equals("n1")) {
+            incarnations.add(Bodies.number(body, "life"));
+            stage
+                .simulator()
+                .after(Duration.ZERO, () -> stage.simulator().powerLoss("n2", key -> false));
+          }
+          return true;
+        });
     var greeting = new Message("n1", Bodies.of("type", "hello", "life", 1L));
     for (int restarts = 0; restarts < 4; restarts++) {
       stage.restart("n2");

@@ -29,14 +29,13 @@ class CommitPowerTest {
     var done = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              if (!done[0] && is(body, type) && from.equals(sender)) {
-                done[0] = true;
-                stage.simulator().after(Duration.ZERO, () -> loseAll(stage, nodes));
-              }
-              return true;
-            });
+        .filter((from, to, body) -> {
+          if (!done[0] && is(body, type) && from.equals(sender)) {
+            done[0] = true;
+            stage.simulator().after(Duration.ZERO, () -> loseAll(stage, nodes));
+          }
+          return true;
+        });
   }
 
   private static void loseAll(Stage stage, String... nodes) {
@@ -157,11 +156,9 @@ class CommitPowerTest {
   void a_vote_that_is_written_with_a_commit_takes_no_room_from_it(String system) {
     var stage = new Stage(system);
     List<Stage.Sent> kept =
-        stage.keepBack(
-            (from, to, body) ->
-                to.equals(stage.rightNode())
-                    && (is(body, "decision")
-                        || is(body, "execute") && body.toString().contains("27")));
+        stage.keepBack((from, to, body) ->
+            to.equals(stage.rightNode())
+                && (is(body, "decision") || is(body, "execute") && body.toString().contains("27")));
     TxnClient client = stage.begin(1);
     stage.simulator().run(SOON);
     assertThat(Stage.outcomeOf(client)).isEqualTo("txn_ok");
@@ -183,10 +180,9 @@ class CommitPowerTest {
   void no_older_transaction_overtakes_a_commit_that_is_not_yet_applied() {
     var stage = new Stage("2pc-replicated");
     List<Stage.Sent> kept =
-        stage.keepBack(
-            (from, to, body) ->
-                is(body, "execute") && to.equals(stage.leftNode())
-                    || Boolean.TRUE.equals(body.get("commit")) && from.equals("n1"));
+        stage.keepBack((from, to, body) ->
+            is(body, "execute") && to.equals(stage.leftNode())
+                || Boolean.TRUE.equals(body.get("commit")) && from.equals("n1"));
     stage.client("n1").begin(List.of(w(stage.neighbour, 0L), add(stage.left, -1)));
     stage.simulator().run(SOON);
     TxnClient committed = stage.client("n1");

@@ -29,13 +29,12 @@ class CommitStepsTest {
   private static void pauseTheCoordinatorAtAVote(Stage stage) {
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              if (is(body, "vote")) {
-                stage.simulator().after(Duration.ZERO, () -> stage.simulator().pause("n1"));
-              }
-              return true;
-            });
+        .filter((from, to, body) -> {
+          if (is(body, "vote")) {
+            stage.simulator().after(Duration.ZERO, () -> stage.simulator().pause("n1"));
+          }
+          return true;
+        });
   }
 
   /** Isolates the coordinator from the first message of the given type onwards. */
@@ -43,11 +42,10 @@ class CommitStepsTest {
     var gone = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              gone[0] |= is(body, type);
-              return !gone[0] || !from.equals("n1") && !to.equals("n1");
-            });
+        .filter((from, to, body) -> {
+          gone[0] |= is(body, type);
+          return !gone[0] || !from.equals("n1") && !to.equals("n1");
+        });
   }
 
   private static void deliverAll(Stage stage) {
@@ -105,23 +103,22 @@ class CommitStepsTest {
     var restarted = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              boolean lost = is(body, "decision") && !restarted[0];
-              if (lost) {
-                stage
-                    .simulator()
-                    .after(
-                        Duration.ZERO,
-                        () -> {
-                          if (!restarted[0]) {
-                            restarted[0] = true;
-                            stage.restart("n1");
-                          }
-                        });
-              }
-              return !lost;
-            });
+        .filter((from, to, body) -> {
+          boolean lost = is(body, "decision") && !restarted[0];
+          if (lost) {
+            stage
+                .simulator()
+                .after(
+                    Duration.ZERO,
+                    () -> {
+                      if (!restarted[0]) {
+                        restarted[0] = true;
+                        stage.restart("n1");
+                      }
+                    });
+          }
+          return !lost;
+        });
     TxnClient client = stage.begin(1);
     stage.simulator().run(Duration.ofMillis(50));
     assertThat(restarted[0]).isTrue();
@@ -299,11 +296,10 @@ class CommitStepsTest {
     var wounded = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              wounded[0] |= is(body, "wound");
-              return wounded[0] || !is(body, "decision") || !to.equals(stage.rightNode());
-            });
+        .filter((from, to, body) -> {
+          wounded[0] |= is(body, "wound");
+          return wounded[0] || !is(body, "decision") || !to.equals(stage.rightNode());
+        });
     TxnClient younger = stage.begin(1);
     stage.simulator().run(Duration.ofMillis(60));
     assertThat(Stage.outcomeOf(younger)).isEqualTo("txn_ok");

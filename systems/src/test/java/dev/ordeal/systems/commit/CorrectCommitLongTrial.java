@@ -28,9 +28,8 @@ class CorrectCommitLongTrial {
   /** Omits the plans that stop nodes more often than a JVM can start. Slower versions follow. */
   static List<String> plans() {
     return CommitTrials.faults().keySet().stream()
-        .filter(
-            plan ->
-                !Set.of("kill while links are slow", "power while syncs are slow").contains(plan))
+        .filter(plan ->
+            !Set.of("kill while links are slow", "power while syncs are slow").contains(plan))
         .toList();
   }
 

@@ -160,11 +160,10 @@ class DecisionSlotsTest {
   void an_aborted_transaction_is_not_mistaken_for_a_later_commit_in_its_slot() {
     var stage = new Stage("2pc-replicated");
     List<Stage.Sent> lost =
-        stage.keepBack(
-            (from, to, body) ->
-                is(body, "decision")
-                    && Boolean.FALSE.equals(body.get("commit"))
-                    && to.equals(stage.rightNode()));
+        stage.keepBack((from, to, body) ->
+            is(body, "decision")
+                && Boolean.FALSE.equals(body.get("commit"))
+                && to.equals(stage.rightNode()));
     TxnClient aborted = stage.client("n1");
     assertThat(aborted.txn(w(stage.right, 1L), add(stage.left, -1))).containsEntry("code", 22L);
     stage.client("n1").must(w("another key", 2L));

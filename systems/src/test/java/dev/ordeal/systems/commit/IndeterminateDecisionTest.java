@@ -24,11 +24,10 @@ class IndeterminateDecisionTest {
     var requested = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              requested[0] |= is(body, "execute");
-              return !requested[0] || passes.passes(from, to, body);
-            });
+        .filter((from, to, body) -> {
+          requested[0] |= is(body, "execute");
+          return !requested[0] || passes.passes(from, to, body);
+        });
   }
 
   /**
@@ -36,15 +35,13 @@ class IndeterminateDecisionTest {
    * messages.
    */
   private TxnClient begin(boolean dropsRetries, String... blocked) {
-    afterProposal(
-        (from, to, body) -> {
-          boolean dropsIncoming = to.equals("n1") && !is(body, "vote", "wound");
-          boolean dropsOutgoing = dropsRetries && from.equals("n1") && is(body, "prepare");
-          boolean unknown =
-              List.of(blocked).contains(to)
-                  && is(body, "promise", "accepted", "peeked", "conflict");
-          return !dropsIncoming && !dropsOutgoing && !unknown;
-        });
+    afterProposal((from, to, body) -> {
+      boolean dropsIncoming = to.equals("n1") && !is(body, "vote", "wound");
+      boolean dropsOutgoing = dropsRetries && from.equals("n1") && is(body, "prepare");
+      boolean unknown =
+          List.of(blocked).contains(to) && is(body, "promise", "accepted", "peeked", "conflict");
+      return !dropsIncoming && !dropsOutgoing && !unknown;
+    });
     return stage.begin(1);
   }
 
@@ -92,12 +89,11 @@ class IndeterminateDecisionTest {
    */
   @Test
   void it_announces_no_commit_before_that_is_chosen() {
-    afterProposal(
-        (from, to, body) -> {
-          boolean proposes = from.equals("n1") && is(body, "accept", "prepare");
-          boolean isAnnouncement = is(body, "decision") && to.equals(stage.leftNode());
-          return !proposes && !isAnnouncement;
-        });
+    afterProposal((from, to, body) -> {
+      boolean proposes = from.equals("n1") && is(body, "accept", "prepare");
+      boolean isAnnouncement = is(body, "decision") && to.equals(stage.leftNode());
+      return !proposes && !isAnnouncement;
+    });
     stage.begin(1);
     stage.simulator().run(Duration.ofMillis(150));
     assertThat(stage.doubts("n1")).hasSize(1);

@@ -80,13 +80,12 @@ final class Stage {
    */
   List<Sent> watch(Simulator.Filter like, Simulator.Filter passes) {
     var noted = new ArrayList<Sent>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (like.passes(from, to, body)) {
-            noted.add(new Sent(from, to, body));
-          }
-          return passes.passes(from, to, body);
-        });
+    simulator.filter((from, to, body) -> {
+      if (like.passes(from, to, body)) {
+        noted.add(new Sent(from, to, body));
+      }
+      return passes.passes(from, to, body);
+    });
     return noted;
   }
 
@@ -105,14 +104,13 @@ final class Stage {
 
   /** Delays all further messages of the given type to a node. */
   void delay(String type, String node, Duration by) {
-    simulator.filter(
-        (from, to, body) -> {
-          boolean late = Simulator.is(body, type) && to.equals(node);
-          if (late) {
-            simulator.after(by, () -> simulator.request(from, to, body));
-          }
-          return !late;
-        });
+    simulator.filter((from, to, body) -> {
+      boolean late = Simulator.is(body, type) && to.equals(node);
+      if (late) {
+        simulator.after(by, () -> simulator.request(from, to, body));
+      }
+      return !late;
+    });
   }
 
   /** Delivers a withheld message, or a duplicate of a delivered one. */
@@ -134,16 +132,15 @@ final class Stage {
   /** Drops the first message of the given type to or from a node, and runs the action instead. */
   void instead(String type, String node, Runnable happens) {
     var done = new boolean[1];
-    simulator.filter(
-        (from, to, body) -> {
-          boolean first =
-              !done[0] && Simulator.is(body, type) && (from.equals(node) || to.equals(node));
-          if (first) {
-            done[0] = true;
-            simulator.after(Duration.ZERO, happens);
-          }
-          return !first;
-        });
+    simulator.filter((from, to, body) -> {
+      boolean first =
+          !done[0] && Simulator.is(body, type) && (from.equals(node) || to.equals(node));
+      if (first) {
+        done[0] = true;
+        simulator.after(Duration.ZERO, happens);
+      }
+      return !first;
+    });
   }
 
   /** Drops all further messages of the given type to or from a node. */

@@ -16,14 +16,13 @@ class TerminationTest {
   private static void coordinatorNotifies(Stage stage, String node) {
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              boolean announced = from.equals("n1") && "decision".equals(body.get("type"));
-              if (announced) {
-                stage.simulator().after(Duration.ofMillis(10), () -> stage.simulator().kill("n1"));
-              }
-              return !announced || to.equals(node);
-            });
+        .filter((from, to, body) -> {
+          boolean announced = from.equals("n1") && "decision".equals(body.get("type"));
+          if (announced) {
+            stage.simulator().after(Duration.ofMillis(10), () -> stage.simulator().kill("n1"));
+          }
+          return !announced || to.equals(node);
+        });
   }
 
   @Test
@@ -74,12 +73,11 @@ class TerminationTest {
     var gone = new boolean[1];
     stage
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              boolean coordinators = from.equals("n1") || to.equals("n1");
-              gone[0] |= "vote".equals(body.get("type")) && from.equals(stage.leftNode());
-              return !coordinators || !gone[0] && !"decision".equals(body.get("type"));
-            });
+        .filter((from, to, body) -> {
+          boolean coordinators = from.equals("n1") || to.equals("n1");
+          gone[0] |= "vote".equals(body.get("type")) && from.equals(stage.leftNode());
+          return !coordinators || !gone[0] && !"decision".equals(body.get("type"));
+        });
     stage.begin(1);
     stage.simulator().run(Duration.ofMillis(160));
     stage.deliver(announced.get(0));
@@ -94,10 +92,9 @@ class TerminationTest {
   void one_that_gave_up_its_vote_does_not_vote_yes_afterwards() {
     var stage = new Stage("2pc-durable");
     List<Stage.Sent> late =
-        stage.keepBack(
-            (from, to, body) ->
-                "undecided".equals(body.get("type"))
-                    || "execute".equals(body.get("type")) && to.equals(stage.rightNode()));
+        stage.keepBack((from, to, body) ->
+            "undecided".equals(body.get("type"))
+                || "execute".equals(body.get("type")) && to.equals(stage.rightNode()));
     TxnClient client = stage.begin(1);
     stage.simulator().run(Duration.ofMillis(250));
     assertThat(stage.doubts(stage.leftNode())).isEmpty();
@@ -113,9 +110,8 @@ class TerminationTest {
   void no_participant_gives_up_its_vote_while_the_coordinator_is_up() {
     var stage = new Stage("2pc-durable");
     List<Stage.Sent> announced =
-        stage.keepBack(
-            (from, to, body) ->
-                "decision".equals(body.get("type")) && to.equals(stage.rightNode()));
+        stage.keepBack((from, to, body) ->
+            "decision".equals(body.get("type")) && to.equals(stage.rightNode()));
     new TxnClient(stage.simulator(), "holder", "n1").begin(List.of(append(stage.right, 5L)));
     stage.simulator().run(Duration.ofMillis(40));
     TxnClient client = stage.begin(1);

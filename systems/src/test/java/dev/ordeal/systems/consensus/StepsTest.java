@@ -137,13 +137,12 @@ class StepsTest {
   @ParameterizedTest
   @ValueSource(strings = {"promise", "accepted"})
   void the_state_of_an_acceptor_is_durable_before_it_responds(String responseType) {
-    simulator.filter(
-        (from, to, body) -> {
-          if (from.equals("n2") && is(body, responseType)) {
-            simulator.after(Duration.ZERO, () -> simulator.powerLoss("n2", record -> false));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (from.equals("n2") && is(body, responseType)) {
+        simulator.after(Duration.ZERO, () -> simulator.powerLoss("n2", record -> false));
+      }
+      return true;
+    });
     long ballot = Ballot.of(5, OUTSIDE_PROPOSER);
     simulator.request(
         "n1", "n2", responseType.equals("promise") ? prepare(ballot) : accept(ballot, 50));
@@ -208,15 +207,14 @@ class StepsTest {
   void a_proposer_reuses_no_ballot_or_round_of_an_earlier_incarnation() {
     var ballots = new ArrayList<Object>();
     var rounds = new ArrayList<Object>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (from.equals("n1") && to.equals("n2") && is(body, "prepare")) {
-            ballots.add(Bodies.number(body, "ballot"));
-            rounds.add(Bodies.number(body, "round"));
-            simulator.after(Duration.ZERO, () -> simulator.powerLoss("n1", record -> false));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (from.equals("n1") && to.equals("n2") && is(body, "prepare")) {
+        ballots.add(Bodies.number(body, "ballot"));
+        rounds.add(Bodies.number(body, "round"));
+        simulator.after(Duration.ZERO, () -> simulator.powerLoss("n1", record -> false));
+      }
+      return true;
+    });
     for (int incarnation = 0; incarnation < 4; incarnation++) {
       restart("n1");
       change("n1", incarnation);
@@ -283,11 +281,10 @@ class StepsTest {
   /** Proposes a change at n1, and drops all messages to n1 once it has sent its accept requests. */
   private List<Outcome> proposeAndDropResponses(long id) {
     var proposed = new boolean[1];
-    simulator.filter(
-        (from, to, body) -> {
-          proposed[0] |= from.equals("n1") && is(body, "accept");
-          return !(proposed[0] && to.equals("n1"));
-        });
+    simulator.filter((from, to, body) -> {
+      proposed[0] |= from.equals("n1") && is(body, "accept");
+      return !(proposed[0] && to.equals("n1"));
+    });
     List<Outcome> outcomes = change("n1", id);
     simulator.run(Duration.ofMillis(30));
     return outcomes;

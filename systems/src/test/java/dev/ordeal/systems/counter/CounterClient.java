@@ -41,18 +41,16 @@ public final class CounterClient implements AsyncClient {
     Object key = op.value() instanceof List<?> named ? named.get(0) : "the only one";
     if (op.f().equals("read")) {
       return rpc.call(Map.of("type", "read", "key", key), TIMEOUT)
-          .thenApply(
-              response ->
-                  op.ok(op.value() == null ? count(response) : List.of(key, count(response))));
+          .thenApply(response ->
+              op.ok(op.value() == null ? count(response) : List.of(key, count(response))));
     }
     long amount = op.f().equals("increment") ? 1 : -1;
     return opened()
-        .thenCompose(
-            open -> {
-              var request = new LinkedHashMap<String, @Nullable Object>(open);
-              request.putAll(Map.of("type", "add", "key", key, "amount", amount));
-              return Repeating.call(rpc, request, TIMEOUT);
-            })
+        .thenCompose(open -> {
+          var request = new LinkedHashMap<String, @Nullable Object>(open);
+          request.putAll(Map.of("type", "add", "key", key, "amount", amount));
+          return Repeating.call(rpc, request, TIMEOUT);
+        })
         .thenApply(response -> op.ok());
   }
 
@@ -72,11 +70,10 @@ public final class CounterClient implements AsyncClient {
       return CompletableFuture.completedFuture(Map.of("session", session, "serial", ++serial));
     }
     return rpc.call(Map.of("type", "session"), TIMEOUT)
-        .thenCompose(
-            response -> {
-              session = response.get("session");
-              return opened();
-            });
+        .thenCompose(response -> {
+          session = response.get("session");
+          return opened();
+        });
   }
 
   @Override

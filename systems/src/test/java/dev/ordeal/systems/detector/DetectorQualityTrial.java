@@ -34,16 +34,14 @@ class DetectorQualityTrial {
       var trial = Trial.named("quality").on(Clusters.simulated(system)).seed(seed).quiet();
       var run = DetectorTrials.correct(trial.store(RunStore.at(store))).run().assertValid();
       Map<String, ?> stats = run.verdict().parts().get("suspicions").stats();
-      stats.forEach(
-          (name, value) ->
-              metrics.computeIfAbsent(name, any -> new ArrayList<>()).add((Long) value));
+      stats.forEach((name, value) ->
+          metrics.computeIfAbsent(name, any -> new ArrayList<>()).add((Long) value));
     }
     assertThat(metrics).isNotEmpty();
     System.out.printf("%s, seeds 1 to %d:%n", system, TRIALS);
-    metrics.forEach(
-        (name, values) ->
-            System.out.printf(
-                "  %s %.0f%n",
-                name, values.stream().mapToLong(Long::longValue).average().orElseThrow()));
+    metrics.forEach((name, values) ->
+        System.out.printf(
+            "  %s %.0f%n",
+            name, values.stream().mapToLong(Long::longValue).average().orElseThrow()));
   }
 }

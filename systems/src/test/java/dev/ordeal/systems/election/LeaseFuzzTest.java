@@ -46,11 +46,10 @@ class LeaseFuzzTest {
       assertThat(voters.leaders()).hasSizeLessThan(2);
       voters
           .activeLeaders()
-          .forEach(
-              node ->
-                  assertThat(leaders.putIfAbsent(node.term(), node.leader()))
-                      .as("who led in term %d before", node.term())
-                      .isIn(null, node.leader()));
+          .forEach(node ->
+              assertThat(leaders.putIfAbsent(node.term(), node.leader()))
+                  .as("who led in term %d before", node.term())
+                  .isIn(null, node.leader()));
     }
 
     /** Runs the faults and returns the number of terms that had a leader. */

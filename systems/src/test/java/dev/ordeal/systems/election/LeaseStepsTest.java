@@ -25,15 +25,14 @@ class LeaseStepsTest {
     var isCutOff = new boolean[1];
     voters
         .simulator()
-        .filter(
-            (from, to, body) -> {
-              if (to.equals(leader) && is(body, "accepted")) {
-                isCutOff[0] = true;
-                Duration late = Duration.ofMillis(400);
-                voters.simulator().after(late, () -> voters.simulator().request(from, to, body));
-              }
-              return !isCutOff[0] || !List.of(from, to).contains(leader);
-            });
+        .filter((from, to, body) -> {
+          if (to.equals(leader) && is(body, "accepted")) {
+            isCutOff[0] = true;
+            Duration late = Duration.ofMillis(400);
+            voters.simulator().after(late, () -> voters.simulator().request(from, to, body));
+          }
+          return !isCutOff[0] || !List.of(from, to).contains(leader);
+        });
     voters.leadOneByOne(Duration.ofSeconds(2));
     assertThat(isCutOff[0]).isTrue();
     assertThat(voters.leaders()).hasSize(1).doesNotContain(leader);

@@ -27,12 +27,11 @@ public final class EndpointClient implements AsyncClient {
   public static final Client.Connector HTTP =
       Http.within(TIMEOUT)
           .retrying(Retries.upTo(AGAIN))
-          .connector(
-              http ->
-                  op ->
-                      http.request(method(op), path(op))
-                          .idempotencyKey(key(op))
-                          .complete(op, response -> completion(op, response.text())));
+          .connector(http ->
+              op ->
+                  http.request(method(op), path(op))
+                      .idempotencyKey(key(op))
+                      .complete(op, response -> completion(op, response.text())));
 
   /** Clients for a simulated service. */
   public static final Client.Connector MESSAGES = node -> new EndpointClient(node.rpc());

@@ -250,11 +250,10 @@ class ClusterListTest {
             "cluster: pause a follower");
 
     list.on(backend)
-        .setup(
-            any -> {
-              System.gc();
-              reachable.add(nodes.stream().filter(one -> one.get() != null).count());
-            })
+        .setup(any -> {
+          System.gc();
+          reachable.add(nodes.stream().filter(one -> one.get() != null).count());
+        })
         .run()
         .assertValid();
 

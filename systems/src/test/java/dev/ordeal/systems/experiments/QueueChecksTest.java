@@ -92,15 +92,13 @@ class QueueChecksTest {
 
     assertThat(PassedCheck.in(history))
         .hasSizeGreaterThan(3)
-        .allMatch(
-            check ->
-                history
-                    .oks("dequeue")
-                    .anyMatch(
-                        op ->
-                            op.index() > check.began()
-                                && op.index() < check.ended()
-                                && op.value() != null));
+        .allMatch(check ->
+            history
+                .oks("dequeue")
+                .anyMatch(op ->
+                    op.index() > check.began()
+                        && op.index() < check.ended()
+                        && op.value() != null));
     assertThat(wrongAcks).isEmpty();
   }
 

@@ -156,13 +156,12 @@ class LinkObligationsTrial {
     Actions orders =
         Actions.of("order", (http, id) -> http.post("/" + id))
             .eventually(
-                Effect.exactlyOnce(
-                    node -> {
-                      // The delay stands for the cost of many rows, and synchronises nothing.
-                      boolean isSlow = starts.get() == 1 && calls.incrementAndGet() > 6;
-                      Waiting.pause(isSlow ? ofSeconds(3) : Duration.ZERO);
-                      return Forwarders.ids(node);
-                    }))
+                Effect.exactlyOnce(node -> {
+                  // The delay stands for the cost of many rows, and synchronises nothing.
+                  boolean isSlow = starts.get() == 1 && calls.incrementAndGet() > 6;
+                  Waiting.pause(isSlow ? ofSeconds(3) : Duration.ZERO);
+                  return Forwarders.ids(node);
+                }))
             .quietPeriod(Duration.ofMillis(300));
     Run run =
         trial

@@ -38,11 +38,8 @@ class HealthyTrial {
       for (var fault : run.recovery().faults()) {
         fault
             .firstOk()
-            .ifPresent(
-                back ->
-                    firstOks
-                        .computeIfAbsent(fault.kind(), any -> new ArrayList<>())
-                        .add(back.after()));
+            .ifPresent(back ->
+                firstOks.computeIfAbsent(fault.kind(), any -> new ArrayList<>()).add(back.after()));
       }
     }
     firstOks.forEach(HealthyTrial::print);

@@ -59,10 +59,8 @@ class SabotageTrial {
     assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().evidence().gaps())
         .as("on a busy machine there may be others")
-        .anyMatch(
-            gap ->
-                gap.startsWith(
-                    "The fault " + fault.inject() + " was never confirmed to take effect"));
+        .anyMatch(gap ->
+            gap.startsWith("The fault " + fault.inject() + " was never confirmed to take effect"));
   }
 
   /** A backend that ignores all fault commands but reports the true state of its nodes. */

@@ -102,13 +102,12 @@ class LinkStateStepsTest {
   /** Returns the nodes that the routers currently advertise as known. */
   private Set<String> known() {
     var known = new HashSet<String>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (body.get("knows") instanceof Map<?, ?> numbers) {
-            numbers.keySet().forEach(node -> known.add(String.valueOf(node)));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (body.get("knows") instanceof Map<?, ?> numbers) {
+        numbers.keySet().forEach(node -> known.add(String.valueOf(node)));
+      }
+      return true;
+    });
     simulator.run(SOON);
     return known;
   }

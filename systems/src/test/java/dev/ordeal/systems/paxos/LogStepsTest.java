@@ -42,13 +42,12 @@ class LogStepsTest {
    */
   private void deliverOnlyFrom(String... nodes) {
     List<String> allowed = List.of(nodes);
-    simulator.filter(
-        (from, to, body) -> {
-          if (to.equals(SCRIPTED_PEER)) {
-            responses.add(Bodies.with(body, "by", from));
-          }
-          return allowed.contains(from) && allowed.contains(to);
-        });
+    simulator.filter((from, to, body) -> {
+      if (to.equals(SCRIPTED_PEER)) {
+        responses.add(Bodies.with(body, "by", from));
+      }
+      return allowed.contains(from) && allowed.contains(to);
+    });
   }
 
   private Map<String, @Nullable Object> request(String node, Map<String, @Nullable Object> body) {

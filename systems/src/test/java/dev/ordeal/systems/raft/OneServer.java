@@ -36,16 +36,15 @@ final class OneServer {
   private OneServer(String system, String electionMillis) {
     var options = Map.of("election-ms", electionMillis, "heartbeat-ms", "20");
     simulator = new Simulator(3, 5, Systems.named(system, options));
-    simulator.filter(
-        (from, to, body) -> {
-          if (from.equals("n1")) {
-            sent.add(new SentMessage(to, body));
-            if (electing && Simulator.is(body, "vote") && List.of("n2", "n3").contains(to)) {
-              grant(to, body);
-            }
-          }
-          return false;
-        });
+    simulator.filter((from, to, body) -> {
+      if (from.equals("n1")) {
+        sent.add(new SentMessage(to, body));
+        if (electing && Simulator.is(body, "vote") && List.of("n2", "n3").contains(to)) {
+          grant(to, body);
+        }
+      }
+      return false;
+    });
     simulator.run(MOMENT);
   }
 

@@ -110,14 +110,13 @@ class RaftStepsTest {
   @Test
   void entries_are_durable_before_a_follower_acknowledges_them() {
     var server = OneServer.passive("raft");
-    server.simulator.filter(
-        (from, to, body) -> {
-          if (from.equals("n1")) {
-            server.simulator.after(
-                Duration.ZERO, () -> server.simulator.powerLoss("n1", record -> false));
-          }
-          return false;
-        });
+    server.simulator.filter((from, to, body) -> {
+      if (from.equals("n1")) {
+        server.simulator.after(
+            Duration.ZERO, () -> server.simulator.powerLoss("n1", record -> false));
+      }
+      return false;
+    });
     server.sendMessage(
         "n2",
         "type",

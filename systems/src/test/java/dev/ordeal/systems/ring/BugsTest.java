@@ -198,11 +198,10 @@ class BugsTest {
     assertThat(Bodies.fields(holds, "entries")).hasSize((int) expected);
     for (int node = 1; node <= 5; node++) {
       Bodies.fields(client(simulator, "n" + node).holds(), "roots")
-          .forEach(
-              (range, root) -> {
-                Object here = Bodies.fields(holds, "roots").get(range);
-                assertThat(here == null || here.equals(root)).as(range).isTrue();
-              });
+          .forEach((range, root) -> {
+            Object here = Bodies.fields(holds, "roots").get(range);
+            assertThat(here == null || here.equals(root)).as(range).isTrue();
+          });
     }
   }
 }

@@ -74,15 +74,14 @@ class PlacementTest {
   void the_share_of_a_node_matches_the_keys_routed_to_it() {
     HashRing ring = ring(NODES);
     ring.owned()
-        .forEach(
-            (node, share) -> {
-              long count =
-                  Stream.iterate(0, i -> i + 1)
-                      .limit(20_000)
-                      .filter(key -> ring.preference("k" + key).get(0).equals(node))
-                      .count();
-              assertThat(count / 20_000.0).as(node).isCloseTo(share, within(0.015));
-            });
+        .forEach((node, share) -> {
+          long count =
+              Stream.iterate(0, i -> i + 1)
+                  .limit(20_000)
+                  .filter(key -> ring.preference("k" + key).get(0).equals(node))
+                  .count();
+          assertThat(count / 20_000.0).as(node).isCloseTo(share, within(0.015));
+        });
   }
 
   @Test

@@ -44,11 +44,10 @@ class StepsTest {
    */
   private KeyClient proposeAndDropResponses(String proposer, Object value) {
     var proposed = new boolean[1];
-    simulator.filter(
-        (from, to, body) -> {
-          proposed[0] |= from.equals(proposer) && is(body, "key-accept");
-          return !(proposed[0] && to.equals(proposer));
-        });
+    simulator.filter((from, to, body) -> {
+      proposed[0] |= from.equals(proposer) && is(body, "key-accept");
+      return !(proposed[0] && to.equals(proposer));
+    });
     KeyClient client = client(proposer);
     client.send("type", "write", "key", KEY, "value", value);
     simulator.run(Duration.ofMillis(50));
@@ -88,11 +87,9 @@ class StepsTest {
     for (long other = 100; other < 160; other++) {
       client(leaver).write(other, other);
     }
-    simulator.filter(
-        (from, to, body) ->
-            !from.equals(leaver)
-                || !is(body, "key-accept")
-                    && !(is(body, "key-prepare") && to.equals(replicas.get(1))));
+    simulator.filter((from, to, body) ->
+        !from.equals(leaver)
+            || !is(body, "key-accept") && !(is(body, "key-prepare") && to.equals(replicas.get(1))));
     client(leaver).send("type", "write", "key", KEY, "value", "never chosen");
     simulator.run(Duration.ofMillis(50));
     simulator.kill(leaver);
@@ -140,11 +137,10 @@ class StepsTest {
     for (String one : apart) {
       NODES.stream()
           .filter(node -> !apart.contains(node))
-          .forEach(
-              other -> {
-                simulator.cut(one, other);
-                simulator.cut(other, one);
-              });
+          .forEach(other -> {
+            simulator.cut(one, other);
+            simulator.cut(other, one);
+          });
     }
     client(apart.get(0)).write(KEY, "taken by two of three");
     client(replicas.get(2)).leave(apart.get(0));
@@ -159,13 +155,12 @@ class StepsTest {
   @ValueSource(strings = {"key-peek", "key-prepare", "key-accept", "seal"})
   void a_replica_serves_no_request_from_another_view(String type) {
     var responses = new ArrayList<Map<String, @Nullable Object>>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (to.equals(nonReplicas.get(0)) && is(body, "answer")) {
-            responses.add(Bodies.fields(body, "answer"));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (to.equals(nonReplicas.get(0)) && is(body, "answer")) {
+        responses.add(Bodies.fields(body, "answer"));
+      }
+      return true;
+    });
     client(replicas.get(0)).leave(nonReplicas.get(0));
     client(replicas.get(0)).awaitSettled();
     responses.clear();
@@ -183,11 +178,9 @@ class StepsTest {
   /** Makes only the first replica accept a value, and then kills the proposer. */
   private void leaveAtFirstReplica(Object value) {
     String proposer = nonReplicas.get(0);
-    simulator.filter(
-        (from, to, body) ->
-            isNoRepair(body)
-                && (!is(body, "key-accept")
-                    || from.equals(proposer) && to.equals(replicas.get(0))));
+    simulator.filter((from, to, body) ->
+        isNoRepair(body)
+            && (!is(body, "key-accept") || from.equals(proposer) && to.equals(replicas.get(0))));
     client(proposer).send("type", "write", "key", KEY, "value", value);
     simulator.run(Duration.ofMillis(50));
     simulator.kill(proposer);
@@ -202,12 +195,11 @@ class StepsTest {
     client(replicas.get(1)).write(KEY, "old");
     leaveAtFirstReplica("new");
     String reader = nonReplicas.get(1);
-    simulator.filter(
-        (from, to, body) ->
-            isNoRepair(body)
-                && !is(body, "key-prepare")
-                && !from.equals(replicas.get(2))
-                && (!is(body, "key-accept") || to.equals(replicas.get(0))));
+    simulator.filter((from, to, body) ->
+        isNoRepair(body)
+            && !is(body, "key-prepare")
+            && !from.equals(replicas.get(2))
+            && (!is(body, "key-accept") || to.equals(replicas.get(0))));
     KeyClient first = client(reader);
     first.send("type", "read", "key", KEY);
     simulator.run(Duration.ofMillis(200));
@@ -224,9 +216,8 @@ class StepsTest {
     client(replicas.get(1)).write(KEY, "old");
     leaveAtFirstReplica("late");
     String other = nonReplicas.get(1);
-    simulator.filter(
-        (from, to, body) ->
-            isNoRepair(body) && !is(body, "key-accept") && !to.equals(replicas.get(0)));
+    simulator.filter((from, to, body) ->
+        isNoRepair(body) && !is(body, "key-accept") && !to.equals(replicas.get(0)));
     KeyClient changer = client(other);
     changer.send("type", "cas", "key", KEY, "from", "old", "to", "changed");
     simulator.run(Duration.ofMillis(50));
@@ -240,9 +231,8 @@ class StepsTest {
   @Test
   void members_do_not_change_before_each_key_was_read_by_old_and_new_replicas() {
     String leaver = replicas.get(0);
-    simulator.filter(
-        (from, to, body) ->
-            isNoRepair(body) && !(is(body, "key-accept") && to.equals(replicas.get(2))));
+    simulator.filter((from, to, body) ->
+        isNoRepair(body) && !(is(body, "key-accept") && to.equals(replicas.get(2))));
     client(nonReplicas.get(0)).write(KEY, "taken by two of three");
     simulator.filter((from, to, body) -> isNoRepair(body) && !is(body, "key-peek"));
     client(replicas.get(2)).leave(leaver);
@@ -269,16 +259,15 @@ class StepsTest {
   void a_node_reuses_no_ballot_call_id_or_change_id_of_an_earlier_incarnation() {
     String proposer = nonReplicas.get(0);
     var used = new ArrayList<List<Long>>();
-    simulator.filter(
-        (from, to, body) -> {
-          if (from.equals(proposer) && to.equals(replicas.get(0)) && is(body, "key-accept")) {
-            Accepted proposed = Accepted.of(Bodies.fields(body, "proposed"));
-            long change = proposed.state().changes().get(0);
-            used.add(List.of(proposed.ballot(), Bodies.number(body, "call"), change));
-            simulator.after(Duration.ZERO, () -> simulator.powerLoss(proposer, record -> false));
-          }
-          return !is(body, "key-accept");
-        });
+    simulator.filter((from, to, body) -> {
+      if (from.equals(proposer) && to.equals(replicas.get(0)) && is(body, "key-accept")) {
+        Accepted proposed = Accepted.of(Bodies.fields(body, "proposed"));
+        long change = proposed.state().changes().get(0);
+        used.add(List.of(proposed.ballot(), Bodies.number(body, "call"), change));
+        simulator.after(Duration.ZERO, () -> simulator.powerLoss(proposer, record -> false));
+      }
+      return !is(body, "key-accept");
+    });
     for (int incarnation = 0; incarnation < 3; incarnation++) {
       client(proposer).send("type", "write", "key", KEY, "value", incarnation);
       simulator.run(Duration.ofMillis(100));
@@ -297,14 +286,13 @@ class StepsTest {
     String proposer = nonReplicas.get(0);
     var ballots = new ArrayList<Long>();
     simulator.unreliable(0, 0, Duration.ofNanos(100));
-    simulator.filter(
-        (from, to, body) -> {
-          if (from.equals(proposer) && to.equals(replicas.get(0)) && is(body, "key-prepare")) {
-            ballots.add(Bodies.number(body, "ballot"));
-            simulator.after(Duration.ZERO, () -> simulator.powerLoss(proposer, record -> false));
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (from.equals(proposer) && to.equals(replicas.get(0)) && is(body, "key-prepare")) {
+        ballots.add(Bodies.number(body, "ballot"));
+        simulator.after(Duration.ZERO, () -> simulator.powerLoss(proposer, record -> false));
+      }
+      return true;
+    });
     for (int incarnation = 0; incarnation < 3; incarnation++) {
       simulator.powerLoss(proposer, record -> false);
       simulator.start(proposer);

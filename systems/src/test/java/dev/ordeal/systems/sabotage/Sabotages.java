@@ -96,10 +96,9 @@ final class Sabotages {
     var server = JavaCommand.of(FileCounter.class).arguments("${port}", "" + isHidden);
     var clients =
         Http.within(ofSeconds(2))
-            .connector(
-                http ->
-                    Client.on("increment", op -> http.post("/").complete(op))
-                        .on("read", op -> http.get("/").complete(op)));
+            .connector(http ->
+                Client.on("increment", op -> http.post("/").complete(op))
+                    .on("read", op -> http.get("/").complete(op)));
     return trial
         .on(ProcessBackend.of(1, server).probe(Question.http("/")))
         .workload(Counters.of(clients).growing().exact())
@@ -118,11 +117,10 @@ final class Sabotages {
               @Override
               public <C> Optional<C> capability(Class<C> kind) {
                 return super.capability(kind)
-                    .map(
-                        real ->
-                            kind == Network.class || kind == Processes.class
-                                ? inert(kind, real)
-                                : real);
+                    .map(real ->
+                        kind == Network.class || kind == Processes.class
+                            ? inert(kind, real)
+                            : real);
               }
             };
           }

@@ -58,9 +58,8 @@ abstract class BackendReferenceFragments {
   }
 
   Object readinessChecksStartTimeoutAndLeader() {
-    return app.leaderWhen(
-        node ->
-            "leader".equals(api.at(node.direct(node.name())).get("/status").send().field("role")));
+    return app.leaderWhen(node ->
+        "leader".equals(api.at(node.direct(node.name())).get("/status").send().field("role")));
   }
 
   Object nodesThatAnnounceTheirOwnAddresses() {

@@ -95,17 +95,15 @@ final class GuideFragments {
   static Client.Connector overHttp() {
     Client.Connector connector =
         Http.within(ofSeconds(1))
-            .connector(
-                http ->
-                    Client.on(
-                            "read",
-                            op -> {
-                              var response = http.get("/kv/" + input(op, 0)).send();
-                              return op.ok(Arrays.asList(input(op, 0), response.value()));
-                            })
-                        .does(
-                            "write",
-                            op -> http.put("/kv/" + input(op, 0)).json(input(op, 1)).send()));
+            .connector(http ->
+                Client.on(
+                        "read",
+                        op -> {
+                          var response = http.get("/kv/" + input(op, 0)).send();
+                          return op.ok(Arrays.asList(input(op, 0), response.value()));
+                        })
+                    .does(
+                        "write", op -> http.put("/kv/" + input(op, 0)).json(input(op, 1)).send()));
     return connector;
   }
 
@@ -179,11 +177,10 @@ final class GuideFragments {
 
   static Generator readsOfNewKeys() {
     Generator end =
-        FinalPolls.from(
-            history ->
-                history
-                    .oks("write")
-                    .map(write -> Op.invoke("read", ((List<?>) write.value()).get(0), null)));
+        FinalPolls.from(history ->
+            history
+                .oks("write")
+                .map(write -> Op.invoke("read", ((List<?>) write.value()).get(0), null)));
     return end;
   }
 

@@ -62,17 +62,16 @@ class HealthCheckBypassTest {
 
   private ServerSocket listen() throws IOException {
     var listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    threads.execute(
-        () -> {
-          try {
-            while (true) {
-              Socket connection = listener.accept();
-              threads.execute(() -> serve(connection));
-            }
-          } catch (IOException closed) {
-            // The test has ended.
-          }
-        });
+    threads.execute(() -> {
+      try {
+        while (true) {
+          Socket connection = listener.accept();
+          threads.execute(() -> serve(connection));
+        }
+      } catch (IOException closed) {
+        // The test has ended.
+      }
+    });
     return listener;
   }
 

@@ -44,10 +44,9 @@ class MyServiceFaultsTrial {
     var eager =
         Http.within(ofSeconds(1))
             .retrying(Retries.upTo(9).pausing(ofMillis(100)))
-            .connector(
-                http ->
-                    Client.on("increment", op -> http.post("/counter/up").complete(op))
-                        .on("read", op -> http.get("/counter").complete(op)));
+            .connector(http ->
+                Client.on("increment", op -> http.post("/counter/up").complete(op))
+                    .on("read", op -> http.get("/counter").complete(op)));
     // A reset only rarely falls between an increment and its response.
     var losses = loseResponses(Shape.CLIENTS, 0.2).every(ofSeconds(3)).lasting(ofSeconds(2));
     run(trial, Counters.of(eager).growing().exact(), losses).assertAnomaly("repeated-increment");

@@ -41,26 +41,23 @@ class MyServiceTest {
 
   static final Workload COUNTER =
       Counters.of(
-              HTTP.connector(
-                  http ->
-                      Client.on("increment", op -> http.post("/counter/up").complete(op))
-                          .on("decrement", op -> http.post("/counter/down").complete(op))
-                          .on("read", op -> http.get("/counter").complete(op))))
+              HTTP.connector(http ->
+                  Client.on("increment", op -> http.post("/counter/up").complete(op))
+                      .on("decrement", op -> http.post("/counter/down").complete(op))
+                      .on("read", op -> http.get("/counter").complete(op))))
           .exact();
 
   static final Workload SET =
       Sets.linearizable(
-          HTTP.connector(
-              http ->
-                  Client.on("add", op -> http.post("/events").json(op.value()).complete(op))
-                      .on("read", op -> http.get("/events").complete(op))));
+          HTTP.connector(http ->
+              Client.on("add", op -> http.post("/events").json(op.value()).complete(op))
+                  .on("read", op -> http.get("/events").complete(op))));
 
   static final Workload LOG =
       Logs.linearizable(
-          HTTP.connector(
-              http ->
-                  Client.on("append", op -> http.post("/events").json(op.value()).complete(op))
-                      .on("read", op -> http.get("/events").complete(op))));
+          HTTP.connector(http ->
+              Client.on("append", op -> http.post("/events").json(op.value()).complete(op))
+                  .on("read", op -> http.get("/events").complete(op))));
 
   static final Workload IDS =
       Ids.unique(
@@ -68,25 +65,23 @@ class MyServiceTest {
 
   static final Workload PAYMENTS =
       Requests.idempotent(
-          HTTP.connector(
-              http ->
-                  Client.on(
-                          "request",
-                          op ->
-                              http.post("/payments")
-                                  .json(op.value())
-                                  .complete(op, payment -> op.ok(payment.value())))
-                      .on("effects", op -> http.get("/payments").complete(op))));
+          HTTP.connector(http ->
+              Client.on(
+                      "request",
+                      op ->
+                          http.post("/payments")
+                              .json(op.value())
+                              .complete(op, payment -> op.ok(payment.value())))
+                  .on("effects", op -> http.get("/payments").complete(op))));
 
   static final Workload JOBS =
       Jobs.atLeastOnce(
-          HTTP.connector(
-              http ->
-                  Client.on("enqueue", op -> http.post("/jobs").json(op.value()).complete(op))
-                      .on(
-                          "dequeue",
-                          op -> http.post("/jobs/take").complete(op, job -> op.ok(job.value())))
-                      .on("ack", op -> http.post("/jobs/done").json(op.value()).complete(op))),
+          HTTP.connector(http ->
+              Client.on("enqueue", op -> http.post("/jobs").json(op.value()).complete(op))
+                  .on(
+                      "dequeue",
+                      op -> http.post("/jobs/take").complete(op, job -> op.ok(job.value())))
+                  .on("ack", op -> http.post("/jobs/done").json(op.value()).complete(op))),
           ofMillis(200));
 
   static final Workload SEARCH =
@@ -95,20 +90,19 @@ class MyServiceTest {
 
   static final Workload CACHE =
       Caches.staleFor(
-          HTTP.connector(
-              http ->
-                  Client.on(
-                          "read",
-                          op ->
-                              http.get("/store/" + pair(op).get(0))
-                                  .complete(
-                                      op, it -> op.ok(Arrays.asList(pair(op).get(0), it.value()))))
-                      .on(
-                          "write",
-                          op ->
-                              http.put("/store/" + pair(op).get(0))
-                                  .json(pair(op).get(1))
-                                  .complete(op))),
+          HTTP.connector(http ->
+              Client.on(
+                      "read",
+                      op ->
+                          http.get("/store/" + pair(op).get(0))
+                              .complete(
+                                  op, it -> op.ok(Arrays.asList(pair(op).get(0), it.value()))))
+                  .on(
+                      "write",
+                      op ->
+                          http.put("/store/" + pair(op).get(0))
+                              .json(pair(op).get(1))
+                              .complete(op))),
           ofMillis(100));
 
   private static List<?> pair(Op op) {

@@ -77,13 +77,12 @@ class ProxyBypassTest {
     return ProcessBackend.of(
         3,
         JavaCommand.of(MyRegisterNode.class)
-            .arguments(
-                place -> {
-                  if (place.name().equals("n1")) {
-                    first.set(place.listen());
-                  }
-                  return arguments(place, past, String.valueOf(first.get()));
-                }));
+            .arguments(place -> {
+              if (place.name().equals("n1")) {
+                first.set(place.listen());
+              }
+              return arguments(place, past, String.valueOf(first.get()));
+            }));
   }
 
   static List<String> arguments(NodePlace place, Set<String> past, String own) {

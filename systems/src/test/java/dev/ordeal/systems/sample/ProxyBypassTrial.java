@@ -38,14 +38,12 @@ class ProxyBypassTrial {
   void containers_that_bypass_their_links_by_name_are_reported(Trial trial) {
     var byName =
         ContainerBackend.of(3, JavaImage.holding(MyRegisterNode.class))
-            .command(
-                place -> {
-                  var command = new ArrayList<>(List.of(MyRegisterNode.class.getName()));
-                  command.addAll(
-                      ProxyBypassTest.arguments(
-                          place, Set.of("n3"), "n1:" + place.listen().port()));
-                  return command;
-                });
+            .command(place -> {
+              var command = new ArrayList<>(List.of(MyRegisterNode.class.getName()));
+              command.addAll(
+                  ProxyBypassTest.arguments(place, Set.of("n3"), "n1:" + place.listen().port()));
+              return command;
+            });
     var slow = ProxyBypassTest.partitioned(trial, Fault.slow(Shape.EVERYBODY, ofMillis(100)));
     assertThat(ProxyBypassTest.message(slow.on(byName)))
         .containsPattern("Direct connections bypassed .* n3 to port \\d+ of n1");

@@ -94,10 +94,9 @@ abstract class WorkloadReferenceFragments {
 
   Object workloads() {
     return Sets.linearizable(
-        api.connector(
-            http ->
-                Client.on("add", op -> http.post("/tags").json(op.value()).complete(op))
-                    .on("read", op -> http.get("/tags").complete(op))));
+        api.connector(http ->
+            Client.on("add", op -> http.post("/tags").json(op.value()).complete(op))
+                .on("read", op -> http.get("/tags").complete(op))));
   }
 
   Object stuckOrSlow() {

@@ -39,13 +39,12 @@ class CallsTest {
   @Test
   void a_call_repeated_after_a_restart_is_not_executed_again() {
     simulator.run(SOON);
-    simulator.filter(
-        (from, to, body) -> {
-          if (Simulator.is(body, "call")) {
-            calls.add(body);
-          }
-          return true;
-        });
+    simulator.filter((from, to, body) -> {
+      if (Simulator.is(body, "call")) {
+        calls.add(body);
+      }
+      return true;
+    });
     assertThat(request("c1", "add", 5L)).containsEntry("type", "txn_ok");
     simulator.kill("n1");
     simulator.start("n1");

@@ -133,13 +133,12 @@ public final class StoreFuzzer {
   /** Returns the combined verdict for all keys with at least one successful operation. */
   public Verdict verdict() {
     Map<String, Verdict> parts = new TreeMap<>();
-    histories.forEach(
-        (key, builder) -> {
-          History history = builder.build();
-          if (history.clientOps().anyMatch(op -> op.type() == Op.Type.OK)) {
-            parts.put("key " + key, Linearizable.of(new CasRegister()).check(history));
-          }
-        });
+    histories.forEach((key, builder) -> {
+      History history = builder.build();
+      if (history.clientOps().anyMatch(op -> op.type() == Op.Type.OK)) {
+        parts.put("key " + key, Linearizable.of(new CasRegister()).check(history));
+      }
+    });
     return Verdict.compose(parts);
   }
 

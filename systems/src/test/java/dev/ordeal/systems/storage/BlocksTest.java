@@ -47,11 +47,10 @@ class BlocksTest {
   }
 
   private void damage(String prefix) {
-    records.replaceAll(
-        (key, record) ->
-            key.startsWith(prefix)
-                ? Bodies.of("content", List.of("1"), "checksum", record.get("checksum"))
-                : record);
+    records.replaceAll((key, record) ->
+        key.startsWith(prefix)
+            ? Bodies.of("content", List.of("1"), "checksum", record.get("checksum"))
+            : record);
   }
 
   @Test

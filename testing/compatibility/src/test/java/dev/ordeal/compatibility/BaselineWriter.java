@@ -35,12 +35,11 @@ public final class BaselineWriter {
   private BaselineWriter(ClassFiles classes) {
     classes
         .byName()
-        .forEach(
-            (name, bytes) -> {
-              var type = new ClassNode();
-              new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
-              types.put(name, type);
-            });
+        .forEach((name, bytes) -> {
+          var type = new ClassNode();
+          new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
+          types.put(name, type);
+        });
   }
 
   /** Records the API of a compiled checkout, the first argument, in a file, the second. */

@@ -155,11 +155,10 @@ record Example(Path folder, BuildTool tool) {
       assertThat(failures.keySet()).anyMatch(name -> name.contains(experiment));
     }
     assertThat(failures)
-        .allSatisfy(
-            (test, failure) ->
-                assertThat(failure)
-                    .as(test)
-                    .matches(EXPERIMENT.matcher(test).find() ? "(?s)(skipped: .*)?" : ""));
+        .allSatisfy((test, failure) ->
+            assertThat(failure)
+                .as(test)
+                .matches(EXPERIMENT.matcher(test).find() ? "(?s)(skipped: .*)?" : ""));
     assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
   }
 

@@ -59,10 +59,9 @@ public final class LongTests {
     TestPlan plan = LauncherFactory.create().discover(request.build());
     return plan.getRoots().stream()
         .flatMap(engine -> plan.getChildren(engine).stream())
-        .map(
-            type ->
-                ((ClassSource) type.getSource().orElseThrow()).getClassName()
-                    + (type.getTags().contains(TestTag.create("alone")) ? " alone" : " shared"))
+        .map(type ->
+            ((ClassSource) type.getSource().orElseThrow()).getClassName()
+                + (type.getTags().contains(TestTag.create("alone")) ? " alone" : " shared"))
         .sorted()
         .toList();
   }

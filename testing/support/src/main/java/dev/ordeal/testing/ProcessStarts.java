@@ -12,13 +12,12 @@ public final class ProcessStarts {
   /** Repeats a check while another thread starts the program {@code true} again and again. */
   public static void repeatMeanwhile(Executable check) throws Throwable {
     var starting =
-        new FutureTask<>(
-            () -> {
-              for (int i = 0; i < PROCESSES; i++) {
-                new ProcessBuilder("true").start().waitFor();
-              }
-              return PROCESSES;
-            });
+        new FutureTask<>(() -> {
+          for (int i = 0; i < PROCESSES; i++) {
+            new ProcessBuilder("true").start().waitFor();
+          }
+          return PROCESSES;
+        });
     new Thread(starting).start();
     try {
       do {

@@ -93,11 +93,10 @@ final class Records {
     var lines = new ArrayList<String>();
     skips.stream()
         .collect(groupingBy(Skip::reason, TreeMap::new, toList()))
-        .forEach(
-            (reason, group) -> {
-              lines.add("    " + count(group) + " skipped: " + reason);
-              lines.addAll(wrap(classes(group)));
-            });
+        .forEach((reason, group) -> {
+          lines.add("    " + count(group) + " skipped: " + reason);
+          lines.addAll(wrap(classes(group)));
+        });
     return lines;
   }
 

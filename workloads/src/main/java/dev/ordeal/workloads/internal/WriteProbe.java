@@ -103,9 +103,8 @@ public record WriteProbe(
               .filter(one -> schedule.isPolled(one.node(), context))
               .filter(one -> !isLate || serving.contains(one.node()))
               // A standby may block writes, so it is tried only if the other nodes keep failing.
-              .map(
-                  one ->
-                      one.duty() == Duty.NONE ? one.at(now + schedule.window().stability()) : one)
+              .map(one ->
+                  one.duty() == Duty.NONE ? one.at(now + schedule.window().stability()) : one)
               .toList();
       return new WriteProbe(writes, FIRST_NUMBER, new Probes(owed, Set.of()), now);
     }
@@ -120,12 +119,9 @@ public record WriteProbe(
       return reads
           .due(context, schedule)
           .filter(any -> context.time() < schedule.window().deadline())
-          .map(
-              step ->
-                  new Step(
-                      step.op(),
-                      step.process(),
-                      new Reading(step.rest(), serving, writes, probes)));
+          .map(step ->
+              new Step(
+                  step.op(), step.process(), new Reading(step.rest(), serving, writes, probes)));
     }
 
     @Override
@@ -162,12 +158,11 @@ public record WriteProbe(
   public Optional<Step> due(Context context, Schedule schedule) {
     return probes
         .begin(context, schedule)
-        .map(
-            one ->
-                new Step(
-                    Objects.requireNonNull(writes.get(one.f())).apply(number),
-                    one.process(),
-                    new WriteProbe(writes, number + 1, one.rest(), began)));
+        .map(one ->
+            new Step(
+                Objects.requireNonNull(writes.get(one.f())).apply(number),
+                one.process(),
+                new WriteProbe(writes, number + 1, one.rest(), began)));
   }
 
   @Override

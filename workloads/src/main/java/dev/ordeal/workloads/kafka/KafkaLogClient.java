@@ -192,14 +192,13 @@ final class KafkaLogClient implements LogClient {
     }
     var consumer = seeker();
     consumer.assign(offsets.keySet().stream().map(this::partition).toList());
-    offsets.forEach(
-        (key, offset) -> {
-          if (offset == 0) {
-            consumer.seekToBeginning(List.of(partition(key)));
-          } else {
-            consumer.seek(partition(key), offset);
-          }
-        });
+    offsets.forEach((key, offset) -> {
+      if (offset == 0) {
+        consumer.seekToBeginning(List.of(partition(key)));
+      } else {
+        consumer.seek(partition(key), offset);
+      }
+    });
   }
 
   @Override
@@ -234,12 +233,11 @@ final class KafkaLogClient implements LogClient {
     var offsets = new HashMap<String, Long>();
     member()
         .committed(new HashSet<>(keys.stream().map(this::partition).toList()))
-        .forEach(
-            (partition, offset) -> {
-              if (offset != null) {
-                offsets.put(key(partition.topic()), offset.offset());
-              }
-            });
+        .forEach((partition, offset) -> {
+          if (offset != null) {
+            offsets.put(key(partition.topic()), offset.offset());
+          }
+        });
     return offsets;
   }
 

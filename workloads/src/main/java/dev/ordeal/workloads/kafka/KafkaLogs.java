@@ -98,9 +98,8 @@ public final class KafkaLogs implements Client.Connector {
   @Override
   public Client connect(Node node) throws Exception {
     return OUTCOMES
-        .connector(
-            any ->
-                Clients.offsetLog(new KafkaLogClient(node.hostPort(), prefix, producer, consumer)))
+        .connector(any ->
+            Clients.offsetLog(new KafkaLogClient(node.hostPort(), prefix, producer, consumer)))
         .connect(node);
   }
 }

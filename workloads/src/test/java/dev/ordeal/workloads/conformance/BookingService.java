@@ -104,11 +104,10 @@ final class BookingService {
       plain = needsRepeats ? plain : plain.bug(bug, bug.anomalies);
     }
     return Stream.of(idempotent, plain)
-        .map(
-            entry ->
-                entry
-                    .allowing(Quirk.LATE_EFFECTS, Quirk.REDELIVERY)
-                    .bug(NodeBug.REPLICA_HANGS, "no-progress"))
+        .map(entry ->
+            entry
+                .allowing(Quirk.LATE_EFFECTS, Quirk.REDELIVERY)
+                .bug(NodeBug.REPLICA_HANGS, "no-progress"))
         .toList();
   }
 
@@ -140,13 +139,12 @@ final class BookingService {
   private Workload withClients() {
     Client.Connector clients =
         testbed.inVirtualTime(
-            Testbed.OUTCOMES.connector(
-                node ->
-                    op ->
-                        testbed
-                            .call(node.name(), () -> serve(op.f(), op.value()))
-                            .map(op::ok)
-                            .orElse(op.info(FailureCause.ERROR, "internal error"))));
+            Testbed.OUTCOMES.connector(node ->
+                op ->
+                    testbed
+                        .call(node.name(), () -> serve(op.f(), op.value()))
+                        .map(op::ok)
+                        .orElse(op.info(FailureCause.ERROR, "internal error"))));
     return checked(
             Actions.of("book", clients).generatesId().matchedBy(customers()),
             f -> Actions.of(f, clients))

@@ -83,9 +83,8 @@ final class Broker implements Remote.Service {
   private void checkFinalState() {
     long missing =
         lost.stream()
-            .filter(
-                job ->
-                    enqueued.contains(job) && !(needsAck ? acknowledged : received).contains(job))
+            .filter(job ->
+                enqueued.contains(job) && !(needsAck ? acknowledged : received).contains(job))
             .count();
     if (missing > (redelivery.isPresent() ? 0 : indeterminate)) {
       testbed.violated();

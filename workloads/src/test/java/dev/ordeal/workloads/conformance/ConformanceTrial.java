@@ -39,11 +39,9 @@ class ConformanceTrial {
     int runs = (half(entry) + bugs - 1) / bugs;
     assertAll(
         IntStream.range(0, bugs)
-            .mapToObj(
-                i ->
-                    () ->
-                        conformance.checkBuggy(
-                            entry.bugs().get(i), SEEDS / 2 + 1L + i * runs, runs)));
+            .mapToObj(i ->
+                () ->
+                    conformance.checkBuggy(entry.bugs().get(i), SEEDS / 2 + 1L + i * runs, runs)));
   }
 
   private static int half(Entry entry) {

@@ -46,12 +46,11 @@ final class CoordinationEntries {
             stuckOrOrphaned(exclusive("session", Expiry.SESSION, Owner.KEY)),
             probed(stuck(Entry.of("Locks.exclusive lease", CoordinationEntries::leased)))
                 .allowing(Quirk.SESSION_BOUND))
-        .map(
-            entry ->
-                entry
-                    .allowing(Quirk.REENTRANT, Quirk.IDEMPOTENT_RELEASE)
-                    .bug(LockService.Bug.GRANTS_TWICE, "mutual-exclusion")
-                    .bug(LockService.Bug.FORGETS_HOLDER_IN_OUTAGE, "mutual-exclusion"));
+        .map(entry ->
+            entry
+                .allowing(Quirk.REENTRANT, Quirk.IDEMPOTENT_RELEASE)
+                .bug(LockService.Bug.GRANTS_TWICE, "mutual-exclusion")
+                .bug(LockService.Bug.FORGETS_HOLDER_IN_OUTAGE, "mutual-exclusion"));
   }
 
   private static Entry exclusive(String variant, Expiry expiry, Owner owner) {
@@ -84,15 +83,14 @@ final class CoordinationEntries {
                 "Locks.fenced lease",
                 testbed ->
                     Locks.fenced(new LockService(testbed, Expiry.FIXED_LEASE).fenced(), LEASE)))
-        .map(
-            entry ->
-                stuck(entry)
-                    .allowing(Quirk.REENTRANT, Quirk.IDEMPOTENT_RELEASE)
-                    .bug(LockService.Bug.RELEASES_FOR_ANY_CLIENT, "release-by-non-owner")
-                    .bug(LockService.Bug.REPEATS_TOKENS, "token-not-growing")
-                    .bug(LockService.Bug.RESETS_TOKENS_IN_OUTAGE, "token-not-growing")
-                    .bug(LockService.Bug.ACCEPTS_STALE_TOKENS, "stale-token-write")
-                    .bug(LockService.Bug.LOSES_WRITES, "stale-read"));
+        .map(entry ->
+            stuck(entry)
+                .allowing(Quirk.REENTRANT, Quirk.IDEMPOTENT_RELEASE)
+                .bug(LockService.Bug.RELEASES_FOR_ANY_CLIENT, "release-by-non-owner")
+                .bug(LockService.Bug.REPEATS_TOKENS, "token-not-growing")
+                .bug(LockService.Bug.RESETS_TOKENS_IN_OUTAGE, "token-not-growing")
+                .bug(LockService.Bug.ACCEPTS_STALE_TOKENS, "stale-token-write")
+                .bug(LockService.Bug.LOSES_WRITES, "stale-read"));
   }
 
   private static Entry stuck(Entry entry) {

@@ -95,17 +95,16 @@ class CoordinationTest {
   private static Client.Connector orphaningLock(Testbed testbed) {
     var free = new Semaphore(1);
     var grants = new AtomicInteger();
-    return testbed.inVirtualTime(
-        node ->
-            Clients.lock(
-                () -> {
-                  boolean isGranted = free.tryAcquire();
-                  if (isGranted && grants.incrementAndGet() == 2) {
-                    throw new TimeoutException("the response was lost");
-                  }
-                  return isGranted;
-                },
-                key -> free.release()));
+    return testbed.inVirtualTime(node ->
+        Clients.lock(
+            () -> {
+              boolean isGranted = free.tryAcquire();
+              if (isGranted && grants.incrementAndGet() == 2) {
+                throw new TimeoutException("the response was lost");
+              }
+              return isGranted;
+            },
+            key -> free.release()));
   }
 
   private void releaseAfterOneRejection(Semaphore free) {
@@ -196,11 +195,10 @@ class CoordinationTest {
             testbed, (node, request) -> new Reply(request.method().equals("PUT") ? 204 : 404, ""));
     var connector =
         testbed.inVirtualTime(
-            http.connector(
-                session ->
-                    Clients.store(
-                        key -> (Long) session.get("/vk/" + key).send().value(),
-                        (key, value) -> session.put("/kv/" + key).json(value).send())));
+            http.connector(session ->
+                Clients.store(
+                    key -> (Long) session.get("/vk/" + key).send().value(),
+                    (key, value) -> session.put("/kv/" + key).json(value).send())));
     var run =
         run(
             isStore

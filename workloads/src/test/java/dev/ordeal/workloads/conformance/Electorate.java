@@ -52,12 +52,11 @@ final class Electorate {
     this.isExclusive = isExclusive;
     this.victims = testbed.chance(0.5) ? testbed.nodes() : List.of("n1");
     testbed.nodes().forEach(node -> views.put(node, current));
-    testbed.onKill(
-        killed -> {
-          killed.forEach(node -> views.put(node, new Leadership(null, 0)));
-          current = new Leadership(null, current.term());
-          nextElection = testbed.now() + LAG.toNanos();
-        });
+    testbed.onKill(killed -> {
+      killed.forEach(node -> views.put(node, new Leadership(null, 0)));
+      current = new Leadership(null, current.term());
+      nextElection = testbed.now() + LAG.toNanos();
+    });
   }
 
   /** Returns an isolation and an outage that hit the leader. */
@@ -88,15 +87,14 @@ final class Electorate {
   Client.Connector connector(boolean hasTerms) {
     boolean isAtomic = testbed.chance(0.5);
     return testbed.inVirtualTime(
-        Testbed.OUTCOMES.connector(
-            node -> {
-              if (!hasTerms) {
-                return Clients.leader(node, () -> status(node).leader());
-              }
-              return isAtomic
-                  ? Clients.leaderAndTerm(node, () -> status(node))
-                  : Clients.leader(node, () -> status(node).leader(), () -> status(node).term());
-            }));
+        Testbed.OUTCOMES.connector(node -> {
+          if (!hasTerms) {
+            return Clients.leader(node, () -> status(node).leader());
+          }
+          return isAtomic
+              ? Clients.leaderAndTerm(node, () -> status(node))
+              : Clients.leader(node, () -> status(node).leader(), () -> status(node).term());
+        }));
   }
 
   private Leadership status(Node node) throws Exception {

@@ -148,9 +148,8 @@ class FinalPhaseTest {
   void many_keys_that_catch_up_at_once_end_it_soon() {
     var values = new HashMap<Long, Long>();
     var late =
-        Stores.of(
-            node ->
-                Clients.store(key -> isBefore(ofSeconds(5)) ? null : values.get(key), values::put));
+        Stores.of(node ->
+            Clients.store(key -> isBefore(ofSeconds(5)) ? null : values.get(key), values::put));
 
     var run = trial(late.durable()).recovery(ofSeconds(60)).run().assertValid();
 
@@ -160,16 +159,15 @@ class FinalPhaseTest {
   @Test
   void a_stale_read_that_was_never_repeated_decides_nothing() {
     var busy =
-        Sets.durable(
-            node ->
-                op -> {
-                  boolean lags =
-                      node.name().equals("n2") && op.f().equals("read") && !isBefore(Duration.ZERO);
-                  if (!lags) {
-                    return Clients.set(elements).invoke(op);
-                  }
-                  return isBefore(ofSeconds(1)) ? op.ok(List.of()) : op.fail("busy");
-                });
+        Sets.durable(node ->
+            op -> {
+              boolean lags =
+                  node.name().equals("n2") && op.f().equals("read") && !isBefore(Duration.ZERO);
+              if (!lags) {
+                return Clients.set(elements).invoke(op);
+              }
+              return isBefore(ofSeconds(1)) ? op.ok(List.of()) : op.fail("busy");
+            });
 
     assertThat(trial(busy).run().text()).contains("INCONCLUSIVE", "incomplete read was");
   }
@@ -178,16 +176,15 @@ class FinalPhaseTest {
   void a_key_that_one_node_cannot_read_is_inconclusive() {
     var values = new HashMap<Long, Long>();
     var corrupt =
-        Stores.of(
-            node ->
-                Clients.store(
-                    key -> {
-                      if (key == 0 && node.name().equals("n2")) {
-                        throw new IllegalStateException("checksum mismatch");
-                      }
-                      return values.get(key);
-                    },
-                    values::put));
+        Stores.of(node ->
+            Clients.store(
+                key -> {
+                  if (key == 0 && node.name().equals("n2")) {
+                    throw new IllegalStateException("checksum mismatch");
+                  }
+                  return values.get(key);
+                },
+                values::put));
 
     var run = trial(corrupt.durable()).run();
 
@@ -225,16 +222,15 @@ class FinalPhaseTest {
   @ValueSource(ints = {8, 1_000})
   void a_node_that_accepted_writes_beside_others_must_stop_rejecting_them(int seconds) {
     var readOnly =
-        Sets.durable(
-            node ->
-                op -> {
-                  boolean rejects =
-                      node.name().equals("n2")
-                          && op.f().equals("add")
-                          && testbed.now() > Testbed.TIME.toNanos() / 2
-                          && isBefore(ofSeconds(seconds));
-                  return rejects ? op.fail("read-only") : Clients.set(elements).invoke(op);
-                });
+        Sets.durable(node ->
+            op -> {
+              boolean rejects =
+                  node.name().equals("n2")
+                      && op.f().equals("add")
+                      && testbed.now() > Testbed.TIME.toNanos() / 2
+                      && isBefore(ofSeconds(seconds));
+              return rejects ? op.fail("read-only") : Clients.set(elements).invoke(op);
+            });
 
     assertThat(trial(readOnly).run().text())
         .contains(seconds < 20 ? "is VALID" : "is INCONCLUSIVE");
@@ -275,12 +271,10 @@ class FinalPhaseTest {
   @Test
   void fewer_clients_than_nodes_wait_for_a_replica_that_lags() {
     var lagging =
-        Sets.durable(
-            node ->
-                Clients.set(
-                    elements::add,
-                    () ->
-                        node.name().equals("n1") && isBefore(ofSeconds(7)) ? List.of() : elements));
+        Sets.durable(node ->
+            Clients.set(
+                elements::add,
+                () -> node.name().equals("n1") && isBefore(ofSeconds(7)) ? List.of() : elements));
 
     trial(lagging).concurrency(2).run().assertValid();
   }
@@ -289,10 +283,8 @@ class FinalPhaseTest {
   void a_queue_that_is_still_being_drained_has_lost_nothing() {
     var jobs = new ArrayDeque<Long>();
     var slow =
-        Jobs.once(
-            node ->
-                Clients.jobs(
-                    jobs::add, () -> testbed.chance(0.05) ? jobs.poll() : null, job -> {}));
+        Jobs.once(node ->
+            Clients.jobs(jobs::add, () -> testbed.chance(0.05) ? jobs.poll() : null, job -> {}));
 
     var run = trial(slow).recovery(ofSeconds(1)).run();
 
@@ -343,12 +335,11 @@ class FinalPhaseTest {
   @ValueSource(ints = {0, 7})
   void a_custom_workload_derives_its_reads_from_the_history(int keys) {
     var polls =
-        FinalPolls.from(
-            history ->
-                history
-                    .oks("write")
-                    .filter(write -> keys > 0)
-                    .map(write -> Op.invoke("read", (Long) write.value() % keys)));
+        FinalPolls.from(history ->
+            history
+                .oks("write")
+                .filter(write -> keys > 0)
+                .map(write -> Op.invoke("read", (Long) write.value() % keys)));
     var writes = Generators.forEach(i -> Op.invoke("write", i)).rate(20);
     var own = new Workload("own", node -> Op::ok, writes, polls, "own", any -> Verdict.valid());
 

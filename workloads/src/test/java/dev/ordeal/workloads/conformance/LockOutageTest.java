@@ -76,11 +76,10 @@ class LockOutageTest {
     Server(long seed, boolean isDurable) {
       this.seed = seed;
       testbed = new Testbed(new SplittableRandom(seed), 1, Set.of());
-      testbed.onKill(
-          nodes -> {
-            crashes++;
-            holder = isDurable ? holder : FREE;
-          });
+      testbed.onKill(nodes -> {
+        crashes++;
+        holder = isDurable ? holder : FREE;
+      });
     }
 
     Op serve(Op op) {
@@ -93,24 +92,23 @@ class LockOutageTest {
     }
 
     Client.Connector connector(Symptom symptom) {
-      return testbed.inVirtualTime(
-          node -> {
-            if (symptom == Symptom.REFUSED && !testbed.isUp(node.name())) {
-              throw new ConnectException("Connection refused");
-            }
-            int connectedAfter = testbed.isUp(node.name()) ? crashes : -1;
-            var cause = symptom == Symptom.ERROR ? FailureCause.ERROR : FailureCause.NO_RESPONSE;
-            return op -> {
-              if (connectedAfter == crashes) {
-                return serve(op);
-              }
-              return symptom == Symptom.REJECTED
-                      && op.f().equals("acquire")
-                      && !testbed.isUp(node.name())
-                  ? op.fail("held")
-                  : op.info(cause, "down");
-            };
-          });
+      return testbed.inVirtualTime(node -> {
+        if (symptom == Symptom.REFUSED && !testbed.isUp(node.name())) {
+          throw new ConnectException("Connection refused");
+        }
+        int connectedAfter = testbed.isUp(node.name()) ? crashes : -1;
+        var cause = symptom == Symptom.ERROR ? FailureCause.ERROR : FailureCause.NO_RESPONSE;
+        return op -> {
+          if (connectedAfter == crashes) {
+            return serve(op);
+          }
+          return symptom == Symptom.REJECTED
+                  && op.f().equals("acquire")
+                  && !testbed.isUp(node.name())
+              ? op.fail("held")
+              : op.info(cause, "down");
+        };
+      });
     }
 
     /** Returns clients whose pool waits for the server, and whose release never fails. */
@@ -454,11 +452,10 @@ class LockOutageTest {
         false,
         server ->
             server.trial(
-                server.afterRestart(
-                    (op, client) ->
-                        server.testbed.now() < ofSeconds(11).toNanos()
-                            ? server.delayed(op.fail("loading"), POLL)
-                            : client.begin(op))),
+                server.afterRestart((op, client) ->
+                    server.testbed.now() < ofSeconds(11).toNanos()
+                        ? server.delayed(op.fail("loading"), POLL)
+                        : client.begin(op))),
         run -> assertUndecided(run, KEPT_OUT));
   }
 
@@ -487,15 +484,12 @@ class LockOutageTest {
         false,
         server ->
             server.trial(
-                server.afterRestart(
-                    (op, client) ->
-                        client
-                            .begin(op)
-                            .thenCompose(
-                                result ->
-                                    server.delayed(
-                                        result,
-                                        ofMillis(result.type() == Op.Type.OK ? millis : 0))))),
+                server.afterRestart((op, client) ->
+                    client
+                        .begin(op)
+                        .thenCompose(result ->
+                            server.delayed(
+                                result, ofMillis(result.type() == Op.Type.OK ? millis : 0))))),
         run -> {
           if (millis < 2000) {
             run.assertAnomaly("mutual-exclusion");

@@ -89,11 +89,10 @@ final class LockService implements Remote.Service {
   LockService(Testbed testbed, Expiry expiry) {
     this.testbed = testbed;
     this.expiry = testbed.has(Quirk.SESSION_BOUND) ? Expiry.SESSION : expiry;
-    testbed.onKill(
-        victims -> {
-          owner = testbed.has(Bug.FORGETS_HOLDER_IN_OUTAGE) ? NO_HOLDER : owner;
-          token = testbed.has(Bug.RESETS_TOKENS_IN_OUTAGE) ? 0 : token;
-        });
+    testbed.onKill(victims -> {
+      owner = testbed.has(Bug.FORGETS_HOLDER_IN_OUTAGE) ? NO_HOLDER : owner;
+      token = testbed.has(Bug.RESETS_TOKENS_IN_OUTAGE) ? 0 : token;
+    });
   }
 
   /** Returns clients of an exclusive lock. */

@@ -68,25 +68,23 @@ final class LogBroker {
     this.testbed = testbed;
     this.isLenient = isLenient;
     lag = testbed.has(Quirk.LATE_EFFECTS) ? testbed.upTo(Testbed.TIME.dividedBy(10)) : 0;
-    testbed.onKill(
-        any -> {
-          logs.keySet().forEach(this::crash);
-          if (testbed.has(LogBug.FORGETS_COMMITS_AT_A_KILL) && hasCommit) {
-            committed.clear();
-            testbed.violated();
-          } else if (testbed.has(LogBug.FORGETS_THE_LATEST_COMMIT) && !overwritten.isEmpty()) {
-            committed.putAll(overwritten);
-            testbed.violated();
-          }
-        });
-    testbed.onHeal(
-        () -> {
-          // A node that recovers late is not polled for long enough to show a stall.
-          boolean stalls = testbed.has(LogBug.STALLS) && !testbed.has(Quirk.SLOW_RECOVERY);
-          if (stalls || (testbed.has(LogBug.FORGETS_COMMITS) && hasCommit)) {
-            testbed.violated();
-          }
-        });
+    testbed.onKill(any -> {
+      logs.keySet().forEach(this::crash);
+      if (testbed.has(LogBug.FORGETS_COMMITS_AT_A_KILL) && hasCommit) {
+        committed.clear();
+        testbed.violated();
+      } else if (testbed.has(LogBug.FORGETS_THE_LATEST_COMMIT) && !overwritten.isEmpty()) {
+        committed.putAll(overwritten);
+        testbed.violated();
+      }
+    });
+    testbed.onHeal(() -> {
+      // A node that recovers late is not polled for long enough to show a stall.
+      boolean stalls = testbed.has(LogBug.STALLS) && !testbed.has(Quirk.SLOW_RECOVERY);
+      if (stalls || (testbed.has(LogBug.FORGETS_COMMITS) && hasCommit)) {
+        testbed.violated();
+      }
+    });
   }
 
   static List<Entry> entries() {

@@ -120,12 +120,11 @@ final class OrderService {
 
   private Client.Connector connector(BiPredicate<String, Long> handler) {
     return testbed.inVirtualTime(
-        Testbed.OUTCOMES.connector(
-            node ->
-                op ->
-                    testbed.call(node.name(), () -> handler.test(node.name(), (Long) op.value()))
-                        ? op.ok()
-                        : op.info(FailureCause.ERROR, "internal error")));
+        Testbed.OUTCOMES.connector(node ->
+            op ->
+                testbed.call(node.name(), () -> handler.test(node.name(), (Long) op.value()))
+                    ? op.ok()
+                    : op.info(FailureCause.ERROR, "internal error")));
   }
 
   private Actions checked(Actions orders) {

@@ -46,18 +46,17 @@ record OutageSteps(Outage outage, int count, boolean isIdle, Duration pause)
   public Generator schedule() {
     var steps =
         IntStream.rangeClosed(1, count)
-            .mapToObj(
-                step ->
-                    sequence(
-                        mark(
-                            new RunEvent.Step(
-                                InjectionId.NONE,
-                                "",
-                                Optional.empty(),
-                                Optional.of("kill").filter(any -> isIdle))),
-                        Generators.invoke(UNRELATED, Map.of()),
-                        outage.schedule(),
-                        recovered(step)));
+            .mapToObj(step ->
+                sequence(
+                    mark(
+                        new RunEvent.Step(
+                            InjectionId.NONE,
+                            "",
+                            Optional.empty(),
+                            Optional.of("kill").filter(any -> isIdle))),
+                    Generators.invoke(UNRELATED, Map.of()),
+                    outage.schedule(),
+                    recovered(step)));
     return sequence(
         mark(new RunEvent.Agenda(true, "", List.of(), List.of(), List.of(), false, false)),
         recovered(0),

@@ -98,13 +98,12 @@ class RecoveryChecksTest {
   @Tag("long")
   void the_checks_do_not_disturb_a_correct_service(Entry entry) {
     Entry stepped =
-        entry.adjusting(
-            (of, trial) ->
-                entry
-                    .trial()
-                    .apply(of, trial)
-                    .faults(new OutageSteps(of.outage(), 3, false))
-                    .time(ofMinutes(10)));
+        entry.adjusting((of, trial) ->
+            entry
+                .trial()
+                .apply(of, trial)
+                .faults(new OutageSteps(of.outage(), 3, false))
+                .time(ofMinutes(10)));
     new Conformance(stepped, store).checkCorrect(LongStream.rangeClosed(1, Long.getLong("n", 2)));
   }
 

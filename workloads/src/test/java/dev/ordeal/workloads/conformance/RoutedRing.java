@@ -68,13 +68,12 @@ final class RoutedRing {
     var clients =
         Testbed.OUTCOMES
             .reads("reach")
-            .connector(
-                node ->
-                    op -> {
-                      String to = (String) ((Map<?, ?>) op.value()).get("to");
-                      return op.ok(
-                          Map.of("way", testbed.call(node.name(), () -> reach(node.name(), to))));
-                    });
+            .connector(node ->
+                op -> {
+                  String to = (String) ((Map<?, ?>) op.value()).get("to");
+                  return op.ok(
+                      Map.of("way", testbed.call(node.name(), () -> reach(node.name(), to))));
+                });
     return Routes.within(testbed.inVirtualTime(clients), WITHIN, links);
   }
 

@@ -201,8 +201,7 @@ final class ServiceEntries {
                             new Broker(w, Optional.of(AGAIN), true).connector(), AGAIN))
                 .bug(APPLIES_TWICE, "taken-after-ack")
                 .bug(QueueBug.NEVER_REDELIVERS, "lost-job"))
-        .map(
-            entry ->
-                with(entry, LOSSES, "lost-job").allowing(Quirk.LATE_EFFECTS, Quirk.EMPTY_POLLS));
+        .map(entry ->
+            with(entry, LOSSES, "lost-job").allowing(Quirk.LATE_EFFECTS, Quirk.EMPTY_POLLS));
   }
 }

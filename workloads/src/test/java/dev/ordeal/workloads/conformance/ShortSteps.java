@@ -84,12 +84,11 @@ abstract class ShortSteps {
   }
 
   void atKill(int number, Runnable damage) {
-    testbed.onKill(
-        any -> {
-          if (kills == number) {
-            damage.run();
-          }
-        });
+    testbed.onKill(any -> {
+      if (kills == number) {
+        damage.run();
+      }
+    });
   }
 
   double seconds() {

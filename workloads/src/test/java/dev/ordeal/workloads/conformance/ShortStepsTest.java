@@ -82,18 +82,17 @@ class ShortStepsTest extends ShortSteps {
   void a_worker_that_dies_with_nothing_pending_has_stalled(String how, int recovery) {
     var later = new AtomicInteger();
     var orders =
-        orders(
-            (node, id) ->
-                mailIf(
-                    kills == 0
-                        || switch (how) {
-                          case "at once" -> false;
-                          case "after a probe" -> later.incrementAndGet() < 2;
-                          case "at the last action" -> later.incrementAndGet() < 7;
-                          case "on a node" -> node.equals("n1");
-                          default -> id % 6 > 0;
-                        },
-                    id));
+        orders((node, id) ->
+            mailIf(
+                kills == 0
+                    || switch (how) {
+                      case "at once" -> false;
+                      case "after a probe" -> later.incrementAndGet() < 2;
+                      case "at the last action" -> later.incrementAndGet() < 7;
+                      case "on a node" -> node.equals("n1");
+                      default -> id % 6 > 0;
+                    },
+                id));
     assertEnd(trial(orders, 3, recovery).run(), 1, "stalled-effect in mails");
     assertThat(seconds()).isLessThan(recovery == 0 ? 72 : 12);
   }
@@ -103,9 +102,8 @@ class ShortStepsTest extends ShortSteps {
   void a_worker_that_drops_only_the_probes_has_lost_them(int from, int to, int recovery) {
     var later = new AtomicInteger();
     var orders =
-        orders(
-            (node, id) ->
-                mailIf(kills == 0 || later.incrementAndGet() < from || later.get() > to, id));
+        orders((node, id) ->
+            mailIf(kills == 0 || later.incrementAndGet() < from || later.get() > to, id));
     assertEnd(trial(orders, 3, recovery).run(), 1, "lost-effect in mails");
   }
 
@@ -257,11 +255,10 @@ class ShortStepsTest extends ShortSteps {
   void an_optional_effect_must_resume_in_a_plan_without_checks() {
     var news = new ArrayList<Long>();
     var orders =
-        orders(
-            (node, id) -> {
-              mail(node, id);
-              news.addAll(kills == 0 ? List.of(id) : List.of());
-            });
+        orders((node, id) -> {
+          mail(node, id);
+          news.addAll(kills == 0 ? List.of(id) : List.of());
+        });
 
     Run run =
         trial(orders.eventually(Effect.atMostOnce("news", () -> news)), 0, 10)
@@ -364,13 +361,12 @@ class ShortStepsTest extends ShortSteps {
   void a_dead_subscriber_leaves_the_items_of_the_probes() {
     var stale = new ArrayList<Long>();
     var orders =
-        orders(
-            (node, id) -> {
-              mail(node, id);
-              if (kills > 1 && node.equals("n2")) {
-                stale.add(id);
-              }
-            });
+        orders((node, id) -> {
+          mail(node, id);
+          if (kills > 1 && node.equals("n2")) {
+            stale.add(id);
+          }
+        });
     assertEnd(
         trial(orders.eventually("cache", () -> stale), 3, 10).run(),
         2,
@@ -401,11 +397,10 @@ class ShortStepsTest extends ShortSteps {
     atKill(1, () -> rows.remove(0));
     Run run =
         trial(
-                orders(
-                    (node, id) ->
-                        testbed.after(
-                            kills * ofSeconds(3L * later.addAndGet(kills)).toNanos(),
-                            () -> mails.add(id))),
+                orders((node, id) ->
+                    testbed.after(
+                        kills * ofSeconds(3L * later.addAndGet(kills)).toNanos(),
+                        () -> mails.add(id))),
                 2,
                 10)
             .run();
@@ -496,13 +491,12 @@ class ShortStepsTest extends ShortSteps {
       int recovery, int resumes, int oneIn, boolean isCorrect) {
     var news = new ArrayList<Long>();
     var orders =
-        orders(
-            (node, id) -> {
-              mail(node, id);
-              if (id % oneIn == 0 && (kills != 3 || seconds() > resumes)) {
-                news.add(id);
-              }
-            });
+        orders((node, id) -> {
+          mail(node, id);
+          if (id % oneIn == 0 && (kills != 3 || seconds() > resumes)) {
+            news.add(id);
+          }
+        });
 
     Run run = trial(orders.eventually(Effect.atMostOnce("news", () -> news)), 5, recovery).run();
 

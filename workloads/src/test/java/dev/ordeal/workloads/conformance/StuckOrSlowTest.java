@@ -127,13 +127,12 @@ class StuckOrSlowTest {
   void a_restart_must_not_hide_a_dead_consumer(int death, String expected) {
     Run run =
         withRestart(
-            orders(
-                id -> {
-                  outbox.add(id);
-                  while ((seconds() < death || seconds() > 18) && !outbox.isEmpty()) {
-                    rows.add(outbox.remove());
-                  }
-                }));
+            orders(id -> {
+              outbox.add(id);
+              while ((seconds() < death || seconds() > 18) && !outbox.isEmpty()) {
+                rows.add(outbox.remove());
+              }
+            }));
 
     assertThat(run.verdict().evidence().causes().stream().map(Gap::code).collect(joining()))
         .isEqualTo(expected);
@@ -222,13 +221,12 @@ class StuckOrSlowTest {
   @Test
   void a_circuit_breaker_may_stay_open_for_a_minute() {
     var orders =
-        orders(
-            id -> {
-              if (seconds() > 3 && seconds() < 63) {
-                throw new IllegalStateException("circuit open");
-              }
-              rows.add(id);
-            });
+        orders(id -> {
+          if (seconds() > 3 && seconds() < 63) {
+            throw new IllegalStateException("circuit open");
+          }
+          rows.add(id);
+        });
 
     trial(orders.workload()).run().assertValid();
   }

@@ -90,13 +90,12 @@ class UnservedClientsTest {
           Runnable respond = () -> testbed.after(1_000_000, () -> response.complete(op.ok()));
           if (op.f().equals("acquire")) {
             boolean isLost = op.process() == 1 && !queue.isEmpty() && ++acquires[0] == 3;
-            queue.add(
-                () -> {
-                  holder = isLost ? Integer.MAX_VALUE : op.process();
-                  if (!isLost) {
-                    respond.run();
-                  }
-                });
+            queue.add(() -> {
+              holder = isLost ? Integer.MAX_VALUE : op.process();
+              if (!isLost) {
+                respond.run();
+              }
+            });
           } else {
             holder = holder == op.process() ? -1 : holder;
             respond.run();

@@ -63,10 +63,9 @@ class WriteProbeTest {
 
   static Stream<Arguments> probingWorkloads() {
     return Stream.of(true, false)
-        .flatMap(
-            recovers ->
-                Stream.of("set", "store", "cache", "counter", "jobs", "appends")
-                    .map(name -> Arguments.of(name, recovers)));
+        .flatMap(recovers ->
+            Stream.of("set", "store", "cache", "counter", "jobs", "appends")
+                .map(name -> Arguments.of(name, recovers)));
   }
 
   @ParameterizedTest

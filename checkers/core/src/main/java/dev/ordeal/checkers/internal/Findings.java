@@ -91,11 +91,10 @@ public final class Findings {
   public Verdict verdict() {
     var anomalies = new ArrayList<Anomaly>();
     var counts = new LinkedHashMap<String, Verdict.Count>();
-    byName.forEach(
-        (name, kind) -> {
-          kind.keptByObserver.values().forEach(kept -> anomalies.addAll(kept.values()));
-          counts.put(name, Verdict.Count.exactly(kind.affected.size()));
-        });
+    byName.forEach((name, kind) -> {
+      kind.keptByObserver.values().forEach(kept -> anomalies.addAll(kept.values()));
+      counts.put(name, Verdict.Count.exactly(kind.affected.size()));
+    });
     return Verdict.of(anomalies).withCounts(counts);
   }
 

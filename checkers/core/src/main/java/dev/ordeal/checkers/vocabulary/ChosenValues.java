@@ -64,10 +64,9 @@ record ChosenValues(Vocabulary vocabulary, History history) {
         .flatMap(operation -> unwrapped(word.inner(operation.output())))
         .filter(unwritten::contains)
         .findFirst()
-        .map(
-            value ->
-                "%s is read, which no client wrote but one %s returned, as if the server chose it"
-                    .formatted(Notation.value(value), word.f()))
+        .map(value ->
+            "%s is read, which no client wrote but one %s returned, as if the server chose it"
+                .formatted(Notation.value(value), word.f()))
         .map(because -> new Misunderstanding(word.f(), 1, because, HINT));
   }
 

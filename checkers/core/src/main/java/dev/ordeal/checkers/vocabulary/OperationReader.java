@@ -69,12 +69,11 @@ final class OperationReader {
   void endWith(Map<String, Op> taken) {
     var operation = lookups.values().stream().map(FunctionLookup::f).toList();
     var silent = vocabulary.functions().stream().filter(word -> !operation.contains(word)).toList();
-    taken.forEach(
-        (f, first) -> {
-          if (Synonyms.of(f, silent).isPresent()) {
-            unknown(first);
-          }
-        });
+    taken.forEach((f, first) -> {
+      if (Synonyms.of(f, silent).isPresent()) {
+        unknown(first);
+      }
+    });
   }
 
   /** Records an operation of an unknown function. All of them are reported as one problem. */

@@ -94,11 +94,8 @@ final class Reader {
         && history
             .invocations()
             .mapToObj(history::value)
-            .anyMatch(
-                input ->
-                    input instanceof List<?> pair
-                        && pair.size() == 2
-                        && names.contains(pair.get(0)));
+            .anyMatch(input ->
+                input instanceof List<?> pair && pair.size() == 2 && names.contains(pair.get(0)));
   }
 
   private Function function(String f, int at) {

@@ -54,27 +54,24 @@ final class Synonyms {
                 .split("[^\\p{L}\\p{N}]+"));
     var ofWords = words.stream().flatMap(word -> exact(word, known).stream()).distinct().toList();
     return exact(plain(f), known)
-        .or(
-            () ->
-                ofWords.stream()
-                    .filter(
-                        any ->
-                            ofWords.size() == 1
-                                && words.size() == 2
-                                && Collections.disjoint(words, CONDITIONS))
-                    .findFirst());
+        .or(() ->
+            ofWords.stream()
+                .filter(any ->
+                    ofWords.size() == 1
+                        && words.size() == 2
+                        && Collections.disjoint(words, CONDITIONS))
+                .findFirst());
   }
 
   private static Optional<String> exact(String f, Collection<String> known) {
     return known.stream()
         .filter(word -> plain(word).equals(f))
         .findFirst()
-        .or(
-            () ->
-                GROUPS.stream()
-                    .filter(group -> group.synonyms().contains(f))
-                    .flatMap(group -> known.stream().filter(group.names()::contains))
-                    .findFirst());
+        .or(() ->
+            GROUPS.stream()
+                .filter(group -> group.synonyms().contains(f))
+                .flatMap(group -> known.stream().filter(group.names()::contains))
+                .findFirst());
   }
 
   /**

@@ -61,17 +61,11 @@ public final class AnomalyTable {
 
   private static Map<String, AnomalyKind> read() {
     var kinds = new LinkedHashMap<String, AnomalyKind>();
-    AnomalyCatalogue.ENTRIES.forEach(
-        (name, one) ->
-            kinds.put(
-                name,
-                new AnomalyKind(
-                    one.topic(),
-                    name,
-                    one.formalName(),
-                    one.meaning(),
-                    one.causes(),
-                    one.aliases())));
+    AnomalyCatalogue.ENTRIES.forEach((name, one) ->
+        kinds.put(
+            name,
+            new AnomalyKind(
+                one.topic(), name, one.formalName(), one.meaning(), one.causes(), one.aliases())));
     return Collections.unmodifiableMap(kinds);
   }
 }

@@ -56,12 +56,8 @@ final class CounterCauses {
         .filter(op -> op.value() instanceof Long && isRead(op))
         .sorted(Comparator.comparing(op -> !op.equals(found.breaks())))
         .limit(MOST_READS)
-        .flatMap(
-            read ->
-                missing(read)
-                    .filter(this::isProof)
-                    .map(cause -> complete(cause, read, found))
-                    .stream())
+        .flatMap(read ->
+            missing(read).filter(this::isProof).map(cause -> complete(cause, read, found)).stream())
         .findFirst();
   }
 
@@ -121,30 +117,26 @@ final class CounterCauses {
     var descriptions = CauseDescriptions.of(history, List.of(read), List.of());
     String shows = descriptions.shows(read, new Item(null, result)) + ", ";
     return causes(all.failed, sums, result)
-        .map(
-            causes ->
-                descriptions.anomaly(
-                    "aborted-read",
-                    shows
-                        + "as if "
-                        + operations(causes, descriptions)
-                        + " had been applied despite failing",
-                    List.of(read),
-                    causes))
-        .or(
-            () ->
-                causes(retried(all), sums, result)
-                    .map(causes -> repeated(read, shows, causes, descriptions)))
-        .or(
-            () ->
-                causes(all.later, sums, result)
-                    .map(
-                        causes ->
-                            descriptions.anomaly(
-                                "future-read",
-                                shows + "before " + operations(causes, descriptions) + " began",
-                                List.of(read),
-                                causes)))
+        .map(causes ->
+            descriptions.anomaly(
+                "aborted-read",
+                shows
+                    + "as if "
+                    + operations(causes, descriptions)
+                    + " had been applied despite failing",
+                List.of(read),
+                causes))
+        .or(() ->
+            causes(retried(all), sums, result)
+                .map(causes -> repeated(read, shows, causes, descriptions)))
+        .or(() ->
+            causes(all.later, sums, result)
+                .map(causes ->
+                    descriptions.anomaly(
+                        "future-read",
+                        shows + "before " + operations(causes, descriptions) + " began",
+                        List.of(read),
+                        causes)))
         .or(() -> unexplained(read, sums, result, shows, descriptions));
   }
 

@@ -63,11 +63,10 @@ record ForkedReads(History history, ValueFlow<?> flow) {
     return history
         .invocations()
         .filter(at -> at < showing.index() && flow.isKnown(history, at))
-        .filter(
-            at ->
-                history.outcome(at) == Type.OK
-                    ? history.partner(at) > began
-                    : history.outcome(at) != Type.FAIL)
+        .filter(at ->
+            history.outcome(at) == Type.OK
+                ? history.partner(at) > began
+                : history.outcome(at) != Type.FAIL)
         .filter(at -> flow.brought(ValueFlow.begun(history, at)).stream().anyMatch(only::contains))
         .mapToObj(history::get)
         .findFirst();

@@ -23,13 +23,11 @@ final class PossibleSources {
     this.isTimed = flow.isTimed();
     positions
         .filter(at -> flow.isKnown(history, at))
-        .forEach(
-            at ->
-                flow.brought(ValueFlow.begun(history, at)).stream()
-                    .filter(wanted::contains)
-                    .forEach(
-                        item ->
-                            invocations.computeIfAbsent(item, any -> new ArrayList<>()).add(at)));
+        .forEach(at ->
+            flow.brought(ValueFlow.begun(history, at)).stream()
+                .filter(wanted::contains)
+                .forEach(
+                    item -> invocations.computeIfAbsent(item, any -> new ArrayList<>()).add(at)));
   }
 
   /**

@@ -74,13 +74,12 @@ final class StringPieces {
     var next = new ArrayList<String>();
     byLength
         .getOrDefault(key, Map.of())
-        .forEach(
-            (length, pieces) -> {
-              int end = at + length;
-              if (end <= result.length() && pieces.contains(result.substring(at, end))) {
-                next.add(result.substring(at, end));
-              }
-            });
+        .forEach((length, pieces) -> {
+          int end = at + length;
+          if (end <= result.length() && pieces.contains(result.substring(at, end))) {
+            next.add(result.substring(at, end));
+          }
+        });
     return next;
   }
 }

@@ -63,12 +63,11 @@ final class ValueOrigins {
     return suspects.stream()
         .filter(one -> !isExplained(one, sources))
         .findFirst()
-        .or(
-            () ->
-                suspects.stream()
-                    .map(this::withEarlierTakes)
-                    .filter(one -> !isExplained(one, sources))
-                    .findFirst())
+        .or(() ->
+            suspects.stream()
+                .map(this::withEarlierTakes)
+                .filter(one -> !isExplained(one, sources))
+                .findFirst())
         .map(one -> anomaly(one, sources));
   }
 
@@ -102,16 +101,15 @@ final class ValueOrigins {
       Call call = ValueFlow.ended(history, history.partner(op.index()));
       Map<Item, Integer> counts = new LinkedHashMap<>();
       items(call).forEach(item -> counts.merge(item, 1, Integer::sum));
-      counts.forEach(
-          (item, times) -> {
-            if (flow.isTake(call)) {
-              List<Op> all = takers.computeIfAbsent(item, any -> new ArrayList<>());
-              all.add(op);
-              shown.add(new Shown(item, List.copyOf(all), all.size()));
-            } else {
-              shown.add(new Shown(item, List.of(op), times));
-            }
-          });
+      counts.forEach((item, times) -> {
+        if (flow.isTake(call)) {
+          List<Op> all = takers.computeIfAbsent(item, any -> new ArrayList<>());
+          all.add(op);
+          shown.add(new Shown(item, List.copyOf(all), all.size()));
+        } else {
+          shown.add(new Shown(item, List.of(op), times));
+        }
+      });
     }
     shown.sort(Comparator.comparing(one -> !one.last().equals(found.breaks())));
     return shown;

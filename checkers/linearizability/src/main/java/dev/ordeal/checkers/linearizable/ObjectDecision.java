@@ -73,11 +73,10 @@ record ObjectDecision(
             .toArray(int[][]::new);
     return search
         .find(whole, model, keys, hints)
-        .map(
-            found ->
-                IntStream.range(0, parts.size())
-                    .mapToObj(i -> parts.get(i).reordered(whole, found.get(i)))
-                    .toList());
+        .map(found ->
+            IntStream.range(0, parts.size())
+                .mapToObj(i -> parts.get(i).reordered(whole, found.get(i)))
+                .toList());
   }
 
   private ObjectDecision reordered(Problem whole, Ordered found) {

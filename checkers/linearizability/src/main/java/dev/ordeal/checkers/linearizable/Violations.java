@@ -122,10 +122,8 @@ final class Violations {
             limit -> Optional.empty());
     return source
         .map(other -> new Minimised(one.part(), other.problem(), other.witness()))
-        .filter(
-            other ->
-                confirm(other.problem(), other.small(), WitnessCheck.MAX_STEPS)
-                    == Confirmation.GRAPH);
+        .filter(other ->
+            confirm(other.problem(), other.small(), WitnessCheck.MAX_STEPS) == Confirmation.GRAPH);
   }
 
   private Anomaly anomaly(Minimised one, Refuted witness) {

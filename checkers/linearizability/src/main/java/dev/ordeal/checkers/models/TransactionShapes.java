@@ -103,13 +103,12 @@ public final class TransactionShapes {
     return requested != null
         && returned != null
         && IntStream.range(0, requested.size())
-            .anyMatch(
-                i ->
-                    requested.get(i) instanceof List<?> one
-                        && !one.get(0).equals("r")
-                        && one.get(2) == null
-                        && returned.get(i) instanceof List<?> other
-                        && other.size() == STEP_LENGTH
-                        && other.get(2) != null);
+            .anyMatch(i ->
+                requested.get(i) instanceof List<?> one
+                    && !one.get(0).equals("r")
+                    && one.get(2) == null
+                    && returned.get(i) instanceof List<?> other
+                    && other.size() == STEP_LENGTH
+                    && other.get(2) != null);
   }
 }

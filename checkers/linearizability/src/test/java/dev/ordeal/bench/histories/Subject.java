@@ -47,13 +47,12 @@ public record Subject(String name, Model<?> model, Function<Shape, History> hist
     return ALL.stream()
         .filter(subject -> subject.name.equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no "
-                        + name
-                        + ": measure one of "
-                        + ALL.stream().map(Subject::name).toList()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no "
+                    + name
+                    + ": measure one of "
+                    + ALL.stream().map(Subject::name).toList()));
   }
 
   /** Generates the history with the given parameters. */

@@ -99,11 +99,10 @@ class ContinuedClientsTest {
     List<Operation> operations =
         exact
             .operations()
-            .map(
-                one ->
-                    new Operation(
-                        ops.get(one.invoke().index()),
-                        one.completion().map(end -> ops.get(end.index()))))
+            .map(one ->
+                new Operation(
+                    ops.get(one.invoke().index()),
+                    one.completion().map(end -> ops.get(end.index()))))
             .filter(one -> one.outcome() != Op.Type.FAIL)
             .toList();
     if (operations.isEmpty()) {

@@ -34,11 +34,10 @@ class MinConflictsTest {
     var problem = Problem.of(history, MODEL);
     return search
         .find(problem, MODEL, new int[0][])
-        .map(
-            found ->
-                found.stream()
-                    .map(one -> Arrays.stream(one.order()).map(problem::invocation).toArray())
-                    .toArray(int[][]::new));
+        .map(found ->
+            found.stream()
+                .map(one -> Arrays.stream(one.order()).map(problem::invocation).toArray())
+                .toArray(int[][]::new));
   }
 
   /** Returns a small history in which some reads return a random value. */

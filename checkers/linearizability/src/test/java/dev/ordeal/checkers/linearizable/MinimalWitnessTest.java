@@ -132,20 +132,16 @@ class MinimalWitnessTest {
   private static boolean usesTokenInFlight(History history) {
     return history
         .oks("write")
-        .anyMatch(
-            write -> {
-              if (!(history.invocation(write).value() instanceof Map<?, ?> input)) {
-                return false;
-              }
-              var grants =
-                  history
-                      .oks("acquire")
-                      .filter(grant -> token(grant.value()) >= token(input))
-                      .toList();
-              return grants.stream().allMatch(grant -> grant.index() > write.index())
-                  && grants.stream()
-                      .anyMatch(grant -> history.invocation(grant).time() <= write.time());
-            });
+        .anyMatch(write -> {
+          if (!(history.invocation(write).value() instanceof Map<?, ?> input)) {
+            return false;
+          }
+          var grants =
+              history.oks("acquire").filter(grant -> token(grant.value()) >= token(input)).toList();
+          return grants.stream().allMatch(grant -> grant.index() > write.index())
+              && grants.stream()
+                  .anyMatch(grant -> history.invocation(grant).time() <= write.time());
+        });
   }
 
   private static long token(Object value) {
@@ -178,14 +174,12 @@ class MinimalWitnessTest {
     List<Set<Operation>> supports = supports(witness, Set.of(), model).distinct().toList();
     assertThat(supports)
         .as(context)
-        .anyMatch(
-            support ->
-                support.stream()
-                    .allMatch(
-                        one ->
-                            isNeeded(one, witness, support, model)
-                                || givesTheName(one, anomaly, model)
-                                || isNeededAsProof(witness.indexOf(one), anomaly, history, model)));
+        .anyMatch(support ->
+            support.stream()
+                .allMatch(one ->
+                    isNeeded(one, witness, support, model)
+                        || givesTheName(one, anomaly, model)
+                        || isNeededAsProof(witness.indexOf(one), anomaly, history, model)));
     return supports.contains(Set.of());
   }
 
@@ -233,13 +227,12 @@ class MinimalWitnessTest {
     List<Operation> rest = witness.stream().filter(other -> !other.equals(one)).toList();
     return rest.stream()
         .filter(other -> !support.contains(other))
-        .anyMatch(
-            other -> {
-              var relaxed = new HashSet<>(support);
-              relaxed.remove(one);
-              relaxed.add(other);
-              return !BruteForce.hasOrder(rest, relaxed, model);
-            });
+        .anyMatch(other -> {
+          var relaxed = new HashSet<>(support);
+          relaxed.remove(one);
+          relaxed.add(other);
+          return !BruteForce.hasOrder(rest, relaxed, model);
+        });
   }
 
   /** Returns whether the checker, or the model's rules, name the anomaly differently without it. */
@@ -265,13 +258,11 @@ class MinimalWitnessTest {
     kept.remove(n);
     List<Operation> all = history.operations().toList();
     return IntStream.range(0, 1 << all.size())
-        .mapToObj(
-            subset ->
-                IntStream.range(0, all.size())
-                    .filter(
-                        i -> (subset >> i & 1) == 1 || kept.contains(all.get(i).invoke().index()))
-                    .mapToObj(all::get)
-                    .toList())
+        .mapToObj(subset ->
+            IntStream.range(0, all.size())
+                .filter(i -> (subset >> i & 1) == 1 || kept.contains(all.get(i).invoke().index()))
+                .mapToObj(all::get)
+                .toList())
         .anyMatch(some -> BruteForce.hasOrder(some, Set.of(), model));
   }
 

@@ -47,10 +47,8 @@ class SearchTest {
   /** Returns twelve concurrent appends, each with its own process and value. */
   private static String appends() {
     return Stream.of("invoke", "ok")
-        .flatMap(
-            type ->
-                IntStream.range(0, APPENDS)
-                    .mapToObj(i -> call("p" + i, type, "append", "<" + i + ">")))
+        .flatMap(type ->
+            IntStream.range(0, APPENDS).mapToObj(i -> call("p" + i, type, "append", "<" + i + ">")))
         .collect(Collectors.joining("\n"));
   }
 

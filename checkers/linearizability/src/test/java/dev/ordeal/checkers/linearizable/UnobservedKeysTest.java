@@ -51,10 +51,9 @@ class UnobservedKeysTest {
   private static String operations(String keys, String type) {
     var text = new StringBuilder();
     keys.chars()
-        .forEach(
-            key ->
-                text.append(
-                    "p0 invoke touch [%1$c nil]\np0 %2$s touch [%1$c nil]\n".formatted(key, type)));
+        .forEach(key ->
+            text.append(
+                "p0 invoke touch [%1$c nil]\np0 %2$s touch [%1$c nil]\n".formatted(key, type)));
     return text.toString();
   }
 }

@@ -97,10 +97,9 @@ class IndependentTest {
       }
       boolean expected =
           parts.stream()
-              .allMatch(
-                  part ->
-                      Linearizable.of(new CasRegister()).check(History.of(part)).validity()
-                          == Validity.VALID);
+              .allMatch(part ->
+                  Linearizable.of(new CasRegister()).check(History.of(part)).validity()
+                      == Validity.VALID);
       var merged = new ArrayList<Op>();
       for (int i = 0; i < parts.get(0).size(); i++) {
         for (int key = 0; key < 3; key++) {

@@ -121,24 +121,22 @@ class VocabularyTest {
   @ParameterizedTest
   @MethodSource("samples")
   void the_encoding_of_a_result_never_makes_a_correct_system_invalid(Sample sample) {
-    ENCODINGS.forEach(
-        (name, encoding) -> {
-          var verdict = judged(sample.model(), history(sample.correct(), encoding));
-          assertThat(verdict.validity()).as("%s: %s", name, verdict).isNotEqualTo(Validity.INVALID);
-          if (verdict.validity() == Validity.UNKNOWN) {
-            assertThat(verdict.reason()).as(name).contains("Hint: ");
-          }
-        });
+    ENCODINGS.forEach((name, encoding) -> {
+      var verdict = judged(sample.model(), history(sample.correct(), encoding));
+      assertThat(verdict.validity()).as("%s: %s", name, verdict).isNotEqualTo(Validity.INVALID);
+      if (verdict.validity() == Validity.UNKNOWN) {
+        assertThat(verdict.reason()).as(name).contains("Hint: ");
+      }
+    });
   }
 
   @ParameterizedTest
   @MethodSource("samples")
   void the_encoding_of_a_result_never_makes_a_buggy_system_valid(Sample sample) {
-    ENCODINGS.forEach(
-        (name, encoding) -> {
-          var verdict = judged(sample.model(), history(sample.broken(), encoding));
-          assertThat(verdict.validity()).as("%s: %s", name, verdict).isNotEqualTo(Validity.VALID);
-        });
+    ENCODINGS.forEach((name, encoding) -> {
+      var verdict = judged(sample.model(), history(sample.broken(), encoding));
+      assertThat(verdict.validity()).as("%s: %s", name, verdict).isNotEqualTo(Validity.VALID);
+    });
   }
 
   static Stream<String> models() {

@@ -21,12 +21,11 @@ import java.util.Locale;
 record KnownHistory(Path file, String modelName, Validity verdict) {
   static List<KnownHistory> in(Path directory) throws IOException {
     return Corpora.rows(directory).stream()
-        .map(
-            row ->
-                new KnownHistory(
-                    directory.resolve(row.get(0)),
-                    row.get(1),
-                    Validity.valueOf(row.get(2).toUpperCase(Locale.ROOT))))
+        .map(row ->
+            new KnownHistory(
+                directory.resolve(row.get(0)),
+                row.get(1),
+                Validity.valueOf(row.get(2).toUpperCase(Locale.ROOT))))
         .toList();
   }
 

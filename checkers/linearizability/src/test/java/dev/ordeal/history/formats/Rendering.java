@@ -288,16 +288,13 @@ final class Rendering {
     }
     var outer = new LinkedHashMap<String, @Nullable Object>();
     var inner = new LinkedHashMap<String, Map<String, @Nullable Object>>();
-    flat.forEach(
-        (path, value) -> {
-          String[] parts = path.split("\\.", 2);
-          if (value != null || !omitsNil) {
-            (parts.length == 1
-                    ? outer
-                    : inner.computeIfAbsent(parts[0], any -> new LinkedHashMap<>()))
-                .put(parts[parts.length - 1], value);
-          }
-        });
+    flat.forEach((path, value) -> {
+      String[] parts = path.split("\\.", 2);
+      if (value != null || !omitsNil) {
+        (parts.length == 1 ? outer : inner.computeIfAbsent(parts[0], any -> new LinkedHashMap<>()))
+            .put(parts[parts.length - 1], value);
+      }
+    });
     inner.forEach((name, fields) -> outer.put(name, nested(fields)));
     return outer;
   }

@@ -67,14 +67,13 @@ final class ActionHistory {
     this.end = end;
     history
         .invocations()
-        .forEach(
-            at -> {
-              if (!Observers.isObservation(history.f(at))) {
-                attempts.add(Attempt.of(history, history.get(at)));
-              } else if (attempts.isEmpty() || Math.max(at, history.partner(at)) >= from) {
-                addObservation(history.get(at));
-              }
-            });
+        .forEach(at -> {
+          if (!Observers.isObservation(history.f(at))) {
+            attempts.add(Attempt.of(history, history.get(at)));
+          } else if (attempts.isEmpty() || Math.max(at, history.partner(at)) >= from) {
+            addObservation(history.get(at));
+          }
+        });
     this.flows = flowsIn(history);
     this.entities = readEntities();
     for (Attempt stray : entities.strays()) {

@@ -87,9 +87,8 @@ record Calibration(ActionHistory run, Observed observer, FinalWindow end) {
     var latest = all.subList(all.indexOf(due.get(due.size() - 1)), all.size());
     return observer.results().stream()
         .map(observer::counts)
-        .anyMatch(
-            ids ->
-                ids.containsKey(due.get(0).id())
-                    && latest.stream().anyMatch(one -> ids.containsKey(one.id())));
+        .anyMatch(ids ->
+            ids.containsKey(due.get(0).id())
+                && latest.stream().anyMatch(one -> ids.containsKey(one.id())));
   }
 }

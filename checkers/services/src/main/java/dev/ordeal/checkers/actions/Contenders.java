@@ -24,10 +24,9 @@ record Contenders(String relation, List<Action> actions) {
     var requests = SentBy.requests(result, item);
     var senders =
         run.actions().stream()
-            .filter(
-                one ->
-                    one.outcome() != Op.Type.FAIL
-                        && requests.contains(Arrays.asList(one.kind(), one.invocation().value())))
+            .filter(one ->
+                one.outcome() != Op.Type.FAIL
+                    && requests.contains(Arrays.asList(one.kind(), one.invocation().value())))
             .toList();
     if (senders.stream().map(Action::id).distinct().count() > 1) {
       return new Contenders(

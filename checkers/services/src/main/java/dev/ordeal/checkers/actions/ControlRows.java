@@ -75,12 +75,11 @@ record ControlRows(
     var most = new TreeMap<String, Long>();
     for (ForeignRow row : rows) {
       row.template()
-          .ifPresent(
-              template ->
-                  most.merge(
-                      template,
-                      counts.merge(List.of(template, row.action()), 1L, Long::sum),
-                      Math::max));
+          .ifPresent(template ->
+              most.merge(
+                  template,
+                  counts.merge(List.of(template, row.action()), 1L, Long::sum),
+                  Math::max));
     }
     return most;
   }

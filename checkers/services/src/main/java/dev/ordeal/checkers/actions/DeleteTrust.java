@@ -43,11 +43,10 @@ record DeleteTrust(ActionHistory run, Observed observer) {
             problem
                 + observer.declared().name()
                 + " cannot tell them apart. Make it return the ids of the actions")
-        .filter(
-            any ->
-                isKept
-                    && !Collections.disjoint(
-                        ObservedIds.counts(observer.last().value()).keySet(), reused));
+        .filter(any ->
+            isKept
+                && !Collections.disjoint(
+                    ObservedIds.counts(observer.last().value()).keySet(), reused));
   }
 
   /** One remaining entity is no pattern, and one that came back was deleted. */
@@ -62,10 +61,9 @@ record DeleteTrust(ActionHistory run, Observed observer) {
     boolean isKept =
         deletes.size() > 1
             && deletes.stream()
-                .allMatch(
-                    one ->
-                        one.last().time() > passed
-                            && observer.counts(observer.last()).containsKey(one.id()))
+                .allMatch(one ->
+                    one.last().time() > passed
+                        && observer.counts(observer.last()).containsKey(one.id()))
             && deletes.stream().noneMatch(this::wasAbsent);
     return Optional.of(
             ("the observer %s still has every deleted entity. If that is intended, declare the"

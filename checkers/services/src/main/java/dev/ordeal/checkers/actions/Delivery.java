@@ -174,9 +174,8 @@ final class Delivery {
                 run.faults().during(first.invocation().time(), first.last().time()),
                 run.faults()
                     .silences()
-                    .map(
-                        names ->
-                            ". Its consumer probably still waits on a connection that met " + names)
+                    .map(names ->
+                        ". Its consumer probably still waits on a connection that met " + names)
                     .orElse("")));
   }
 }

@@ -78,9 +78,8 @@ final class EffectCheck {
     long now = run.history().time(run.history().size() - 1);
     return run.end()
             .filter(end -> now >= end.start() + end.stability())
-            .filter(
-                end ->
-                    now >= end.closing() || run.observers().stream().anyMatch(this::hasDuplicate))
+            .filter(end ->
+                now >= end.closing() || run.observers().stream().anyMatch(this::hasDuplicate))
             .isPresent()
         && run.hasNewAnomaly(verdict());
   }
@@ -117,14 +116,13 @@ final class EffectCheck {
     entities.forEach(
         one -> rules.computeIfAbsent(one.flow(), flow -> new FlowRules(run.flows(), flow, usable)));
     checkAll(entities, flow -> Objects.requireNonNull(rules.get(flow)), end);
-    rules.forEach(
-        (flow, ofFlow) -> {
-          if (run.entities().isCounted(flow)) {
-            var anonymous =
-                entities.stream().filter(one -> one.flow().equals(flow) && one.actions().isEmpty());
-            count(flow, anonymous.toList(), ofFlow, end);
-          }
-        });
+    rules.forEach((flow, ofFlow) -> {
+      if (run.entities().isCounted(flow)) {
+        var anonymous =
+            entities.stream().filter(one -> one.flow().equals(flow) && one.actions().isEmpty());
+        count(flow, anonymous.toList(), ofFlow, end);
+      }
+    });
     // Each witness shows which experiment changed foreign rows, so all are kept.
     var ofRows = new Findings(Integer.MAX_VALUE);
     var notes = new ArrayList<String>();
@@ -147,22 +145,16 @@ final class EffectCheck {
     long passed = run.lastPassedCheck();
     entities.stream()
         .filter(entity -> !run.entities().isPreexisting(entity.id()))
-        .filter(
-            entity ->
-                !rules
-                    .apply(entity.flow())
-                    .violations(entity, counts(entity, this::last))
-                    .isEmpty())
+        .filter(entity ->
+            !rules.apply(entity.flow()).violations(entity, counts(entity, this::last)).isEmpty())
         .sorted(
             Comparator.comparing((Entity entity) -> entity.ended() < passed)
                 .thenComparing(entity -> !metFault(entity)))
         .forEach(entity -> check(entity, rules.apply(entity.flow()), end));
     suspected
         .keySet()
-        .removeIf(
-            one ->
-                isReported(one)
-                    || run.observer(one.effect().observer()).lateFailure(end).isPresent());
+        .removeIf(one ->
+            isReported(one) || run.observer(one.effect().observer()).lateFailure(end).isPresent());
     suspected.values().forEach(this::unsettled);
   }
 
@@ -296,11 +288,10 @@ final class EffectCheck {
     return entity
         .first()
         .map(first -> first.invocation().index() < end.heal())
-        .orElseGet(
-            () ->
-                earlyIds
-                    .computeIfAbsent(entity.flow(), flow -> earlyIds(flow, end))
-                    .contains(entity.id()));
+        .orElseGet(() ->
+            earlyIds
+                .computeIfAbsent(entity.flow(), flow -> earlyIds(flow, end))
+                .contains(entity.id()));
   }
 
   private Set<Object> earlyIds(String flow, FinalWindow end) {
@@ -353,10 +344,8 @@ final class EffectCheck {
     boolean isUnknown =
         run.observers().stream()
             .filter(one -> !one.declared().rule().isInvariant())
-            .anyMatch(
-                one ->
-                    run.entities().flow(one.declared()).equals(flow)
-                        && run.baseline(one).isEmpty());
+            .anyMatch(one ->
+                run.entities().flow(one.declared()).equals(flow) && run.baseline(one).isEmpty());
     if (isUnknown) {
       doubts.add(
           Gap.Cause.OBSERVER_FAILED,
@@ -375,9 +364,8 @@ final class EffectCheck {
             .isPresent()
         || rules
             .evidence(counts(entity, secondHalf::get))
-            .filter(
-                one ->
-                    isOfLoad(entity, end) && Collections.disjoint(catchingUp, one.compensations()))
+            .filter(one ->
+                isOfLoad(entity, end) && Collections.disjoint(catchingUp, one.compensations()))
             .isPresent();
   }
 

@@ -110,11 +110,8 @@ record EffectWitness(
     Op breaks = run.observer(violation.effect().observer()).last();
     String ran =
         Optional.ofNullable(entity.actions().get(subject()))
-            .map(
-                one ->
-                    " It ran "
-                        + run.faults().during(one.invocation().time(), one.last().time())
-                        + ".")
+            .map(one ->
+                " It ran " + run.faults().during(one.invocation().time(), one.last().time()) + ".")
             .orElse("");
     String because =
         "%s, but %s.%s Its counts at %s: %s%s%s"

@@ -77,11 +77,10 @@ final class FaultContext {
   List<AppliedFault> outages() {
     return faults.stream()
         .filter(one -> one.has(FaultTrait.CUTS_LINKS) && one.isConfirmed())
-        .filter(
-            one ->
-                faults.stream()
-                    .filter(other -> !other.targets().nodes().isEmpty())
-                    .noneMatch(other -> other.overlaps(one.began().time(), one.healed().time())))
+        .filter(one ->
+            faults.stream()
+                .filter(other -> !other.targets().nodes().isEmpty())
+                .noneMatch(other -> other.overlaps(one.began().time(), one.healed().time())))
         .toList();
   }
 
@@ -102,11 +101,10 @@ final class FaultContext {
     }
     return faults.stream()
         .min(Comparator.comparingLong(fault -> distance(fault, from, to)))
-        .map(
-            fault ->
-                Notation.moment(distance(fault, from, to))
-                    + (fault.began().time() > to ? " before " : " after ")
-                    + name(fault))
+        .map(fault ->
+            Notation.moment(distance(fault, from, to))
+                + (fault.began().time() > to ? " before " : " after ")
+                + name(fault))
         .orElse("without any fault");
   }
 
@@ -118,10 +116,9 @@ final class FaultContext {
             .reduce(-1, Math::max);
     return faults.stream()
         .filter(fault -> fault.began().position() > recovered)
-        .filter(
-            fault ->
-                FaultTraits.has(
-                    fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
+        .filter(fault ->
+            FaultTraits.has(
+                fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
         .map(FaultContext::name)
         .distinct()
         .reduce((left, right) -> left + " or " + right);

@@ -131,11 +131,10 @@ final class FlowCheck {
         kind.generatesId()
             || run.observers().stream()
                 .map(Observed::declared)
-                .anyMatch(
-                    one ->
-                        one.subject().equals(name)
-                            && one.rule() != Rule.AT_LEAST_ONCE
-                            && one.rule() != Rule.COMPENSATION);
+                .anyMatch(one ->
+                    one.subject().equals(name)
+                        && one.rule() != Rule.AT_LEAST_ONCE
+                        && one.rule() != Rule.COMPENSATION);
     if (repeated.isEmpty()) {
       doubts.add(
           Gap.Cause.NOTHING_TO_CHECK,

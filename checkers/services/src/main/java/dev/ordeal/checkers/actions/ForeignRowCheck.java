@@ -92,10 +92,8 @@ final class ForeignRowCheck {
               && rows(arrivals).stream().allMatch(row -> row.action().isEmpty());
       var doubt =
           doubt(change, control)
-              .or(
-                  () ->
-                      Optional.of("other rows of that form replaced them")
-                          .filter(any -> isReplaced));
+              .or(() ->
+                  Optional.of("other rows of that form replaced them").filter(any -> isReplaced));
       if (control.filter(one -> excuses(one, change, rows(arrivals))).isPresent()) {
         excused.add(change.form());
       } else if (doubt.isEmpty() && lasting.containsKey(change)) {
@@ -178,14 +176,12 @@ final class ForeignRowCheck {
   private static List<ForeignRow> beyond(Map<String, Long> perAction, List<ForeignRow> rows) {
     var used = new HashMap<List<?>, Long>();
     return rows.stream()
-        .filter(
-            row ->
-                row.template()
-                    .filter(
-                        template ->
-                            used.merge(List.of(template, row.action()), 1L, Long::sum)
-                                <= perAction.getOrDefault(template, 0L))
-                    .isEmpty())
+        .filter(row ->
+            row.template()
+                .filter(template ->
+                    used.merge(List.of(template, row.action()), 1L, Long::sum)
+                        <= perAction.getOrDefault(template, 0L))
+                .isEmpty())
         .toList();
   }
 
@@ -220,9 +216,8 @@ final class ForeignRowCheck {
     if (change.direction() == Direction.REMOVED) {
       var removed = new ArrayList<>(control.removed());
       return rows.stream()
-          .allMatch(
-              row ->
-                  row.template().map(removed::contains).orElseGet(() -> removed.remove(row.id())));
+          .allMatch(row ->
+              row.template().map(removed::contains).orElseGet(() -> removed.remove(row.id())));
     }
     var early =
         RowChanges.without(changes.kept(), changes.rows(observer.results().get(0))).stream()
@@ -275,20 +270,19 @@ final class ForeignRowCheck {
       long check = run.faults().lastPassedCheck(one.result.time() - 1);
       byCheck.computeIfAbsent(check, any -> new ArrayList<>()).add(one);
     }
-    byCheck.forEach(
-        (check, some) -> {
-          Arrival first = some.get(0);
-          findings.add(
-              List.of(observer.declared().name(), check),
-              new Anomaly(
-                  anomaly(change),
-                  text(change, some)
-                      + ", and none in a fault-free control. "
-                      + advice(Set.of(change.form())),
-                  ActionHistory.witness(Stream.of(first.before, first.result)),
-                  List.of(),
-                  first.result));
-        });
+    byCheck.forEach((check, some) -> {
+      Arrival first = some.get(0);
+      findings.add(
+          List.of(observer.declared().name(), check),
+          new Anomaly(
+              anomaly(change),
+              text(change, some)
+                  + ", and none in a fault-free control. "
+                  + advice(Set.of(change.form())),
+              ActionHistory.witness(Stream.of(first.before, first.result)),
+              List.of(),
+              first.result));
+    });
   }
 
   private String text(Change change, List<Arrival> arrivals) {

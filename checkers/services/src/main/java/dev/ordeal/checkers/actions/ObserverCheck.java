@@ -68,11 +68,10 @@ final class ObserverCheck {
     }
     return observer
         .lateFailure(end)
-        .map(
-            any ->
-                ("the observer %s stopped working, so a late change may have been missed: %s,"
-                        + " and then: %s. Correct it, or raise its observerTimeout")
-                    .formatted(name, tally(observer), observer.lastError()));
+        .map(any ->
+            ("the observer %s stopped working, so a late change may have been missed: %s,"
+                    + " and then: %s. Correct it, or raise its observerTimeout")
+                .formatted(name, tally(observer), observer.lastError()));
   }
 
   private Optional<String> underLoad(Observed observer, FinalWindow end) {

@@ -164,10 +164,9 @@ final class ObserverTrust {
             && all.stream()
                 .filter(effect -> effect.name().equals(observer.subject()))
                 .map(run::observer)
-                .anyMatch(
-                    effect ->
-                        effect.results().stream()
-                            .anyMatch(result -> effect.counts(result).containsKey(id))));
+                .anyMatch(effect ->
+                    effect.results().stream()
+                        .anyMatch(result -> effect.counts(result).containsKey(id))));
   }
 
   /**
@@ -228,12 +227,11 @@ final class ObserverTrust {
     return observer.declared().rule() == Rule.AT_MOST_ONCE
         && run.lastPassedCheck() > 0
         && observer.results().stream()
-            .allMatch(
-                one ->
-                    observer.counts(one).keySet().stream()
-                            .filter(id -> !run.entities().isPreexisting(id))
-                            .count()
-                        < 2);
+            .allMatch(one ->
+                observer.counts(one).keySet().stream()
+                        .filter(id -> !run.entities().isPreexisting(id))
+                        .count()
+                    < 2);
   }
 
   private void mismatch(Declaration observer, String text) {

@@ -54,10 +54,8 @@ final class ProgressCheck {
             .map(Declaration::subject);
     Stream.concat(observed, run.flows().kinds().stream().map(Flows.Kind::name))
         .filter(kind -> !byKind.containsKey(kind))
-        .forEach(
-            kind ->
-                doubts.add(
-                    Gap.Cause.NOT_INVOKED, kind, "no " + kind + " was invoked: raise its rate"));
+        .forEach(kind ->
+            doubts.add(Gap.Cause.NOT_INVOKED, kind, "no " + kind + " was invoked: raise its rate"));
     return doubts.verdict(findings);
   }
 

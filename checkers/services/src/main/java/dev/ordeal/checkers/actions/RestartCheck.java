@@ -41,11 +41,10 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
     var ofEffects =
         run.observers().stream()
             .filter(one -> one.declared().rule().isRequired())
-            .map(
-                one ->
-                    finding(
-                        one.declared().name(),
-                        pauses(one, byKind.getOrDefault(one.declared().subject(), List.of()))));
+            .map(one ->
+                finding(
+                    one.declared().name(),
+                    pauses(one, byKind.getOrDefault(one.declared().subject(), List.of()))));
     var ofActions =
         run.attempts().stream()
             .collect(Collectors.groupingBy(Attempt::kind, TreeMap::new, Collectors.toList()))
@@ -131,10 +130,9 @@ record RestartCheck(ActionHistory run, FinalWindow end) {
     FaultContext faults = run.faults();
     long usual =
         pauses.stream()
-            .mapToLong(
-                one ->
-                    faults.timeWithoutFaults(
-                        faults.lastRestart(one.from, one.resumed).orElse(one.from), one.to))
+            .mapToLong(one ->
+                faults.timeWithoutFaults(
+                    faults.lastRestart(one.from, one.resumed).orElse(one.from), one.to))
             .max()
             .orElse(0);
     for (Pause pause : pauses) {

@@ -55,10 +55,9 @@ record UnknownIds(ActionHistory run, FinalWindow end, String flow) {
         && run.control()
             .rows(observer, run.outlasting(end.start(), end))
             // A count cannot tell a duplicate from the seed data of a restart.
-            .filter(
-                control ->
-                    control.unknown() > 0
-                        || (run.entities().isCounted(flow) && !control.seed().isEmpty()))
+            .filter(control ->
+                control.unknown() > 0
+                    || (run.entities().isCounted(flow) && !control.seed().isEmpty()))
             .isPresent();
   }
 

@@ -101,10 +101,9 @@ final class ElectionEvidence {
     return hits(fault, node)
         || (links.isEmpty() && fault.targets().mayAffect(node))
         || links.stream()
-            .anyMatch(
-                link ->
-                    (link.from().equals(node) && isStore(link.to()))
-                        || (link.to().equals(node) && isStore(link.from())));
+            .anyMatch(link ->
+                (link.from().equals(node) && isStore(link.to()))
+                    || (link.to().equals(node) && isStore(link.from())));
   }
 
   private boolean isStore(String end) {
@@ -155,11 +154,10 @@ final class ElectionEvidence {
    */
   private boolean hasForcedElection() {
     return elections.stream()
-            .anyMatch(
-                one ->
-                    onLeader(one)
-                        .filter(fault -> hits(fault, one.deposed()))
-                        .anyMatch(fault -> stops(fault) || fault.has(FaultTrait.CUTS_LINKS)))
+            .anyMatch(one ->
+                onLeader(one)
+                    .filter(fault -> hits(fault, one.deposed()))
+                    .anyMatch(fault -> stops(fault) || fault.has(FaultTrait.CUTS_LINKS)))
         || (!elections.isEmpty()
             && elections.stream().allMatch(one -> onLeader(one).findAny().isPresent()));
   }
@@ -197,10 +195,8 @@ final class ElectionEvidence {
   private Stream<AppliedFault> onLeader(Election election) {
     return election.faults().stream()
         .filter(fault -> fault.targets().mayAffect(election.deposed()))
-        .filter(
-            fault ->
-                hits(fault, election.deposed())
-                    || nodes.stream().noneMatch(node -> hits(fault, node)));
+        .filter(fault ->
+            hits(fault, election.deposed()) || nodes.stream().noneMatch(node -> hits(fault, node)));
   }
 
   private boolean hits(AppliedFault fault, String node) {

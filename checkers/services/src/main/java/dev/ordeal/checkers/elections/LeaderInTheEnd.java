@@ -155,18 +155,16 @@ record LeaderInTheEnd(long within) {
     PollResult claim = first.get();
     boolean wasNamed =
         afterHeal.stream()
-            .anyMatch(
-                one ->
-                    claim.node().equals(one.leader())
-                        && one.begin() <= deadline + Thresholds.LEADER_GRACE.toNanos());
+            .anyMatch(one ->
+                claim.node().equals(one.leader())
+                    && one.begin() <= deadline + Thresholds.LEADER_GRACE.toNanos());
     var clients = ClientNodes.unnamed(nodes);
     var failures =
         history
             .clientOps()
             .filter(op -> op.cause() != null && !wasNamed)
-            .filter(
-                op ->
-                    clients.indexOf(op.process()) == clients.indexOf(claim.invocation().process()));
+            .filter(op ->
+                clients.indexOf(op.process()) == clients.indexOf(claim.invocation().process()));
     var denials = afterHeal.stream().filter(one -> one.node().equals(claim.node()));
     String because =
         "there is no leader %s after the final heal: the first is %s, at %s"
@@ -174,10 +172,8 @@ record LeaderInTheEnd(long within) {
     return Stream.concat(denials.map(PollResult::completion), failures)
         .filter(op -> op.time() < claim.begin() && history.invocation(op).time() > deadline)
         .findFirst()
-        .map(
-            late ->
-                List.of(
-                    heal, history.invocation(late), late, claim.invocation(), claim.completion()))
+        .map(late ->
+            List.of(heal, history.invocation(late), late, claim.invocation(), claim.completion()))
         .map(witness -> new Anomaly("no-leader", because, witness));
   }
 

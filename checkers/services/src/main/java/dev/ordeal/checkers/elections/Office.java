@@ -43,9 +43,8 @@ record Office(PollResult first, PollResult last) {
           Budget.spend(faults.size());
           return faults.stream()
               .filter(fault -> fault.targets().mayAffect(one.node()))
-              .noneMatch(
-                  fault ->
-                      one.begin() <= fault.applied().time() && fault.began().time() <= next.end());
+              .noneMatch(fault ->
+                  one.begin() <= fault.applied().time() && fault.began().time() <= next.end());
         });
   }
 

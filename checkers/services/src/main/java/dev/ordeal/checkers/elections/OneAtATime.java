@@ -37,16 +37,15 @@ final class OneAtATime {
       return Verdict.of(List.of(anomaly(results, proven.get().one, proven.get().other)));
     }
     return overlap(Office.possible(results, faults))
-        .map(
-            possible ->
-                Verdict.unknown(
-                    Gap.Cause.CHECK_UNDECIDED,
-                    ("%s reports itself as leader before and after %s does at %s, but may have lost"
-                            + " and won an election in between: return the term, or poll faster")
-                        .formatted(
-                            possible.one.node(),
-                            possible.other.node(),
-                            Notation.moment(possible.other.first().end()))))
+        .map(possible ->
+            Verdict.unknown(
+                Gap.Cause.CHECK_UNDECIDED,
+                ("%s reports itself as leader before and after %s does at %s, but may have lost"
+                        + " and won an election in between: return the term, or poll faster")
+                    .formatted(
+                        possible.one.node(),
+                        possible.other.node(),
+                        Notation.moment(possible.other.first().end()))))
         .orElseGet(() -> Verdict.valid().withStats(Map.of("offices", (long) offices.size())));
   }
 
@@ -87,10 +86,9 @@ final class OneAtATime {
         shown.stream()
             .filter(claim -> claim.begin() > claim.invocation().time())
             .findFirst()
-            .map(
-                late ->
-                    "; %s read its request after a pause that ended at %s"
-                        .formatted(late.node(), Notation.moment(late.begin())))
+            .map(late ->
+                "; %s read its request after a pause that ended at %s"
+                    .formatted(late.node(), Notation.moment(late.begin())))
             .orElse("");
     String because =
         "%s and %s both report themselves as leader at the same time%s"

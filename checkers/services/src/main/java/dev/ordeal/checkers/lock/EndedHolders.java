@@ -121,11 +121,10 @@ final class EndedHolders {
     }
     return Stream.of(crash.began(), crash.applied())
         .map(moment -> history.get(moment.position()))
-        .anyMatch(
-            op ->
-                node.equals(op.value())
-                    || (op.value() instanceof List<?> names && names.contains(node))
-                    || (op.value() instanceof Map<?, ?> results && results.containsKey(node)));
+        .anyMatch(op ->
+            node.equals(op.value())
+                || (op.value() instanceof List<?> names && names.contains(node))
+                || (op.value() instanceof Map<?, ?> results && results.containsKey(node)));
   }
 
   private static @Nullable Object node(Op grant) {

@@ -109,18 +109,17 @@ final class HoldsAcrossCrashes {
       holdAt(crash.applied().position()).ifPresent(grant -> endings.put(crash, ending(grant)));
     }
     int calibrated = largestCalibratedCrash(endings);
-    endings.forEach(
-        (crash, ending) -> {
-          if (ending.speed == Speed.EXACT
-              || (ending.speed == Speed.USUAL && size(crash) <= calibrated)
-              || isRepeated(crash, ending, endings)) {
-            seen.add(victims(crash));
-          } else {
-            String time = Notation.moment(crash.applied().time());
-            unseen.put(
-                victims(crash), UNSEEN.formatted(crash.kind(), victims(crash), time, ending.doubt));
-          }
-        });
+    endings.forEach((crash, ending) -> {
+      if (ending.speed == Speed.EXACT
+          || (ending.speed == Speed.USUAL && size(crash) <= calibrated)
+          || isRepeated(crash, ending, endings)) {
+        seen.add(victims(crash));
+      } else {
+        String time = Notation.moment(crash.applied().time());
+        unseen.put(
+            victims(crash), UNSEEN.formatted(crash.kind(), victims(crash), time, ending.doubt));
+      }
+    });
     var skipped = List.copyOf(unseen.values());
     unseen.keySet().removeAll(seen);
     if (!unseen.isEmpty()) {
@@ -157,10 +156,9 @@ final class HoldsAcrossCrashes {
     var soonest = new HashMap<Integer, Long>();
     crashes.forEach(crash -> soonest.merge(size(crash), timeToGrant(crash), Math::min));
     return endings.entrySet().stream()
-        .filter(
-            one ->
-                one.getValue().speed == Speed.EXACT
-                    || one.getValue().outlasts(soonest.getOrDefault(size(one.getKey()), 0L)))
+        .filter(one ->
+            one.getValue().speed == Speed.EXACT
+                || one.getValue().outlasts(soonest.getOrDefault(size(one.getKey()), 0L)))
         .mapToInt(one -> size(one.getKey()))
         .max()
         .orElse(-1);

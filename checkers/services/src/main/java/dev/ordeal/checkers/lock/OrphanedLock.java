@@ -41,10 +41,9 @@ record OrphanedLock(Checker progress) implements Checker {
                 op -> op.cause() == FailureCause.NOT_SENT || op.cause() == FailureCause.ERROR);
     return orphan(history)
         .filter(orphan -> !isUnavailable && !wasStuckBefore(history, orphan))
-        .map(
-            orphan ->
-                Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, explanation(orphan))
-                    .withStats(verdict.stats()))
+        .map(orphan ->
+            Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, explanation(orphan))
+                .withStats(verdict.stats()))
         .orElse(verdict);
   }
 
@@ -54,10 +53,9 @@ record OrphanedLock(Checker progress) implements Checker {
     return history
         .clientOps()
         .filter(op -> op.type() == Type.INFO)
-        .filter(
-            op ->
-                (op.f().equals("acquire") && op.cause() != FailureCause.NOT_SENT)
-                    || holder.filter(grant -> grant.process() == op.process()).isPresent())
+        .filter(op ->
+            (op.f().equals("acquire") && op.cause() != FailureCause.NOT_SENT)
+                || holder.filter(grant -> grant.process() == op.process()).isPresent())
         .findFirst();
   }
 

@@ -85,17 +85,16 @@ final class CommitCheck {
   private void read(int at) {
     Budget.spend(1);
     Commits.readBy(history.get(at), history.get(history.partner(at)))
-        .forEach(
-            (key, offset) -> {
-              var replaced = commits.replacing(key, offset, history.time(at), end(at));
-              reads.add(new Read(at, key, offset, replaced));
-              if (replaced.isEmpty() && commits.isRequestedOnce(key, offset, end(at))) {
-                lastShown.merge(Map.entry(key, offset), at, Math::max);
-              }
-              if (offset != 0 && commits.possibleUntil(key, offset, end(at)) == Commits.NEVER) {
-                unrequested(key, offset, at);
-              }
-            });
+        .forEach((key, offset) -> {
+          var replaced = commits.replacing(key, offset, history.time(at), end(at));
+          reads.add(new Read(at, key, offset, replaced));
+          if (replaced.isEmpty() && commits.isRequestedOnce(key, offset, end(at))) {
+            lastShown.merge(Map.entry(key, offset), at, Math::max);
+          }
+          if (offset != 0 && commits.possibleUntil(key, offset, end(at)) == Commits.NEVER) {
+            unrequested(key, offset, at);
+          }
+        });
   }
 
   /** Checks the last final read of each key on each node. */
@@ -120,9 +119,8 @@ final class CommitCheck {
         .forEach(this::lost);
     return outdated.stream()
         .findFirst()
-        .map(
-            any ->
-                finals.undecided(QUESTION, "outdated read of the committed offsets was repeated"));
+        .map(any ->
+            finals.undecided(QUESTION, "outdated read of the committed offsets was repeated"));
   }
 
   /** Looks for an outdated read that the next up-to-date one does not show to be merely stale. */

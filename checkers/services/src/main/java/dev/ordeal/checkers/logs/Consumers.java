@@ -180,11 +180,10 @@ final class Consumers {
     int invocation = history.partner(at);
     consumer.restart(Mode.SEEKING, invocation >= finalStart);
     LogSteps.offsets(history.value(invocation))
-        .forEach(
-            (key, offset) -> {
-              boolean isScan = consumer.isFinal && offset - 1 <= passage(index.log(key)).scanned;
-              consumer.positions.put(key, new Position(offset - 1, at, isScan));
-            });
+        .forEach((key, offset) -> {
+          boolean isScan = consumer.isFinal && offset - 1 <= passage(index.log(key)).scanned;
+          consumer.positions.put(key, new Position(offset - 1, at, isScan));
+        });
   }
 
   private void poll(Consumer consumer, LogSteps steps, int at) {

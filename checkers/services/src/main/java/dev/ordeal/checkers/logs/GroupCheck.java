@@ -119,10 +119,8 @@ final class GroupCheck {
   /** Returns the skips that no concurrent poll of another member explains. */
   List<Skip> skips() {
     return suspects.stream()
-        .filter(
-            one ->
-                one.placed.firstInGroup < 0
-                    || index.isBefore(one.jump.poll(), one.placed.firstInGroup))
+        .filter(one ->
+            one.placed.firstInGroup < 0 || index.isBefore(one.jump.poll(), one.placed.firstInGroup))
         .toList();
   }
 }

@@ -73,11 +73,10 @@ public final class LogCheckers {
     return Stream.of(LogAnomaly.values())
         .filter(one -> one.anomalyName().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "an allowed anomaly must be one of %s, but was \"%s\""
-                        .formatted(names(Stream.of(LogAnomaly.values()), ", "), name)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "an allowed anomaly must be one of %s, but was \"%s\""
+                    .formatted(names(Stream.of(LogAnomaly.values()), ", "), name)));
   }
 
   private static String names(Stream<LogAnomaly> anomalies, String separator) {

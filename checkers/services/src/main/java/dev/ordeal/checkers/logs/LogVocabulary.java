@@ -74,10 +74,9 @@ final class LogVocabulary {
   private static boolean matches(LogSteps done, List<LogSteps.Send> requested) {
     return done.sends().size() == requested.size()
         && IntStream.range(0, requested.size())
-            .allMatch(
-                i ->
-                    requested.get(i).key().equals(done.sends().get(i).key())
-                        && requested.get(i).value().equals(done.sends().get(i).value()));
+            .allMatch(i ->
+                requested.get(i).key().equals(done.sends().get(i).key())
+                    && requested.get(i).value().equals(done.sends().get(i).value()));
   }
 
   private static boolean areKeys(Object value) {

@@ -114,28 +114,25 @@ final class StallCheck {
   /** Reports the readers of one role that have stalled. */
   void report(Role role) {
     long halfway = window.map(FinalWindow::halfway).orElse(Long.MIN_VALUE);
-    readers.forEach(
-        (name, reader) -> {
-          if (reader.role == role
-              && reader.idleSince >= 0
-              && history.time(history.partner(reader.idleSince)) <= halfway
-              && finals.isAtDeadline(history.get(history.partner(reader.last)))) {
-            ahead(reader.passed)
-                .filter(one -> history.time(index.dueSince(one.record)) <= halfway)
-                .findFirst()
-                .ifPresent(
-                    one -> violations.add("stalled-poll", name, () -> proof(name, reader, one)));
-          }
-        });
+    readers.forEach((name, reader) -> {
+      if (reader.role == role
+          && reader.idleSince >= 0
+          && history.time(history.partner(reader.idleSince)) <= halfway
+          && finals.isAtDeadline(history.get(history.partner(reader.last)))) {
+        ahead(reader.passed)
+            .filter(one -> history.time(index.dueSince(one.record)) <= halfway)
+            .findFirst()
+            .ifPresent(one -> violations.add("stalled-poll", name, () -> proof(name, reader, one)));
+      }
+    });
   }
 
   private Stream<Placement> ahead(Map<String, Long> passed) {
     return passed.entrySet().stream()
-        .flatMap(
-            position -> {
-              KeyLog log = index.log(position.getKey());
-              return log.placements.stream().skip(log.indexAbove(position.getValue()));
-            })
+        .flatMap(position -> {
+          KeyLog log = index.log(position.getKey());
+          return log.placements.stream().skip(log.indexAbove(position.getValue()));
+        })
         .filter(one -> index.isAcknowledged(one.record) && !one.record.isLost);
   }
 
@@ -186,15 +183,13 @@ final class StallCheck {
       positions.put(GROUP, group.passed());
     }
     return positions.entrySet().stream()
-        .flatMap(
-            reader ->
-                ahead(reader.getValue())
-                    .filter(one -> one.record.sent <= markers.getOrDefault(one.record.log, heal))
-                    .map(
-                        one ->
-                            finals.undecided(
-                                "whether %s reach %s".formatted(reader.getKey(), one),
-                                "such poll returned it")))
+        .flatMap(reader ->
+            ahead(reader.getValue())
+                .filter(one -> one.record.sent <= markers.getOrDefault(one.record.log, heal))
+                .map(one ->
+                    finals.undecided(
+                        "whether %s reach %s".formatted(reader.getKey(), one),
+                        "such poll returned it")))
         .findFirst();
   }
 }

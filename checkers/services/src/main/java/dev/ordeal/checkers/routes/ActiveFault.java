@@ -24,11 +24,10 @@ record ActiveFault(AppliedFault fault, Interval span) {
   /** Returns the faults of a history, in the order in which they began. */
   static List<ActiveFault> in(History history, Map<Pair, Tries> tries) {
     return FaultTimeline.inferred(history).faults().stream()
-        .map(
-            fault -> {
-              long end = Math.max(restarted(history, fault), drained(history, fault, tries));
-              return new ActiveFault(fault, new Interval(fault.began().time(), end));
-            })
+        .map(fault -> {
+          long end = Math.max(restarted(history, fault), drained(history, fault, tries));
+          return new ActiveFault(fault, new Interval(fault.began().time(), end));
+        })
         .toList();
   }
 

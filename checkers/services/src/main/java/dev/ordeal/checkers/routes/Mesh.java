@@ -44,12 +44,11 @@ record Mesh(Map<String, Set<String>> neighbours) {
   /** Returns the subgraph of the links that are intact in both directions. */
   Mesh with(BiPredicate<String, String> isWhole) {
     var left = new TreeMap<String, Set<String>>();
-    neighbours.forEach(
-        (node, others) -> {
-          var reached = new TreeSet<>(others);
-          reached.removeIf(other -> !isWhole.test(node, other) || !isWhole.test(other, node));
-          left.put(node, reached);
-        });
+    neighbours.forEach((node, others) -> {
+      var reached = new TreeSet<>(others);
+      reached.removeIf(other -> !isWhole.test(node, other) || !isWhole.test(other, node));
+      left.put(node, reached);
+    });
     return new Mesh(left);
   }
 
@@ -64,11 +63,10 @@ record Mesh(Map<String, Set<String>> neighbours) {
   boolean needsDetour(Mesh left) {
     return links()
         .filter(link -> !left.neighbours.getOrDefault(link.from(), Set.of()).contains(link.to()))
-        .anyMatch(
-            broken ->
-                neighbours.keySet().stream()
-                    .filter(to -> way(broken.to(), to).size() < way(broken.from(), to).size())
-                    .anyMatch(to -> !left.way(broken.from(), to).isEmpty()));
+        .anyMatch(broken ->
+            neighbours.keySet().stream()
+                .filter(to -> way(broken.to(), to).size() < way(broken.from(), to).size())
+                .anyMatch(to -> !left.way(broken.from(), to).isEmpty()));
   }
 
   /** Returns each link in both directions. */

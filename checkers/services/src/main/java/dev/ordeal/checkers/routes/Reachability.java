@@ -37,9 +37,8 @@ record Reachability(Mesh mesh, long within) {
     var tries = new HashMap<Pair, Tries>();
     attempts.stream()
         .sorted(Comparator.comparingLong(Attempt::begin))
-        .forEach(
-            one ->
-                tries.computeIfAbsent(new Pair(one.from(), one.to()), any -> new Tries()).add(one));
+        .forEach(one ->
+            tries.computeIfAbsent(new Pair(one.from(), one.to()), any -> new Tries()).add(one));
     var run = new Interval(0, history.time(history.size() - 1));
     List<ActiveFault> faults = ActiveFault.in(history, tries);
     List<Rest> rests = Rest.of(run, faults, mesh);
@@ -80,10 +79,9 @@ record Reachability(Mesh mesh, long within) {
       }
     }
     return unlikely.stream()
-        .filter(
-            one ->
-                probabilities.getOrDefault(one.route.rest().begin(), 1.0)
-                    < Thresholds.VIOLATION_SIGNIFICANCE)
+        .filter(one ->
+            probabilities.getOrDefault(one.route.rest().begin(), 1.0)
+                < Thresholds.VIOLATION_SIGNIFICANCE)
         .sorted(Comparator.comparingLong(Silence::length).reversed())
         .toList();
   }
@@ -93,13 +91,12 @@ record Reachability(Mesh mesh, long within) {
     route
         .tries()
         .silences(route.rest())
-        .forEach(
-            (since, failed) -> {
-              long late = failed.stream().filter(one -> one.begin() - since > within).count();
-              if (late > 0 && failed.size() >= Thresholds.CONSECUTIVE_FAILURES) {
-                silences.add(new Silence(route, since, failed, late));
-              }
-            });
+        .forEach((since, failed) -> {
+          long late = failed.stream().filter(one -> one.begin() - since > within).count();
+          if (late > 0 && failed.size() >= Thresholds.CONSECUTIVE_FAILURES) {
+            silences.add(new Silence(route, since, failed, late));
+          }
+        });
     return silences;
   }
 

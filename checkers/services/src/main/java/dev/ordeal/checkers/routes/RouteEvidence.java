@@ -42,10 +42,8 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
     return first(routes, this::unobserved)
         .or(() -> first(routes, this::waited))
         .or(() -> lateFailures(routes))
-        .or(
-            () ->
-                first(
-                    routes, route -> intermittent(route, Thresholds.SIGNIFICANCE / routes.size())))
+        .or(() ->
+            first(routes, route -> intermittent(route, Thresholds.SIGNIFICANCE / routes.size())))
         .or(() -> unstable.unexplainedOutage(deadline(), within / 2))
         .map(doubt -> Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt))
         .orElseGet(() -> Verdict.valid().withStats(Map.of("changes", changes)));
@@ -107,10 +105,9 @@ record RouteEvidence(Mesh mesh, long within, Loss loss, Loss baseline) {
         .filter(interval -> interval.length() > deadline())
         .filter(interval -> route.tries().longestWait(interval.begin(), interval.end()) > within)
         .findFirst()
-        .map(
-            interval ->
-                "%s, and waited longer than the bound for one response: %s"
-                    .formatted(route.pair().describe(interval), SAMPLE_MORE));
+        .map(interval ->
+            "%s, and waited longer than the bound for one response: %s"
+                .formatted(route.pair().describe(interval), SAMPLE_MORE));
   }
 
   /** Reports late failures, if there are more than random loss explains. */

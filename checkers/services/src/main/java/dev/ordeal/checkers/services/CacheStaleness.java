@@ -60,12 +60,11 @@ record CacheStaleness(long most) {
     Object value = read.output();
     var missing =
         value == null ? Optional.<Anomaly>empty() : versions.sources().missing(value, read);
-    return missing.or(
-        () ->
-            versions
-                .replacement(value)
-                .filter(newer -> newer.end() < read.begin() - most)
-                .map(newer -> expired(key, versions, read, newer)));
+    return missing.or(() ->
+        versions
+            .replacement(value)
+            .filter(newer -> newer.end() < read.begin() - most)
+            .map(newer -> expired(key, versions, read, newer)));
   }
 
   private Anomaly expired(

@@ -171,12 +171,11 @@ enum Counting {
     tally.reads().stream()
         .filter(tally::isWrong)
         .findFirst()
-        .ifPresent(
-            read -> {
-              String name =
-                  tally.isLow(read) || tally.isEverTaken() ? "stale-read" : "repeated-increment";
-              findings.add(key, name, () -> outOfBounds(name, key, tally, read));
-            });
+        .ifPresent(read -> {
+          String name =
+              tally.isLow(read) || tally.isEverTaken() ? "stale-read" : "repeated-increment";
+          findings.add(key, name, () -> outOfBounds(name, key, tally, read));
+        });
   }
 
   /** Checks that the updates between any two reads can explain the difference of their counts. */

@@ -27,13 +27,12 @@ final class ExpectedElements {
   ExpectedElements(Sources sources) {
     sources
         .all()
-        .forEach(
-            (value, adds) ->
-                adds.stream()
-                    .filter(add -> !add.isFailed())
-                    .mapToLong(ClientOperation::begin)
-                    .min()
-                    .ifPresent(since -> elements.put(value, new Element(since))));
+        .forEach((value, adds) ->
+            adds.stream()
+                .filter(add -> !add.isFailed())
+                .mapToLong(ClientOperation::begin)
+                .min()
+                .ifPresent(since -> elements.put(value, new Element(since))));
   }
 
   /** Returns whether each element of a read has a source, and appears once. */

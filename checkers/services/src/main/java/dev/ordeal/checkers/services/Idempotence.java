@@ -42,19 +42,18 @@ final class Idempotence {
     completed.stream()
         .filter(operation -> !Objects.equals(operation.output(), completed.get(0).output()))
         .findFirst()
-        .ifPresent(
-            other -> {
-              ClientOperation first = completed.get(0);
-              String because =
-                  "request %s returned %s to p%d, but %s to p%d"
-                      .formatted(
-                          Notation.value(value),
-                          Notation.value(first.output()),
-                          first.invoke().process(),
-                          Notation.value(other.output()),
-                          other.invoke().process());
-              var witness = ClientOperation.witness(Stream.of(first, other));
-              findings.add(value, new Anomaly("changed-answer", because, witness));
-            });
+        .ifPresent(other -> {
+          ClientOperation first = completed.get(0);
+          String because =
+              "request %s returned %s to p%d, but %s to p%d"
+                  .formatted(
+                      Notation.value(value),
+                      Notation.value(first.output()),
+                      first.invoke().process(),
+                      Notation.value(other.output()),
+                      other.invoke().process());
+          var witness = ClientOperation.witness(Stream.of(first, other));
+          findings.add(value, new Anomaly("changed-answer", because, witness));
+        });
   }
 }

@@ -149,14 +149,13 @@ record KeptElements(
     adds.stream()
         .filter(operation -> operation.isBefore(read) && !found.contains(operation.input()))
         .findFirst()
-        .ifPresent(
-            operation -> {
-              String because =
-                  "%s is missing %s, which was acknowledged before the read began"
-                      .formatted(read.who(), Notation.value(operation.input()));
-              var witness = ClientOperation.witness(Stream.of(operation, read));
-              findings.add(read, new Anomaly("stale-read", because, witness));
-            });
+        .ifPresent(operation -> {
+          String because =
+              "%s is missing %s, which was acknowledged before the read began"
+                  .formatted(read.who(), Notation.value(operation.input()));
+          var witness = ClientOperation.witness(Stream.of(operation, read));
+          findings.add(read, new Anomaly("stale-read", because, witness));
+        });
   }
 
   private static void disordered(List<ClientOperation> reads, Sources sources, Findings findings) {

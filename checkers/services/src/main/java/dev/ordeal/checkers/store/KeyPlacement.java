@@ -167,10 +167,8 @@ final class KeyPlacement implements Checker {
     }
     return byNode.values().stream()
         .map(versions -> List.copyOf(versions.values()))
-        .flatMap(
-            all ->
-                IntStream.range(1, all.size())
-                    .mapToObj(i -> new Change(all.get(i - 1), all.get(i))));
+        .flatMap(all ->
+            IntStream.range(1, all.size()).mapToObj(i -> new Change(all.get(i - 1), all.get(i))));
   }
 
   private Anomaly moved(Change change) {

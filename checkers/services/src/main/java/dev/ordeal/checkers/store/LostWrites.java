@@ -70,15 +70,14 @@ final class LostWrites implements Checker {
     boolean isHealed = EndPhase.begin(history).isPresent();
     var misses = new ArrayList<Miss>();
     var unread = new LinkedHashMap<Object, Deciding<Read>>();
-    keys.forEach(
-        (key, updates) -> {
-          Budget.spend(updates.acknowledged().size());
-          var deciding = deciding(updates, finals, isHealed);
-          if (deciding.reads().isEmpty()) {
-            unread.put(key, deciding);
-          }
-          miss(key, updates, deciding.reads()).ifPresent(misses::add);
-        });
+    keys.forEach((key, updates) -> {
+      Budget.spend(updates.acknowledged().size());
+      var deciding = deciding(updates, finals, isHealed);
+      if (deciding.reads().isEmpty()) {
+        unread.put(key, deciding);
+      }
+      miss(key, updates, deciding.reads()).ifPresent(misses::add);
+    });
     var stats = new LinkedHashMap<String, Long>();
     stats.put("keys", (long) keys.size());
     stats.put(
@@ -99,14 +98,13 @@ final class LostWrites implements Checker {
 
   private static Optional<Miss> miss(Object key, KeyUpdates updates, List<Read> deciding) {
     return Shortfall.in(deciding, read -> updates.missedBy(read).isPresent())
-        .map(
-            one ->
-                new Miss(
-                    key,
-                    updates,
-                    updates.missedBy(one.missing()).orElseThrow(),
-                    one.missing(),
-                    one.holding()));
+        .map(one ->
+            new Miss(
+                key,
+                updates,
+                updates.missedBy(one.missing()).orElseThrow(),
+                one.missing(),
+                one.holding()));
   }
 
   private static Verdict kept(int keys, Map<Object, Deciding<Read>> unread) {
@@ -150,11 +148,10 @@ final class LostWrites implements Checker {
                 value(miss),
                 finals.when(read.invoke()),
                 miss.right
-                    .map(
-                        right ->
-                            "; %s returns %s"
-                                .formatted(
-                                    finals.server(right.invoke()), Notation.value(right.value())))
+                    .map(right ->
+                        "; %s returns %s"
+                            .formatted(
+                                finals.server(right.invoke()), Notation.value(right.value())))
                     .orElse(""));
     var writes =
         Stream.concat(miss.updates.writers(read).stream(), Stream.of(miss.write))

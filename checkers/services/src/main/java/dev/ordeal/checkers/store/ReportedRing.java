@@ -49,12 +49,11 @@ record ReportedRing(
   private static Map<String, Double> shares(@Nullable Object owned) {
     var shares = new LinkedHashMap<String, Double>();
     if (owned instanceof Map<?, ?> map) {
-      map.forEach(
-          (node, share) -> {
-            if (share instanceof Number number) {
-              shares.put(String.valueOf(node), number.doubleValue());
-            }
-          });
+      map.forEach((node, share) -> {
+        if (share instanceof Number number) {
+          shares.put(String.valueOf(node), number.doubleValue());
+        }
+      });
     }
     return shares;
   }

@@ -117,11 +117,9 @@ class LogDifferentialTest {
   private static boolean isSerial(List<int[]> runs, int now) {
     return runs.isEmpty()
         || runs.stream()
-            .anyMatch(
-                first ->
-                    first[0] >= now
-                        && isSerial(
-                            runs.stream().filter(other -> other != first).toList(), first[1]));
+            .anyMatch(first ->
+                first[0] >= now
+                    && isSerial(runs.stream().filter(other -> other != first).toList(), first[1]));
   }
 
   /** Round r is observed r seconds into a final phase of ten. */

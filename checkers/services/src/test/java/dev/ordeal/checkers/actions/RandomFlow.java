@@ -170,14 +170,10 @@ final class RandomFlow {
   Script script() {
     var kinds =
         KINDS.stream()
-            .map(
-                kind ->
-                    Flows.Kind.plain(kind).following(AFTER.get(kind)).with(Flows.Trait.IDEMPOTENT))
-            .map(
-                kind ->
-                    kind.isRoot() && ids != Ids.CHOSEN
-                        ? kind.with(Flows.Trait.GENERATES_ID)
-                        : kind);
+            .map(kind ->
+                Flows.Kind.plain(kind).following(AFTER.get(kind)).with(Flows.Trait.IDEMPOTENT))
+            .map(kind ->
+                kind.isRoot() && ids != Ids.CHOSEN ? kind.with(Flows.Trait.GENERATES_ID) : kind);
     var flows = new Flows(kinds.toList());
     var script = new Script().afterKill().declaring(flows);
     int millis = 200;

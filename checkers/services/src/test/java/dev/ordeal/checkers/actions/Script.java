@@ -55,15 +55,14 @@ final class Script {
 
   /** Adds a setting to the final heal. */
   Script healedWith(String key, Object value) {
-    ops.replaceAll(
-        op -> {
-          if (op.f().equals("heal") && op.value() instanceof Map<?, ?> input) {
-            var more = new HashMap<Object, Object>(input);
-            more.put(key, value);
-            return op.withValue(more);
-          }
-          return op;
-        });
+    ops.replaceAll(op -> {
+      if (op.f().equals("heal") && op.value() instanceof Map<?, ?> input) {
+        var more = new HashMap<Object, Object>(input);
+        more.put(key, value);
+        return op.withValue(more);
+      }
+      return op;
+    });
     return this;
   }
 

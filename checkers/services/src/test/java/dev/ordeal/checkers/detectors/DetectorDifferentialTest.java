@@ -91,18 +91,15 @@ class DetectorDifferentialTest {
         && !death.node.equals(node)
         && responses(node).stream()
             .filter(poll -> !poll.suspects.contains(death.node))
-            .anyMatch(
-                poll ->
-                    IntStream.rangeClosed(poll.at - WITHIN - 1, poll.at + 1)
-                        .allMatch(
-                            tick -> tick > death.from && tick < death.to && runs(node, tick)));
+            .anyMatch(poll ->
+                IntStream.rangeClosed(poll.at - WITHIN - 1, poll.at + 1)
+                    .allMatch(tick -> tick > death.from && tick < death.to && runs(node, tick)));
   }
 
   private boolean runs(String node, int tick) {
     return faults.stream()
-        .noneMatch(
-            fault ->
-                fault.node.equals(node) && tick >= fault.from && !isBack(node, fault.to + 1, tick));
+        .noneMatch(fault ->
+            fault.node.equals(node) && tick >= fault.from && !isBack(node, fault.to + 1, tick));
   }
 
   /**
@@ -127,10 +124,9 @@ class DetectorDifferentialTest {
   private boolean falselySuspects(String node, String other) {
     var late =
         responses(node).stream()
-            .filter(
-                poll ->
-                    isBack(node, HEAL + 1, poll.at - WITHIN - 1)
-                        && isBack(other, HEAL + 1, poll.at - WITHIN - 1))
+            .filter(poll ->
+                isBack(node, HEAL + 1, poll.at - WITHIN - 1)
+                    && isBack(other, HEAL + 1, poll.at - WITHIN - 1))
             .toList();
     return !late.isEmpty()
         && late.stream().allMatch(poll -> poll.suspects.contains(other))

@@ -244,10 +244,9 @@ class MisleadingResultsTest {
             .check(History.parse(text.toString()));
     assertThat(verdict.anomalies())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.name()).isEqualTo("taken-twice");
-              assertThat(found.witness()).hasSize(6);
-            });
+        .satisfies(found -> {
+          assertThat(found.name()).isEqualTo("taken-twice");
+          assertThat(found.witness()).hasSize(6);
+        });
   }
 }

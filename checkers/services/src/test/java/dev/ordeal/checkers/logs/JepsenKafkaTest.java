@@ -242,10 +242,9 @@ class JepsenKafkaTest {
             .collect(Collectors.joining());
     String polls =
         IntStream.range(0, offsets.length)
-            .mapToObj(
-                i ->
-                    row.formatted(
-                        "consumer", "poll", offsets[i], 50 + i / batch * 10, 55 + i / batch * 10))
+            .mapToObj(i ->
+                row.formatted(
+                    "consumer", "poll", offsets[i], 50 + i / batch * 10, 55 + i / batch * 10))
             .collect(Collectors.joining());
     String empty = "consumer,poll,,,,200,205\n";
 

@@ -234,10 +234,8 @@ class OffsetLogDifferentialTest {
           && IntStream.of(received).allMatch(offset -> offset < at)
           && others.stream()
               .filter(one -> one.begin < poll.end)
-              .noneMatch(
-                  one ->
-                      one.returned(at)
-                          || (one.type != Op.Type.OK && one.end > send(log[at]).begin));
+              .noneMatch(one ->
+                  one.returned(at) || (one.type != Op.Type.OK && one.end > send(log[at]).begin));
     }
 
     private boolean mayPass(int[] log, int at, Call poll) {

@@ -68,12 +68,11 @@ class RouteDifferentialTest {
         var expected = expected();
         if (isSporadic) {
           // Random loss may excuse a failure, but must never add a violation.
-          found.forEach(
-              (name, count) ->
-                  assertThat(expected.get(name))
-                      .as("%s", history)
-                      .extracting(Verdict.Count::number, LONG)
-                      .isGreaterThanOrEqualTo(count.number()));
+          found.forEach((name, count) ->
+              assertThat(expected.get(name))
+                  .as("%s", history)
+                  .extracting(Verdict.Count::number, LONG)
+                  .isGreaterThanOrEqualTo(count.number()));
         } else {
           assertThat(found).as("seed %d:%n%s", seed, history).isEqualTo(expected);
         }
@@ -170,12 +169,8 @@ class RouteDifferentialTest {
 
   private boolean isBroken(int node, boolean kills, int tick) {
     return faults.stream()
-        .anyMatch(
-            fault ->
-                fault.node == node
-                    && fault.kills == kills
-                    && fault.from <= tick
-                    && tick < fault.to);
+        .anyMatch(fault ->
+            fault.node == node && fault.kills == kills && fault.from <= tick && tick < fault.to);
   }
 
   /**

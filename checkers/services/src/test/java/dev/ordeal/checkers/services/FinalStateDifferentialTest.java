@@ -138,10 +138,9 @@ class FinalStateDifferentialTest {
         read,
         one ->
             oks(history, add).stream()
-                .allMatch(
-                    added ->
-                        end(added) >= begin(one)
-                            || ((List<?>) result(one)).contains(added.invoke().value())),
+                .allMatch(added ->
+                    end(added) >= begin(one)
+                        || ((List<?>) result(one)).contains(added.invoke().value())),
         one -> new HashSet<>((List<?>) result(one)));
   }
 
@@ -287,21 +286,18 @@ class FinalStateDifferentialTest {
 
   private static boolean isFunction(List<Operation> oks, Function<Operation, Object> key) {
     return oks.stream()
-        .allMatch(
-            one ->
-                oks.stream()
-                    .allMatch(
-                        other ->
-                            !key.apply(one).equals(key.apply(other))
-                                || Objects.equals(result(one), result(other))));
+        .allMatch(one ->
+            oks.stream()
+                .allMatch(other ->
+                    !key.apply(one).equals(key.apply(other))
+                        || Objects.equals(result(one), result(other))));
   }
 
   private static boolean wasProposed(History history, Operation learned) {
     return all(history, "decide").stream()
-        .anyMatch(
-            one ->
-                one.outcome() != Type.FAIL
-                    && begin(one) <= end(learned)
-                    && one.invoke().value().equals(result(learned)));
+        .anyMatch(one ->
+            one.outcome() != Type.FAIL
+                && begin(one) <= end(learned)
+                && one.invoke().value().equals(result(learned)));
   }
 }

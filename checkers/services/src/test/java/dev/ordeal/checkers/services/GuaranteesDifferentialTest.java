@@ -135,14 +135,12 @@ class GuaranteesDifferentialTest {
             .allMatch(isComplete);
     boolean allAttempted =
         reads.stream()
-            .allMatch(
-                read ->
-                    items(read).stream()
-                        .allMatch(
-                            item ->
-                                hasSource(history, "append", item, read)
-                                    && Collections.frequency(items(read), item)
-                                        <= allowed(history, item, isOrdered)));
+            .allMatch(read ->
+                items(read).stream()
+                    .allMatch(item ->
+                        hasSource(history, "append", item, read)
+                            && Collections.frequency(items(read), item)
+                                <= allowed(history, item, isOrdered)));
     return allThere && allAttempted && (!isOrdered || isOrdered(history, reads));
   }
 
@@ -282,11 +280,10 @@ class GuaranteesDifferentialTest {
     long excuses =
         all(history, "dequeue").stream()
             .filter(one -> one.outcome() == Type.INFO)
-            .filter(
-                one ->
-                    isOnce
-                        || one.completion().isEmpty()
-                        || one.completion().get().time() + again >= empty)
+            .filter(one ->
+                isOnce
+                    || one.completion().isEmpty()
+                    || one.completion().get().time() + again >= empty)
             .count();
     return missing <= excuses;
   }
@@ -387,13 +384,12 @@ class GuaranteesDifferentialTest {
 
   private static boolean isFresh(History history, long most) {
     return oks(history, "read").stream()
-        .allMatch(
-            read -> {
-              long since = since(history, (List<?>) result(read));
-              return all(history, "write").stream()
-                  .filter(write -> key(write).equals(key(read)) && begin(write) > since)
-                  .noneMatch(write -> end(write) < begin(read) - most);
-            });
+        .allMatch(read -> {
+          long since = since(history, (List<?>) result(read));
+          return all(history, "write").stream()
+              .filter(write -> key(write).equals(key(read)) && begin(write) > since)
+              .noneMatch(write -> end(write) < begin(read) - most);
+        });
   }
 
   private static Object key(Operation one) {

@@ -250,14 +250,13 @@ class LostWritesTest {
     history
         .operations()
         .filter(one -> one.process() != Op.NEMESIS)
-        .forEach(
-            one -> {
-              boolean ok = one.outcome() == Type.OK;
-              boolean isRead = one.f().equals("read");
-              Object value = ((List<?>) one.completion().orElseThrow().value()).get(1);
-              long end = ok ? one.completion().orElseThrow().time() : Long.MAX_VALUE;
-              (isRead ? reads : writes).add(new Write(one.invoke().time(), end, ok, value));
-            });
+        .forEach(one -> {
+          boolean ok = one.outcome() == Type.OK;
+          boolean isRead = one.f().equals("read");
+          Object value = ((List<?>) one.completion().orElseThrow().value()).get(1);
+          long end = ok ? one.completion().orElseThrow().time() : Long.MAX_VALUE;
+          (isRead ? reads : writes).add(new Write(one.invoke().time(), end, ok, value));
+        });
     Write last = reads.get(reads.size() - 1);
     return writes.stream()
         .anyMatch(

@@ -82,12 +82,10 @@ class RingDifferentialTest {
 
   private static boolean isConverged(List<Map<String, Object>> last) {
     var copies = new HashMap<Object, List<Object>>();
-    last.forEach(
-        one ->
-            ((Map<?, ?>) one.get("entries"))
-                .forEach(
-                    (key, value) ->
-                        copies.computeIfAbsent(key, any -> new ArrayList<>()).add(value)));
+    last.forEach(one ->
+        ((Map<?, ?>) one.get("entries"))
+            .forEach(
+                (key, value) -> copies.computeIfAbsent(key, any -> new ArrayList<>()).add(value)));
     return last.stream()
                 .map(one -> List.of(one.get("version"), one.get("roots")))
                 .distinct()

@@ -154,12 +154,11 @@ class UndecidedTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       var unopened = History.builder();
       RandomBank.of(seed, 7, false)
-          .forEach(
-              op -> {
-                if (!op.f().equals("open")) {
-                  unopened.add(op);
-                }
-              });
+          .forEach(op -> {
+            if (!op.f().equals("open")) {
+              unopened.add(op);
+            }
+          });
       Verdict verdict = BankChecker.strict(unopened.build());
       assertThat(verdict.anomalies()).as("seed %d", seed).isEmpty();
       valid += verdict.validity() == Validity.VALID ? 1 : 0;

@@ -189,12 +189,11 @@ public final class SessionGuarantees extends RegisterChecker {
         keys.stream()
             .flatMap(key -> cycle(observed, key, conflict).stream())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "internal error: a violation was detected, but no key violates the session"
-                            + " guarantees with bit mask "
-                            + conflict));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "internal error: a violation was detected, but no key violates the session"
+                        + " guarantees with bit mask "
+                        + conflict));
     cycle = smaller(cycle, conflict);
     var name = NAMING.stream().filter(cycle.guarantees()::contains).findFirst().orElseThrow();
     return cycle.anomaly(name.kebab());

@@ -127,12 +127,11 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
       boolean isFirstWritten = guarantee.first().equals("wrote");
       var earlier = isFirstWritten ? firsts.written : firsts.read;
       int to = observed.version()[second];
-      earlier.forEach(
-          (from, first) -> {
-            if (from != to || isWrite) {
-              graph.addEdge(from, to, new Session(from, to, guarantee, first, second));
-            }
-          });
+      earlier.forEach((from, first) -> {
+        if (from != to || isWrite) {
+          graph.addEdge(from, to, new Session(from, to, guarantee, first, second));
+        }
+      });
     }
   }
 

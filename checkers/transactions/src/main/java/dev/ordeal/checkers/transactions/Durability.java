@@ -50,10 +50,9 @@ final class Durability {
             forbidsStaleReads && EndPhase.begin(reading.plain()).isEmpty()
                 ? isolation.judge(reading)
                 : joined(
-                    Budget.verdict(
-                        () ->
-                            EarlierPhase.unlessFailed(
-                                durable.apply(reading.plain()), reading.plain(), durable)),
+                    Budget.verdict(() ->
+                        EarlierPhase.unlessFailed(
+                            durable.apply(reading.plain()), reading.plain(), durable)),
                     isolation.judge(reading)));
   }
 

@@ -125,11 +125,10 @@ public enum Isolation {
   public static Optional<Isolation> named(String name) {
     String plain = name.strip().toLowerCase(Locale.ROOT).replaceAll("[\\s_]+", "-");
     return Arrays.stream(values())
-        .filter(
-            level ->
-                level.word().equals(plain)
-                    || level.kebab().equals(plain)
-                    || level.names.contains(plain))
+        .filter(level ->
+            level.word().equals(plain)
+                || level.kebab().equals(plain)
+                || level.names.contains(plain))
         .findFirst()
         .or(() -> ProductLevels.named(plain));
   }

@@ -126,11 +126,10 @@ final class IsolationChecker {
   /** Decides the levels that were not requested, as far as a small budget allows. */
   private void decideOthers() {
     if (judge.transactions() <= MOST_FOR_ALL_LEVELS) {
-      judge.briefly(
-          () ->
-              Stream.concat(Stream.of(Isolation.STRICT_SERIALIZABLE), Stream.of(Isolation.values()))
-                  .filter(level -> !known.containsKey(level))
-                  .forEach(level -> decide(level, Priority.LOW)));
+      judge.briefly(() ->
+          Stream.concat(Stream.of(Isolation.STRICT_SERIALIZABLE), Stream.of(Isolation.values()))
+              .filter(level -> !known.containsKey(level))
+              .forEach(level -> decide(level, Priority.LOW)));
     }
   }
 
@@ -180,18 +179,16 @@ final class IsolationChecker {
 
   /** Returns the satisfied levels that no other satisfied level implies. */
   private List<String> strongest() {
-    return words(
-        level ->
-            keeps(level).orElse(false)
-                && others(level).noneMatch(o -> o.includes(level) && keeps(o).orElse(false)));
+    return words(level ->
+        keeps(level).orElse(false)
+            && others(level).noneMatch(o -> o.includes(level) && keeps(o).orElse(false)));
   }
 
   /** Returns the violated levels that imply no other violated level. */
   private List<String> weakest() {
-    return words(
-        level ->
-            !keeps(level).orElse(true)
-                && others(level).noneMatch(o -> level.includes(o) && !keeps(o).orElse(true)));
+    return words(level ->
+        !keeps(level).orElse(true)
+            && others(level).noneMatch(o -> level.includes(o) && !keeps(o).orElse(true)));
   }
 
   /** Returns the levels that are not equivalent to the given one. */

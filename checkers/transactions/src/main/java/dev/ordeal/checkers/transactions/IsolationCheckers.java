@@ -205,10 +205,9 @@ public final class IsolationCheckers {
       String plain = name.substring(0, name.length() - WITHOUT_DURABILITY.length());
       return level(plain, LISTS)
           .map(level -> Durability.noting(isolatedAppends(level), level))
-          .or(
-              () ->
-                  level(plain, REGISTERS)
-                      .map(level -> Durability.noting(isolatedRegisters(level), level)))
+          .or(() ->
+              level(plain, REGISTERS)
+                  .map(level -> Durability.noting(isolatedRegisters(level), level)))
           .or(() -> bankLevel(plain).map(IsolationCheckers::isolatedBank));
     }
     return level(name, LISTS)

@@ -34,15 +34,14 @@ final class TextbookSessions {
   private static boolean keyHolds(List<Operation> all, Set<Guarantee> guarantees) {
     var open = all.stream().filter(op -> op.outcome() != Type.OK).toList();
     return IntStream.range(0, 1 << open.size())
-        .anyMatch(
-            lost -> {
-              var happened = new ArrayList<>(all);
-              IntStream.range(0, open.size())
-                  .filter(i -> (lost >> i & 1) != 0)
-                  .forEach(i -> happened.remove(open.get(i)));
-              var writes = happened.stream().filter(TextbookSessions::isWrite).toList();
-              return arbitrations(new ArrayList<>(), writes, happened, guarantees);
-            });
+        .anyMatch(lost -> {
+          var happened = new ArrayList<>(all);
+          IntStream.range(0, open.size())
+              .filter(i -> (lost >> i & 1) != 0)
+              .forEach(i -> happened.remove(open.get(i)));
+          var writes = happened.stream().filter(TextbookSessions::isWrite).toList();
+          return arbitrations(new ArrayList<>(), writes, happened, guarantees);
+        });
   }
 
   private static boolean arbitrations(
@@ -54,11 +53,10 @@ final class TextbookSessions {
       return happened.stream()
           .map(Operation::process)
           .distinct()
-          .allMatch(
-              process -> {
-                var session = happened.stream().filter(op -> op.process() == process).toList();
-                return sessionHolds(order, session, 0, 0, guarantees);
-              });
+          .allMatch(process -> {
+            var session = happened.stream().filter(op -> op.process() == process).toList();
+            return sessionHolds(order, session, 0, 0, guarantees);
+          });
     }
     for (Operation write : writes) {
       if (!order.contains(write)) {

@@ -146,11 +146,10 @@ class AmbiguityDifferentialTest {
   private static History withSteps(History history, UnaryOperator<List<?>> change) {
     return History.of(
         history.stream()
-            .map(
-                op ->
-                    op.withValue(
-                        ((List<?>) op.value())
-                            .stream().map(step -> change.apply((List<?>) step)).toList()))
+            .map(op ->
+                op.withValue(
+                    ((List<?>) op.value())
+                        .stream().map(step -> change.apply((List<?>) step)).toList()))
             .toList());
   }
 }

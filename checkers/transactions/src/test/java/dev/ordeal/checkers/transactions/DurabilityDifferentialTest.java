@@ -158,10 +158,8 @@ class DurabilityDifferentialTest {
       var rest = left.stream().filter(one -> one != next).toList();
       boolean isTooEarly =
           rest.stream()
-              .anyMatch(
-                  one ->
-                      one.end < next.begin
-                          || next.readKey.equals(key) && next.found.contains(one.id));
+              .anyMatch(one ->
+                  one.end < next.begin || next.readKey.equals(key) && next.found.contains(one.id));
       if (!isTooEarly && endsWith(key, rest, next.id, wanted)) {
         return true;
       }

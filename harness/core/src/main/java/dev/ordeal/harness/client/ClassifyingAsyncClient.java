@@ -21,11 +21,8 @@ final class ClassifyingAsyncClient implements AsyncClient {
   public CompletionStage<Op> begin(Op op) {
     return client
         .begin(op)
-        .handle(
-            (response, thrown) ->
-                thrown == null
-                    ? outcomes.validated(op, response)
-                    : outcomes.completion(op, thrown));
+        .handle((response, thrown) ->
+            thrown == null ? outcomes.validated(op, response) : outcomes.completion(op, thrown));
   }
 
   @Override

@@ -14,11 +14,8 @@ record NodeHeldLock(AsyncClient client, String node) implements AsyncClient {
   public CompletionStage<Op> begin(Op op) {
     return client
         .begin(op.f().equals("release") ? withoutHolder(op) : op)
-        .thenApply(
-            result ->
-                op.f().equals("acquire") && result.type() == Op.Type.OK
-                    ? withHolder(result)
-                    : result);
+        .thenApply(result ->
+            op.f().equals("acquire") && result.type() == Op.Type.OK ? withHolder(result) : result);
   }
 
   /** A result that is not a map belongs to a custom workload, and is left as it is. */

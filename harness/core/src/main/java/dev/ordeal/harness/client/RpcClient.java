@@ -44,13 +44,12 @@ public final class RpcClient implements AsyncClient {
   @Override
   public CompletionStage<Op> begin(Op op) {
     return rpc.call(wording.request(op), timeout)
-        .handle(
-            (response, thrown) -> {
-              if (thrown != null) {
-                throw thrown instanceof CompletionException wrapped ? wrapped : new Failed(thrown);
-              }
-              return op.ok(wording.output(op, response));
-            });
+        .handle((response, thrown) -> {
+          if (thrown != null) {
+            throw thrown instanceof CompletionException wrapped ? wrapped : new Failed(thrown);
+          }
+          return op.ok(wording.output(op, response));
+        });
   }
 
   /** Wraps a failure as {@code thenApply} would, but without the cost of a stack trace. */

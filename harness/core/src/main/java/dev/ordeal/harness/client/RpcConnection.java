@@ -216,14 +216,13 @@ final class RpcConnection {
               ? Optional.ofNullable(pending.remove(id))
               : Optional.empty();
     }
-    request.ifPresent(
-        waiting -> {
-          if (ErrorCodes.isError(body)) {
-            waiting.fail(ErrorCodes.exception(body));
-          } else {
-            waiting.response.complete(body);
-          }
-        });
+    request.ifPresent(waiting -> {
+      if (ErrorCodes.isError(body)) {
+        waiting.fail(ErrorCodes.exception(body));
+      } else {
+        waiting.response.complete(body);
+      }
+    });
   }
 
   /** Closes the connection and fails all pending requests. Idempotent. */

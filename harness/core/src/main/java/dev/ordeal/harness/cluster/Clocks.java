@@ -113,17 +113,16 @@ public interface Clocks {
       return Optional.empty();
     }
     var second = first.flatMap(one -> skew(node));
-    return second.map(
-        later -> {
-          var before = first.orElseThrow();
-          double nanos = Duration.between(before.at(), later.at()).toNanos();
-          double gained = later.skew().minus(before.skew()).toNanos();
-          double wrong = later.within().plus(before.within()).toNanos() / nanos;
-          double rate = 1 + gained / nanos;
-          // The error is relative to the test's clock, so scale it by the rate of the node's.
-          double within = wrong < 1 ? rate * wrong / (1 - wrong) : Double.POSITIVE_INFINITY;
-          return new Pace(rate, within, later.by());
-        });
+    return second.map(later -> {
+      var before = first.orElseThrow();
+      double nanos = Duration.between(before.at(), later.at()).toNanos();
+      double gained = later.skew().minus(before.skew()).toNanos();
+      double wrong = later.within().plus(before.within()).toNanos() / nanos;
+      double rate = 1 + gained / nanos;
+      // The error is relative to the test's clock, so scale it by the rate of the node's.
+      double within = wrong < 1 ? rate * wrong / (1 - wrong) : Double.POSITIVE_INFINITY;
+      return new Pace(rate, within, later.by());
+    });
   }
 
   /** Formats a duration in seconds with its sign, such as {@code +30.000 s}. */

@@ -22,9 +22,8 @@ public record Grudge(SortedMap<String, Set<String>> deaf) {
   /** Creates a grudge from a sorted, unmodifiable copy of the map. */
   public Grudge {
     var copy = new TreeMap<String, Set<String>>();
-    deaf.forEach(
-        (node, others) ->
-            copy.put(node, java.util.Collections.unmodifiableSet(new TreeSet<>(others))));
+    deaf.forEach((node, others) ->
+        copy.put(node, java.util.Collections.unmodifiableSet(new TreeSet<>(others))));
     deaf = java.util.Collections.unmodifiableSortedMap(copy);
   }
 

@@ -131,12 +131,10 @@ public record NodePlace(
   public HostPort service(String service, String port) {
     return addresses(endpoints, service, port).stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no service %s%s; the services with ports are %s"
-                        .formatted(
-                            service, port.isEmpty() ? "" : " with a port " + port, services())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no service %s%s; the services with ports are %s"
+                    .formatted(service, port.isEmpty() ? "" : " with a port " + port, services())));
   }
 
   static List<HostPort> addresses(List<Endpoint> all, String service, String port) {
@@ -232,9 +230,8 @@ public record NodePlace(
 
   private static String text(SortedMap<String, HostPort> peers) {
     var text = new StringBuilder();
-    peers.forEach(
-        (peer, address) ->
-            text.append(text.isEmpty() ? "" : ",").append(peer).append('=').append(address));
+    peers.forEach((peer, address) ->
+        text.append(text.isEmpty() ? "" : ",").append(peer).append('=').append(address));
     return text.toString();
   }
 }

@@ -56,12 +56,11 @@ final class PlaceText {
   private NodePlace.TrustFiles trust() {
     return place
         .trust()
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    place.name()
-                        + " should trust the certificates of HTTPS links, but there are none:"
-                        + " declare its dependency with .https()"));
+        .orElseThrow(() ->
+            new SetupFailure(
+                place.name()
+                    + " should trust the certificates of HTTPS links, but there are none:"
+                    + " declare its dependency with .https()"));
   }
 
   /** Returns 2 for {@code n2} and {@code app-2}, and 1 for the only node of a service. */

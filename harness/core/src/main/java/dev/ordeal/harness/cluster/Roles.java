@@ -66,15 +66,13 @@ public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
    * @throws SetupFailure if one does not
    */
   void require(List<String> known) {
-    nodes.forEach(
-        (role, names) ->
-            names.stream()
-                .filter(name -> !known.contains(name))
-                .forEach(
-                    name -> {
-                      throw new SetupFailure(
-                          name + " has the role " + role + ", but the nodes are " + known);
-                    }));
+    nodes.forEach((role, names) ->
+        names.stream()
+            .filter(name -> !known.contains(name))
+            .forEach(name -> {
+              throw new SetupFailure(
+                  name + " has the role " + role + ", but the nodes are " + known);
+            }));
     for (String place : clientsAt) {
       if (!known.contains(place) && !nodes.containsKey(place)) {
         throw new SetupFailure(

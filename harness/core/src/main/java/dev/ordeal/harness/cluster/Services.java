@@ -82,12 +82,8 @@ public record Services(List<Member> all) {
         .capability(Services.class)
         .flatMap(services -> services.named(name))
         .map(Member::nodes)
-        .or(
-            () ->
-                cluster
-                    .capability(Roles.class)
-                    .map(roles -> roles.nodes().get(name))
-                    .map(List::copyOf))
+        .or(() ->
+            cluster.capability(Roles.class).map(roles -> roles.nodes().get(name)).map(List::copyOf))
         .orElse(List.of(name));
   }
 

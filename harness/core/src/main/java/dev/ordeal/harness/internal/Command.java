@@ -78,12 +78,11 @@ public final class Command {
 
   private static Future<String> read(InputStream stream) {
     var text =
-        new FutureTask<>(
-            () -> {
-              try (stream) {
-                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-              }
-            });
+        new FutureTask<>(() -> {
+          try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+          }
+        });
     Daemons.start("ordeal-command", text);
     return text;
   }

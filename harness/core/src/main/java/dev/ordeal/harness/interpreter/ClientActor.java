@@ -55,9 +55,8 @@ final class ClientActor implements Actor {
     }
     if (open instanceof AsyncClient async) {
       stage(call.op, async)
-          .whenComplete(
-              (completion, thrown) ->
-                  done.accept(call.completionOf(() -> ended(call.op, async, completion, thrown))));
+          .whenComplete((completion, thrown) ->
+              done.accept(call.completionOf(() -> ended(call.op, async, completion, thrown))));
     } else {
       done.accept(call.perform());
     }

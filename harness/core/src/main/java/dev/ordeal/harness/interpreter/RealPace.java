@@ -28,13 +28,12 @@ final class RealPace implements Pace {
 
   @Override
   public void begin(Call call) {
-    workers.submit(
-        () -> {
-          RunClock.awaitRunning();
-          complete(call.perform());
-          // A late interrupt was meant for this call, not for the next task of this thread.
-          Thread.interrupted();
-        });
+    workers.submit(() -> {
+      RunClock.awaitRunning();
+      complete(call.perform());
+      // A late interrupt was meant for this call, not for the next task of this thread.
+      Thread.interrupted();
+    });
   }
 
   private void complete(Call.Completion completion) {
@@ -107,14 +106,13 @@ final class RealPace implements Pace {
     open.forEach(Call::interrupt);
     var closing = new CountDownLatch(actors.size());
     for (Actor actor : actors) {
-      workers.submit(
-          () -> {
-            try {
-              actor.close();
-            } finally {
-              closing.countDown();
-            }
-          });
+      workers.submit(() -> {
+        try {
+          actor.close();
+        } finally {
+          closing.countDown();
+        }
+      });
     }
     uninterruptibly(end, left -> closing.await(left, TimeUnit.NANOSECONDS));
     uninterruptibly(end, workers::close);

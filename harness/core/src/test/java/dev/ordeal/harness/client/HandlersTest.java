@@ -51,10 +51,9 @@ class HandlersTest {
     var client =
         Client.does("write", op -> {})
             .closing(() -> closed.add("connection"))
-            .closing(
-                () -> {
-                  throw new IOException("the session is gone");
-                });
+            .closing(() -> {
+              throw new IOException("the session is gone");
+            });
     assertThatThrownBy(client::close).hasMessage("the session is gone");
     assertThat(closed).containsExactly("connection");
   }

@@ -79,13 +79,12 @@ class TcpRpcTest {
 
   @Test
   void null_is_carried_both_ways() throws Exception {
-    server.respond(
-        request -> {
-          var response = new LinkedHashMap<String, Object>();
-          response.put("echo", request.get("value"));
-          response.put("had", request.containsKey("value"));
-          return response;
-        });
+    server.respond(request -> {
+      var response = new LinkedHashMap<String, Object>();
+      response.put("echo", request.get("value"));
+      response.put("had", request.containsKey("value"));
+      return response;
+    });
     var body = new LinkedHashMap<String, Object>();
     body.put("value", null);
 

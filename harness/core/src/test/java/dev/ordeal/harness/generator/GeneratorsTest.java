@@ -237,20 +237,17 @@ class GeneratorsTest {
   void a_script_continues_with_the_result_of_its_own_process() {
     var tokens = new AtomicLong(16);
     var lock =
-        ONE.ending(
-            op ->
-                switch (op.f()) {
-                  case "acquire" ->
-                      op.time() == 0 ? op.fail("held") : op.ok(tokens.incrementAndGet());
-                  default -> op.ok();
-                });
+        ONE.ending(op ->
+            switch (op.f()) {
+              case "acquire" -> op.time() == 0 ? op.fail("held") : op.ok(tokens.incrementAndGet());
+              default -> op.ok();
+            });
     var holding =
         invoke("acquire")
-            .whenOk(
-                acquired ->
-                    invoke("write", acquired.value())
-                        .repeat(2)
-                        .then(invoke("release", acquired.value())))
+            .whenOk(acquired ->
+                invoke("write", acquired.value())
+                    .repeat(2)
+                    .then(invoke("release", acquired.value())))
             .repeat();
     assertThat(lock.atMost(7).invocations(clients(eachProcess(holding))))
         .containsExactly(

@@ -47,9 +47,8 @@ class CommandTest {
         .hasMessage("sh did not finish within 1 s");
     Awaitility.await()
         .atMost(LONG)
-        .until(
-            () ->
-                ProcessHandle.allProcesses()
-                    .noneMatch(one -> one.info().commandLine().orElse("").contains(mark)));
+        .until(() ->
+            ProcessHandle.allProcesses()
+                .noneMatch(one -> one.info().commandLine().orElse("").contains(mark)));
   }
 }

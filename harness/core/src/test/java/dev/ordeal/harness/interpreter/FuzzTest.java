@@ -73,13 +73,12 @@ class FuzzTest {
     int concurrency = random.nextInt(1, 9);
     return Setup.of(connector, FakeNode.several(3), concurrency, random.nextLong(), ops::add)
         .withStragglers(STRAGGLERS)
-        .withNemesis(
-            op -> {
-              if (op.f().equals("kill")) {
-                throw new IllegalStateException("no");
-              }
-              return List.of("n1");
-            });
+        .withNemesis(op -> {
+          if (op.f().equals("kill")) {
+            throw new IllegalStateException("no");
+          }
+          return List.of("n1");
+        });
   }
 
   private static void phases(Interpreter interpreter, SplittableRandom random) throws Exception {

@@ -230,13 +230,12 @@ class InterpreterTest {
       throws Exception {
     var setup =
         setup(node -> responding(Op::ok), 1)
-            .withNemesis(
-                op -> {
-                  if (op.f().equals("kill")) {
-                    throw new IllegalStateException("n1 is dead");
-                  }
-                  return List.of("n1", "n2");
-                });
+            .withNemesis(op -> {
+              if (op.f().equals("kill")) {
+                throw new IllegalStateException("n1 is dead");
+              }
+              return List.of("n1", "n2");
+            });
     run(mode, setup, nemesis(invoke("cut").then(invoke("kill")).then(invoke("cut"))));
     assertThat(journal).extracting(Op::process).containsOnly(Op.NEMESIS);
     assertThat(journal)

@@ -46,10 +46,9 @@ class RealTimeTest {
   void no_thread_is_left() {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .noneMatch(thread -> thread.getName().startsWith("ordeal-worker")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("ordeal-worker")));
   }
 
   @Test
@@ -62,11 +61,10 @@ class RealTimeTest {
         };
     var setup =
         setup(node -> meeting, 20)
-            .withNemesis(
-                op -> {
-                  all.await();
-                  return "met";
-                });
+            .withNemesis(op -> {
+              all.await();
+              return "met";
+            });
     try (var interpreter = Interpreter.inRealTime(setup)) {
       interpreter.run(
           any(
@@ -107,9 +105,8 @@ class RealTimeTest {
   void a_hanging_nemesis_is_given_up_as_well() throws Exception {
     var setup =
         setup(node -> Op::ok, 1)
-            .withNemesis(
-                op ->
-                    op.f().equals("hang") ? new Semaphore(0).tryAcquire(1, TimeUnit.DAYS) : "done");
+            .withNemesis(op ->
+                op.f().equals("hang") ? new Semaphore(0).tryAcquire(1, TimeUnit.DAYS) : "done");
     try (var interpreter = Interpreter.inRealTime(setup)) {
       interpreter.run(nemesis(invoke("hang")));
       interpreter.run(nemesis(invoke("heal")));
@@ -130,14 +127,13 @@ class RealTimeTest {
         };
     var ended = new AtomicReference<Throwable>();
     var trial =
-        new Thread(
-            () -> {
-              try (var interpreter = Interpreter.inRealTime(setup(node -> hanging, 1))) {
-                interpreter.run(clients(invoke("hang").then(sleep(Duration.ofDays(1)))));
-              } catch (Throwable thrown) {
-                ended.set(thrown);
-              }
-            });
+        new Thread(() -> {
+          try (var interpreter = Interpreter.inRealTime(setup(node -> hanging, 1))) {
+            interpreter.run(clients(invoke("hang").then(sleep(Duration.ofDays(1)))));
+          } catch (Throwable thrown) {
+            ended.set(thrown);
+          }
+        });
     trial.start();
     blocked.await();
     trial.interrupt();

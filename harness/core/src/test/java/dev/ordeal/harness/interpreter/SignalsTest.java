@@ -35,11 +35,10 @@ class SignalsTest {
   /** Returns a setup whose nemesis sends a signal for each of its ops. */
   private Setup signalling(Client client) {
     return Setup.of(node -> client, FakeNode.several(1), 2, 42, journal::add)
-        .withNemesis(
-            op -> {
-              signals.get().tell("saw", Map.of("what", op.f()));
-              return null;
-            });
+        .withNemesis(op -> {
+          signals.get().tell("saw", Map.of("what", op.f()));
+          return null;
+        });
   }
 
   private static List<String> nemesisOps(List<Op> ops) {
@@ -99,11 +98,10 @@ class SignalsTest {
     var other = new Thread(() -> signals.get().tell("saw", Map.of()));
     var setup =
         Setup.of(node -> op -> op.ok(), FakeNode.several(1), 1, 42, journal::add)
-            .withNemesis(
-                op -> {
-                  other.start();
-                  return null;
-                });
+            .withNemesis(op -> {
+              other.start();
+              return null;
+            });
     try (var interpreter = TimeMode.REAL.open(setup, time)) {
       signals.set(interpreter.signals());
       interpreter.run(

@@ -62,10 +62,9 @@ final class EnclosingTest {
     var withoutVerdict =
         thrown
             .filter(one -> one instanceof SetupFailure || one instanceof HarnessFailure)
-            .map(
-                one ->
-                    new AssertionError(
-                        String.valueOf(one.getMessage()).lines().findFirst().orElse("")));
+            .map(one ->
+                new AssertionError(
+                    String.valueOf(one.getMessage()).lines().findFirst().orElse("")));
     return runs.stream()
         .filter(run -> run.outcome() != Outcome.VALID && !run.isAsserted())
         .filter(run -> thrown.isEmpty() || run.outcome() == Outcome.INVALID)

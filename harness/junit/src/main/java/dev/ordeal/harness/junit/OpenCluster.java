@@ -28,11 +28,10 @@ record OpenCluster(Cluster cluster, RunFolder folder) {
     Backend backend =
         trial
             .backend()
-            .orElseThrow(
-                () ->
-                    new ParameterResolutionException(
-                        "a Cluster parameter requires a backend: register the extension with"
-                            + " OrdealExtension.on(backend)"));
+            .orElseThrow(() ->
+                new ParameterResolutionException(
+                    "a Cluster parameter requires a backend: register the extension with"
+                        + " OrdealExtension.on(backend)"));
     RunFolder folder = trial.store().create(trial.name(), Instant.now());
     Cluster cluster =
         backend.open(

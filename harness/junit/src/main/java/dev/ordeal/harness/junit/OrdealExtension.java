@@ -167,13 +167,12 @@ public final class OrdealExtension
     enclosing.ifPresent(EnclosingTest::end);
     enclosing
         .flatMap(test -> test.unreported(context.getExecutionException()))
-        .ifPresent(
-            failure ->
-                context
-                    .getParent()
-                    .orElseThrow()
-                    .getStore(NAMESPACE)
-                    .put(AssertionError.class, failure));
+        .ifPresent(failure ->
+            context
+                .getParent()
+                .orElseThrow()
+                .getStore(NAMESPACE)
+                .put(AssertionError.class, failure));
     var session = store.get(context.getUniqueId(), TestSession.class);
     if (session != null) {
       session.afterTest(context.getExecutionException());

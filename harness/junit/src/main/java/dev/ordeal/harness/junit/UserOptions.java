@@ -104,9 +104,8 @@ record UserOptions(
   /** Returns the {@code -D} options without credentials. The rerun's own settings replace them. */
   Map<String, String> properties(Map<String, String> settings) {
     var safe = new LinkedHashMap<String, String>();
-    properties.forEach(
-        (name, value) ->
-            safe.put(name, settings.getOrDefault(name, Secrets.property(name, value))));
+    properties.forEach((name, value) ->
+        safe.put(name, settings.getOrDefault(name, Secrets.property(name, value))));
     return safe;
   }
 

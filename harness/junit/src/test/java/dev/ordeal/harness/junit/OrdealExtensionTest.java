@@ -151,9 +151,8 @@ class OrdealExtensionTest {
   @Test
   void no_assumption_observer_or_teardown_hides_a_violation() {
     assertThat(execute(Samples.UnassertedViolations.class).finished().stream())
-        .map(
-            event ->
-                event.getRequiredPayload(TestExecutionResult.class).getThrowable().orElse(null))
+        .map(event ->
+            event.getRequiredPayload(TestExecutionResult.class).getThrowable().orElse(null))
         .hasSize(3)
         .allMatch(ViolationError.class::isInstance);
   }

@@ -91,10 +91,9 @@ final class Samples {
     @Test
     void has_a_broken_checker(Trial trial) {
       var workload =
-          Registers.judgedBy(
-              history -> {
-                throw new IllegalStateException("boom");
-              });
+          Registers.judgedBy(history -> {
+            throw new IllegalStateException("boom");
+          });
       trial.workload(workload).time(SHORT).quiet().run().assertValid();
     }
   }

@@ -120,11 +120,10 @@ class StoreFailuresTest extends Matrix {
             HARNESS_FAILURE,
             (correct, bench) ->
                 correct.workload(
-                    Registers.judgedBy(
-                        history -> {
-                          delete(bench.store());
-                          throw new IllegalStateException("no such model");
-                        })),
+                    Registers.judgedBy(history -> {
+                      delete(bench.store());
+                      throw new IllegalStateException("no such model");
+                    })),
             "no such model",
             "was deleted during the run"));
   }

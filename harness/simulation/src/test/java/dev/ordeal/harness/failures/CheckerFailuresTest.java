@@ -56,11 +56,10 @@ class CheckerFailuresTest extends Matrix {
             (correct, bench) -> {
               var hang = bench.hang();
               return correct.workload(
-                  Registers.judgedBy(
-                      history -> {
-                        hang.run();
-                        return Verdict.valid();
-                      }));
+                  Registers.judgedBy(history -> {
+                    hang.run();
+                    return Verdict.valid();
+                  }));
             },
             "the checker did not finish within 1.0 s",
             "is blocked in dev.ordeal.harness.failures.Bench",

@@ -50,11 +50,10 @@ class ClientFailuresTest extends Matrix {
             HARNESS_FAILURE,
             (correct, bench) ->
                 correct.workload(
-                    clients(
-                        node ->
-                            op -> {
-                              throw new OutOfMemoryError("in a client");
-                            })),
+                    clients(node ->
+                        op -> {
+                          throw new OutOfMemoryError("in a client");
+                        })),
             "OutOfMemoryError: in a client"),
         Failure.of(
             "a client answers what no client may",
@@ -71,14 +70,13 @@ class ClientFailuresTest extends Matrix {
               return correct
                   .on(OddBackend.without(VirtualTime.class, Registers.backend()))
                   .workload(
-                      clients(
-                          node ->
-                              op -> {
-                                if (client.count() > 20 && first.getAndSet(false)) {
-                                  hang.run();
-                                }
-                                return client.invoke(op);
-                              }));
+                      clients(node ->
+                          op -> {
+                            if (client.count() > 20 && first.getAndSet(false)) {
+                              hang.run();
+                            }
+                            return client.invoke(op);
+                          }));
             },
             "a client did not finish within 5.0 s",
             "Bench"),
@@ -87,12 +85,11 @@ class ClientFailuresTest extends Matrix {
             HARNESS_FAILURE,
             (correct, bench) ->
                 correct.workload(
-                    clients(
-                        node ->
-                            op -> {
-                              Thread.sleep(Duration.ofHours(1).toMillis());
-                              return op.ok();
-                            })),
+                    clients(node ->
+                        op -> {
+                          Thread.sleep(Duration.ofHours(1).toMillis());
+                          return op.ok();
+                        })),
             "made no progress for 1.0 s",
             "ClientFailuresTest",
             "AsyncClient"),
@@ -107,10 +104,9 @@ class ClientFailuresTest extends Matrix {
             VALID_AND_REPORTED,
             (correct, bench) ->
                 correct.workload(
-                    closing(
-                        () -> {
-                          throw new NoClassDefFoundError("Goodbye");
-                        })),
+                    closing(() -> {
+                      throw new NoClassDefFoundError("Goodbye");
+                    })),
             "could not be closed: NoClassDefFoundError: Goodbye"),
         Failure.of(
             "a client's close hangs in virtual time",
@@ -174,18 +170,17 @@ class ClientFailuresTest extends Matrix {
   /** Returns a workload on one in-memory register whose clients run {@code close} when closed. */
   private static Workload closing(Runnable close) {
     var client = new Local();
-    return clients(
-        node ->
-            new Client() {
-              @Override
-              public Op invoke(Op op) {
-                return client.invoke(op);
-              }
+    return clients(node ->
+        new Client() {
+          @Override
+          public Op invoke(Op op) {
+            return client.invoke(op);
+          }
 
-              @Override
-              public void close() {
-                close.run();
-              }
-            });
+          @Override
+          public void close() {
+            close.run();
+          }
+        });
   }
 }

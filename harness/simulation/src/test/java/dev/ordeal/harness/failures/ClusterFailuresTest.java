@@ -80,10 +80,9 @@ class ClusterFailuresTest extends Matrix {
             VALID_AND_REPORTED,
             (correct, bench) ->
                 correct.on(
-                    closing(
-                        () -> {
-                          throw new NoClassDefFoundError("Goodbye");
-                        })),
+                    closing(() -> {
+                      throw new NoClassDefFoundError("Goodbye");
+                    })),
             "the cluster could not be closed: java.lang.NoClassDefFoundError: Goodbye"),
         Failure.of(
             "the teardown throws after a violation",
@@ -105,10 +104,9 @@ class ClusterFailuresTest extends Matrix {
                 correct
                     .on(closing(() -> broken("n2 will not die")))
                     .workload(
-                        Registers.judgedBy(
-                            history -> {
-                              throw new IllegalStateException("no such model");
-                            })),
+                        Registers.judgedBy(history -> {
+                          throw new IllegalStateException("no such model");
+                        })),
             "the checker failed on the history",
             "no such model",
             "problem: the cluster could not be closed",

@@ -33,20 +33,18 @@ class FaultFailuresTest extends Matrix {
             INCONCLUSIVE,
             (correct, bench) ->
                 correct.faults(
-                    outage(
-                        () -> {
-                          throw new NoClassDefFoundError("Tool");
-                        })),
+                    outage(() -> {
+                      throw new NoClassDefFoundError("Tool");
+                    })),
             "down"),
         Failure.of(
             "the nemesis throws an OutOfMemoryError",
             HARNESS_FAILURE,
             (correct, bench) ->
                 correct.faults(
-                    outage(
-                        () -> {
-                          throw new OutOfMemoryError("in a nemesis");
-                        })),
+                    outage(() -> {
+                      throw new OutOfMemoryError("in a nemesis");
+                    })),
             "OutOfMemoryError: in a nemesis"),
         Failure.of(
             "the nemesis hangs at an injection",
@@ -58,12 +56,11 @@ class FaultFailuresTest extends Matrix {
             VALID,
             (correct, bench) ->
                 correct.faults(
-                    OnePlan.healing(
-                        number -> {
-                          if (number == 1) {
-                            broken("the wrench slipped");
-                          }
-                        })),
+                    OnePlan.healing(number -> {
+                      if (number == 1) {
+                        broken("the wrench slipped");
+                      }
+                    })),
             "scare"),
         Failure.of(
             "healing throws always",
@@ -111,10 +108,9 @@ class FaultFailuresTest extends Matrix {
             HARNESS_FAILURE,
             (correct, bench) ->
                 correct.faults(
-                    OnePlan.healing(
-                        number -> {
-                          throw new SetupFailure("n3 does not start");
-                        })),
+                    OnePlan.healing(number -> {
+                      throw new SetupFailure("n3 does not start");
+                    })),
             "n3 does not start"));
   }
 

@@ -78,11 +78,10 @@ public final class RegisterNode implements SimulatedNode {
     host().disk().write("register", written);
     host()
         .disk()
-        .sync(
-            () -> {
-              register.putAll(written);
-              reply.accept(response);
-            });
+        .sync(() -> {
+          register.putAll(written);
+          reply.accept(response);
+        });
   }
 
   @SuppressWarnings("unchecked")

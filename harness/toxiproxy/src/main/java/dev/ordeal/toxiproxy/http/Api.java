@@ -132,10 +132,9 @@ public final class Api {
     Optional<ListenAddress> listen = spec.listen().map(ListenAddress::resolve);
     listen
         .flatMap(ListenAddress::problem)
-        .ifPresent(
-            problem -> {
-              throw new Refusal(500, problem);
-            });
+        .ifPresent(problem -> {
+          throw new Refusal(500, problem);
+        });
     Optional<ListenAddress> target =
         listen.isEmpty() && !current.enabled()
             ? Optional.of(ListenAddress.resolve(current.listen()))

@@ -42,10 +42,9 @@ public final class Calls {
 
   /** Runs a task without a result on the event loop, and waits until it has finished. */
   public void run(Runnable task) {
-    call(
-        () -> {
-          task.run();
-          return true;
-        });
+    call(() -> {
+      task.run();
+      return true;
+    });
   }
 }

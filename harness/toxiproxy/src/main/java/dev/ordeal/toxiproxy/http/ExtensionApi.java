@@ -205,15 +205,14 @@ final class ExtensionApi {
   }
 
   private Response traffic() {
-    return calls.call(
-        () -> {
-          JsonArray uses = new JsonArray();
-          proxies.lastUses().forEach(use -> uses.add(encode(use)));
-          JsonObject object = new JsonObject();
-          object.addProperty("now", proxies.now().toString());
-          object.add("proxies", uses);
-          return Response.json(200, object);
-        });
+    return calls.call(() -> {
+      JsonArray uses = new JsonArray();
+      proxies.lastUses().forEach(use -> uses.add(encode(use)));
+      JsonObject object = new JsonObject();
+      object.addProperty("now", proxies.now().toString());
+      object.add("proxies", uses);
+      return Response.json(200, object);
+    });
   }
 
   private Response arrivals(Request request) {

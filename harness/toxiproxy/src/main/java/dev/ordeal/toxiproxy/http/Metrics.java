@@ -63,20 +63,19 @@ public final class Metrics {
   private void counter(
       StringBuilder page, String name, String help, ToLongFunction<Traffic.Totals> value) {
     head(page, name, help, "counter");
-    traffic.forEach(
-        (labels, totals) ->
-            page.append(name)
-                .append("{direction=")
-                .append(quoted(labels.direction().name().toLowerCase(Locale.ROOT)))
-                .append(",listener=")
-                .append(quoted(labels.listener()))
-                .append(",proxy=")
-                .append(quoted(labels.proxy()))
-                .append(",upstream=")
-                .append(quoted(labels.upstream()))
-                .append("} ")
-                .append(value.applyAsLong(totals))
-                .append('\n'));
+    traffic.forEach((labels, totals) ->
+        page.append(name)
+            .append("{direction=")
+            .append(quoted(labels.direction().name().toLowerCase(Locale.ROOT)))
+            .append(",listener=")
+            .append(quoted(labels.listener()))
+            .append(",proxy=")
+            .append(quoted(labels.proxy()))
+            .append(",upstream=")
+            .append(quoted(labels.upstream()))
+            .append("} ")
+            .append(value.applyAsLong(totals))
+            .append('\n'));
   }
 
   private static void runtime(StringBuilder page) {

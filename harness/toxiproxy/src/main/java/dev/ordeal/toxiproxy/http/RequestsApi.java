@@ -92,12 +92,11 @@ record RequestsApi(Calls calls, Proxies proxies) {
     }
     String proxy = fields.text("proxy").orElse("");
     List<String> ids = fields.texts("ids");
-    calls.run(
-        () ->
-            proxies.endLeftovers(
-                proxy,
-                id -> ids.contains(Long.toString(id)) != action.equals("reset_others"),
-                !action.equals("hang_up")));
+    calls.run(() ->
+        proxies.endLeftovers(
+            proxy,
+            id -> ids.contains(Long.toString(id)) != action.equals("reset_others"),
+            !action.equals("hang_up")));
     return Response.empty(204);
   }
 }

@@ -122,14 +122,13 @@ public final class EventLoop implements AutoCloseable {
   public <T> T call(Supplier<T> task, Duration timeout)
       throws TimeoutException, InterruptedException {
     CompletableFuture<T> result = new CompletableFuture<>();
-    execute(
-        () -> {
-          try {
-            result.complete(task.get());
-          } catch (RuntimeException | Error e) {
-            result.completeExceptionally(e);
-          }
-        });
+    execute(() -> {
+      try {
+        result.complete(task.get());
+      } catch (RuntimeException | Error e) {
+        result.completeExceptionally(e);
+      }
+    });
     if (ended) {
       result.completeExceptionally(new IllegalStateException("the server is closed"));
     }

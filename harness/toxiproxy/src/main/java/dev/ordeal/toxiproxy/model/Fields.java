@@ -75,13 +75,12 @@ public final class Fields {
   /** Returns a string field, or empty if it is absent. */
   public Optional<String> text(String key) {
     return get(key)
-        .map(
-            value -> {
-              if (value instanceof JsonPrimitive primitive && primitive.isString()) {
-                return primitive.getAsString();
-              }
-              throw wrong(key, "a string", value);
-            });
+        .map(value -> {
+          if (value instanceof JsonPrimitive primitive && primitive.isString()) {
+            return primitive.getAsString();
+          }
+          throw wrong(key, "a string", value);
+        });
   }
 
   /** Returns the strings of an array, or none if the field is absent. */
@@ -103,13 +102,12 @@ public final class Fields {
   /** Returns a boolean field, or empty if it is absent. */
   public Optional<Boolean> flag(String key) {
     return get(key)
-        .map(
-            value -> {
-              if (value instanceof JsonPrimitive primitive && primitive.isBoolean()) {
-                return primitive.getAsBoolean();
-              }
-              throw wrong(key, "true or false", value);
-            });
+        .map(value -> {
+          if (value instanceof JsonPrimitive primitive && primitive.isBoolean()) {
+            return primitive.getAsBoolean();
+          }
+          throw wrong(key, "true or false", value);
+        });
   }
 
   /** Returns a 64-bit integer field, or empty if it is absent. */
@@ -129,13 +127,12 @@ public final class Fields {
   /** Returns a numeric field that may have a fraction, or empty if it is absent. */
   public Optional<Double> fraction(String key) {
     return get(key)
-        .map(
-            value -> {
-              if (value instanceof JsonPrimitive primitive && primitive.isNumber()) {
-                return new BigDecimal(primitive.getAsString()).doubleValue();
-              }
-              throw wrong(key, "a number", value);
-            });
+        .map(value -> {
+          if (value instanceof JsonPrimitive primitive && primitive.isNumber()) {
+            return new BigDecimal(primitive.getAsString()).doubleValue();
+          }
+          throw wrong(key, "a number", value);
+        });
   }
 
   /** Returns a nested object. An absent one is returned as an object without fields. */

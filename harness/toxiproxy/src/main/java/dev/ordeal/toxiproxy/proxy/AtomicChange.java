@@ -84,13 +84,10 @@ final class AtomicChange {
         change
             .upstream()
             .filter(text -> !text.isEmpty())
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        404,
-                        "proxy not found: "
-                            + change.name()
-                            + "; to create it, specify an upstream"));
+            .orElseThrow(() ->
+                new Refusal(
+                    404,
+                    "proxy not found: " + change.name() + "; to create it, specify an upstream"));
     ListenAddress listen = change.listen().orElseGet(() -> ListenAddress.resolve(""));
     return new Proxy(resources, change.name(), listen, upstream);
   }

@@ -342,11 +342,10 @@ final class Clients implements Connection.Owner {
   LinkReport report() {
     var unanswered = new ArrayList<LinkReport.Unanswered>();
     leftovers()
-        .forEach(
-            (one, id) ->
-                one.pending()
-                    .filter(call -> faults.calls().waitOf(call.call()) != Call.Wait.BLOCKING)
-                    .ifPresent(call -> unanswered.add(view(id, call))));
+        .forEach((one, id) ->
+            one.pending()
+                .filter(call -> faults.calls().waitOf(call.call()) != Call.Wait.BLOCKING)
+                .ifPresent(call -> unanswered.add(view(id, call))));
     return new LinkReport(
         proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered, faults.held());
   }

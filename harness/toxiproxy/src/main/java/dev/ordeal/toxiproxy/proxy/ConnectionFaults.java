@@ -234,21 +234,19 @@ final class ConnectionFaults {
   boolean selectsRequests() {
     return !isEmpty()
         && active.values().stream()
-            .anyMatch(
-                one ->
-                    one.isNamed()
-                        || one.fault.kind().selecting() == Kind.HOLD_REQUESTS
-                        || one.fault.kind() == Kind.HOLD_RESPONSES);
+            .anyMatch(one ->
+                one.isNamed()
+                    || one.fault.kind().selecting() == Kind.HOLD_REQUESTS
+                    || one.fault.kind() == Kind.HOLD_RESPONSES);
   }
 
   /** Returns the named holds for which a client is waiting. */
   List<LinkReport.Held> held() {
     return active.values().stream()
         .filter(one -> one.isNamed() && one.held.stream().anyMatch(HoldQueue::isAwaited))
-        .map(
-            one ->
-                new LinkReport.Held(
-                    one.scope.request().orElseThrow(), one.fault.kind() == Kind.HOLD_RESPONSES))
+        .map(one ->
+            new LinkReport.Held(
+                one.scope.request().orElseThrow(), one.fault.kind() == Kind.HOLD_RESPONSES))
         .toList();
   }
 

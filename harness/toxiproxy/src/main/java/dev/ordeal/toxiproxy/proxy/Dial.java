@@ -68,13 +68,12 @@ final class Dial implements ReadyHandler {
   }
 
   private void found(List<InetAddress> found) {
-    loop.execute(
-        () -> {
-          if (!over) {
-            addresses.addAll(found);
-            tryNext();
-          }
-        });
+    loop.execute(() -> {
+      if (!over) {
+        addresses.addAll(found);
+        tryNext();
+      }
+    });
   }
 
   private void tryNext() {

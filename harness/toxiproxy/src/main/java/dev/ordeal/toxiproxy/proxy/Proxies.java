@@ -265,9 +265,8 @@ public final class Proxies {
   /** Returns the traffic that a connection fault has left unchanged, by proxy. */
   public Map<String, Passed> passedBy(String fault) {
     Map<String, Passed> passed = new TreeMap<>();
-    proxies.forEach(
-        (name, proxy) ->
-            proxy.clients().faults().passed(fault).ifPresent(one -> passed.put(name, one)));
+    proxies.forEach((name, proxy) ->
+        proxy.clients().faults().passed(fault).ifPresent(one -> passed.put(name, one)));
     return passed;
   }
 

@@ -81,14 +81,13 @@ final class TlsBridge {
     }
 
     void receive(ByteBuffer bytes, Consumer<ByteBuffer> reader, Side other) {
-      attempt(
-          () -> {
-            ByteBuffer plaintext = tls.decrypt(bytes);
-            if (plaintext.hasRemaining()) {
-              obstacles.handshakeWorked(failure);
-              reader.accept(plaintext);
-            }
-          });
+      attempt(() -> {
+        ByteBuffer plaintext = tls.decrypt(bytes);
+        if (plaintext.hasRemaining()) {
+          obstacles.handshakeWorked(failure);
+          reader.accept(plaintext);
+        }
+      });
       if (tls.isClosedByPeer() && other.equals(client)) {
         exchanges.afterHeldResponses(() -> other.attempt(other.tls::close));
       } else if (tls.isClosedByPeer()) {

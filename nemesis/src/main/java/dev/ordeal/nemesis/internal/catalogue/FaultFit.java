@@ -92,11 +92,10 @@ public final class FaultFit {
   /** Returns whether an exclusion names some nodes of a service. */
   public boolean distinguishes(List<String> nodes) {
     return exclusions.stream()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    shapes(one).stream().flatMap(shape -> shape.named().stream()),
-                    Stream.ofNullable(one.aim().get(Parameters.TARGETS))))
+        .flatMap(one ->
+            Stream.concat(
+                shapes(one).stream().flatMap(shape -> shape.named().stream()),
+                Stream.ofNullable(one.aim().get(Parameters.TARGETS))))
         .flatMap(names -> Stream.of(names.split("[,+]")))
         .anyMatch(nodes::contains);
   }

@@ -57,12 +57,11 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
   public ProbeResult met(ToLongFunction<DiskEvidence> count, String counted) {
     return ProbeResult.any(
         before.keySet().stream()
-            .map(
-                node -> {
-                  long times = count.applyAsLong(since(node));
-                  return new ProbeResult(
-                      times > 0, "the disk of " + node.name() + " " + counted + ": " + times);
-                })
+            .map(node -> {
+              long times = count.applyAsLong(since(node));
+              return new ProbeResult(
+                  times > 0, "the disk of " + node.name() + " " + counted + ": " + times);
+            })
             .toList());
   }
 

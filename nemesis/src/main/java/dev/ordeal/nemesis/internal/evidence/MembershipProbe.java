@@ -31,11 +31,8 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
     var own =
         membership
             .claims(node)
-            .map(
-                is ->
-                    is
-                        ? ", and reports itself as a member"
-                        : ", and reports itself as a non-member");
+            .map(is ->
+                is ? ", and reports itself as a member" : ", and reports itself as a non-member");
     var system =
         reportedMembership()
             .map(is -> is ? " is a member" : " is not a member")

@@ -95,15 +95,10 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
     after.reading.ifPresent(reading -> words.append(words(reading)));
     after
         .slowest()
-        .ifPresent(
-            reply -> {
-              words
-                  .append(after.reading.isPresent() ? "; probe: " : " probed: ")
-                  .append(reply.words());
-              before
-                  .slowest()
-                  .ifPresent(was -> words.append(" (before: ").append(was.words() + ")"));
-            });
+        .ifPresent(reply -> {
+          words.append(after.reading.isPresent() ? "; probe: " : " probed: ").append(reply.words());
+          before.slowest().ifPresent(was -> words.append(" (before: ").append(was.words() + ")"));
+        });
     return words.toString();
   }
 

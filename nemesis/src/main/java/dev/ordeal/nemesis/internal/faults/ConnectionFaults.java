@@ -222,12 +222,11 @@ public final class ConnectionFaults {
               parameters.has(REQUEST)
                   ? unmatched(parameters.text(REQUEST), ifSeen, grudge, cluster)
                   : ifNone;
-      undo.probeAtHeal(
-          () ->
-              ConnectionFaults.counted(
-                  imposed,
-                  counted,
-                  () -> needsHttp(fault) ? imposed.obstacle().orElseGet(missed) : missed.get()));
+      undo.probeAtHeal(() ->
+          ConnectionFaults.counted(
+              imposed,
+              counted,
+              () -> needsHttp(fault) ? imposed.obstacle().orElseGet(missed) : missed.get()));
       return new Effect(
           parameters.impactOn(grudge), new ProbeResult(false, ProbeReason.AT_HEAL.text()));
     }

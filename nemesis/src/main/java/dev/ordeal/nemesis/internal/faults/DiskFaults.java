@@ -92,9 +92,8 @@ public final class DiskFaults {
   }
 
   private static void flip(Disks disks, Node node, Optional<Parameters> begun) {
-    begun.ifPresent(
-        one ->
-            disks.flip(node, "**", Integer.parseInt(one.text("bytes")), one.random().nextLong()));
+    begun.ifPresent(one ->
+        disks.flip(node, "**", Integer.parseInt(one.text("bytes")), one.random().nextLong()));
   }
 
   private static void repair(Disks disks, Node node, Optional<Parameters> others) {

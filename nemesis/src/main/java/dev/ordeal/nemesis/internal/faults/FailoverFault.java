@@ -108,18 +108,17 @@ public final class FailoverFault implements Mechanism {
     var network = Capabilities.require(cluster, Network.class, "fail over");
     var imposed = network.impose(links, new Network.Disturbance.Demoting());
     undo.addCounted(id, imposed);
-    undo.probeAtHeal(
-        () ->
-            ConnectionFaults.counted(
-                imposed,
-                "writes rejected or roles reported",
-                () ->
-                    imposed
-                        .obstacle()
-                        .orElse(
-                            imposed.hasPassedReads()
-                                ? ProbeReason.ONLY_READS.text()
-                                : ProbeReason.NO_REQUESTS.text())));
+    undo.probeAtHeal(() ->
+        ConnectionFaults.counted(
+            imposed,
+            "writes rejected or roles reported",
+            () ->
+                imposed
+                    .obstacle()
+                    .orElse(
+                        imposed.hasPassedReads()
+                            ? ProbeReason.ONLY_READS.text()
+                            : ProbeReason.NO_REQUESTS.text())));
     return new ProbeResult(false, ProbeReason.AT_HEAL.text());
   }
 }

@@ -104,11 +104,10 @@ public final class MessageFaults {
       String type = parameters.text("type");
       var active = start.on(messages(cluster), grudge.links(), type, parameters);
       undo.add(active::lift);
-      undo.probeAtHeal(
-          () ->
-              active.affected() > 0
-                  ? new ProbeResult(true, "messages " + done + ": " + active.affected())
-                  : new ProbeResult(false, "no message of the type " + type + " was " + done));
+      undo.probeAtHeal(() ->
+          active.affected() > 0
+              ? new ProbeResult(true, "messages " + done + ": " + active.affected())
+              : new ProbeResult(false, "no message of the type " + type + " was " + done));
       return new Effect(
           parameters.impactOn(grudge), new ProbeResult(false, ProbeReason.AT_HEAL.text()));
     }

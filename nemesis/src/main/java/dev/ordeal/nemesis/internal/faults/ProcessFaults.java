@@ -81,10 +81,9 @@ public final class ProcessFaults {
   /** Stops nodes gracefully. Returns a message for each node that had to be killed. */
   static List<String> stop(Processes processes, List<Node> nodes) {
     return processes.stopTogether(nodes).stream()
-        .map(
-            node ->
-                "%s did not stop within %d s of the request, and was killed"
-                    .formatted(node.name(), Processes.PATIENCE.toSeconds()))
+        .map(node ->
+            "%s did not stop within %d s of the request, and was killed"
+                .formatted(node.name(), Processes.PATIENCE.toSeconds()))
         .toList();
   }
 

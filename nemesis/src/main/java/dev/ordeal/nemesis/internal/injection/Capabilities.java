@@ -88,13 +88,12 @@ public final class Capabilities {
   public static JvmPoints points(Cluster cluster, String what) {
     return cluster
         .capability(JvmPoints.class)
-        .orElseThrow(
-            () ->
-                lack(
-                    cluster,
-                    what
-                        + ": this needs JVMs that Ordeal starts as processes or containers, for a"
-                        + " plan that has a sweep or a trigger 'reaches'"));
+        .orElseThrow(() ->
+            lack(
+                cluster,
+                what
+                    + ": this needs JVMs that Ordeal starts as processes or containers, for a"
+                    + " plan that has a sweep or a trigger 'reaches'"));
   }
 
   private static SetupFailure lack(Cluster cluster, String what) {

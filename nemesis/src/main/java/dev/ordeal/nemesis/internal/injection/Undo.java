@@ -90,11 +90,10 @@ public final class Undo {
   /** Adds the heal of a fault whose count {@link Holds#affected} reports until then. */
   public void addCounted(InjectionId id, Network.Imposed fault) {
     holds.counted().put(id, fault);
-    add(
-        () -> {
-          fault.lift();
-          holds.counted().remove(id, fault);
-        });
+    add(() -> {
+      fault.lift();
+      holds.counted().remove(id, fault);
+    });
   }
 
   /** Records that the system has rejected the request of a heal, which repeats it. */

@@ -231,11 +231,10 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
       lists.add(list);
       return scope -> list.schedule(plan.exempt(), scope);
     } else if (plan instanceof DependenciesOf unfitted) {
-      faults.add(
-          cluster -> {
-            DependencyList.of(unfitted, cluster, any -> {});
-            throw notFitted(unfitted);
-          });
+      faults.add(cluster -> {
+        DependencyList.of(unfitted, cluster, any -> {});
+        throw notFitted(unfitted);
+      });
       return scope -> {
         throw notFitted(unfitted);
       };
@@ -263,11 +262,10 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   }
 
   private static Generator paced(NamedPlan plan, LongFunction<PlanRound> rounds, Scope scope) {
-    return Sequencer.of(
-        number -> {
-          PlanRound round = rounds.apply(number);
-          Generator faults = CycleSteps.of(plan, round.cycles(), round.start(), scope);
-          return new Sequencer.Round(faults, round.length());
-        });
+    return Sequencer.of(number -> {
+      PlanRound round = rounds.apply(number);
+      Generator faults = CycleSteps.of(plan, round.cycles(), round.start(), scope);
+      return new Sequencer.Round(faults, round.length());
+    });
   }
 }

@@ -105,10 +105,9 @@ final class FaultParser {
 
   /** Rejects an invalid value at its own position. */
   private void check(FaultKind kind, Map<String, String> aim, Map<String, Integer> places) {
-    places.forEach(
-        (name, at) ->
-            kind.key(name)
-                .ifPresent(key -> located(at, () -> key.normalize(aim.getOrDefault(name, "")))));
+    places.forEach((name, at) ->
+        kind.key(name)
+            .ifPresent(key -> located(at, () -> key.normalize(aim.getOrDefault(name, "")))));
   }
 
   /** Returns a script's op with the values of a built-in fault checked and normalized. */

@@ -73,13 +73,12 @@ public record PointCondition(
     var following =
         simulated
             .get()
-            .follow(
-                (node, reached) -> {
-                  if (point.equals(reached)
-                      && watched.stream().anyMatch(one -> one.name().equals(node.name()))) {
-                    watch.saw(node, reached);
-                  }
-                });
+            .follow((node, reached) -> {
+              if (point.equals(reached)
+                  && watched.stream().anyMatch(one -> one.name().equals(node.name()))) {
+                watch.saw(node, reached);
+              }
+            });
     watch.closes(following::close);
   }
 

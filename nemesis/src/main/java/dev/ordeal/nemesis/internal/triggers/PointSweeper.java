@@ -193,12 +193,11 @@ public final class PointSweeper implements Condition, Nemesis {
             .flatMap(node -> agents.obstacle(node).stream());
     var hooks =
         nodes.stream()
-            .flatMap(
-                node ->
-                    agents
-                        .brokenHooks(node)
-                        .orElse(List.of("the self-test of " + node.name() + " did not end"))
-                        .stream());
+            .flatMap(node ->
+                agents
+                    .brokenHooks(node)
+                    .orElse(List.of("the self-test of " + node.name() + " did not end"))
+                    .stream());
     return Stream.concat(without, hooks).distinct().toList();
   }
 
@@ -274,17 +273,16 @@ public final class PointSweeper implements Condition, Nemesis {
 
   /** Audits a long wait, because the crash that ends it loses what the agent knows about files. */
   private void auditLater(JvmPoints agents, List<Node> swept, Watch watch) {
-    NEXT_AUDIT.execute(
-        () -> {
-          try {
-            if (!watch.isClosed()) {
-              agents.audit(swept, packages);
-              auditLater(agents, swept, watch);
-            }
-          } catch (IllegalStateException noProxies) {
-            // The cluster has closed, or else the next listing of points fails too.
-          }
-        });
+    NEXT_AUDIT.execute(() -> {
+      try {
+        if (!watch.isClosed()) {
+          agents.audit(swept, packages);
+          auditLater(agents, swept, watch);
+        }
+      } catch (IllegalStateException noProxies) {
+        // The cluster has closed, or else the next listing of points fails too.
+      }
+    });
   }
 
   private void armAll(Cluster cluster, Watch watch) {
@@ -352,18 +350,15 @@ public final class PointSweeper implements Condition, Nemesis {
     var groups = new HashSet<List<String>>();
     return points.values().stream()
         .filter(state -> !state.point.file().equals(Protocol.TEMPORARY))
-        .flatMap(
-            state ->
-                state.plannedFaults().stream()
-                    .filter(
-                        one ->
-                            state.name.isAfter()
-                                || one.due().timing == Timing.FIRST
-                                || (!state.point.isAtStart()
-                                    && groups.add(
-                                        List.of(
-                                            SweepOrder.anyNumber(state.point.file()),
-                                            one.due().kind)))))
+        .flatMap(state ->
+            state.plannedFaults().stream()
+                .filter(one ->
+                    state.name.isAfter()
+                        || one.due().timing == Timing.FIRST
+                        || (!state.point.isAtStart()
+                            && groups.add(
+                                List.of(
+                                    SweepOrder.anyNumber(state.point.file()), one.due().kind)))))
         .sorted(
             Comparator.comparing((PointFault one) -> one.point().isAtStart())
                 .thenComparing(PointFault::rank))

@@ -53,9 +53,8 @@ public enum ShellSyntax {
     @Override
     public String withVariables(Map<String, String> variables, String command) {
       var script = new StringBuilder();
-      variables.forEach(
-          (name, value) ->
-              script.append("set " + name + "=" + value.replaceAll("[&|<>^]", "^$0") + "&& "));
+      variables.forEach((name, value) ->
+          script.append("set " + name + "=" + value.replaceAll("[&|<>^]", "^$0") + "&& "));
       return variables.isEmpty() ? command : "cmd /c " + quote(script + command);
     }
   };

@@ -82,12 +82,11 @@ public final class SecretBytes {
     LABELLED
         .matcher(window)
         .results()
-        .forEach(
-            line ->
-                Secrets.positionsIn(line.group()).stream()
-                    .map(at -> line.start() + at)
-                    .filter(at -> window.charAt(at) != '"' && window.charAt(at) != '\\')
-                    .forEach(hidden::set));
+        .forEach(line ->
+            Secrets.positionsIn(line.group()).stream()
+                .map(at -> line.start() + at)
+                .filter(at -> window.charAt(at) != '"' && window.charAt(at) != '\\')
+                .forEach(hidden::set));
   }
 
   private static String text(byte[] bytes) {

@@ -132,15 +132,14 @@ final class Etcd10219 {
 
     @Override
     public void leave(Node node) {
-      withLeader(
-          leader -> {
-            Object id = ids(leader).get(node.name());
-            if (id != null) {
-              Files.writeString(marker(node, "removed"), "");
-              leader.post("/v3/cluster/member/remove").json(Map.of("ID", id)).send();
-            }
-            return node;
-          });
+      withLeader(leader -> {
+        Object id = ids(leader).get(node.name());
+        if (id != null) {
+          Files.writeString(marker(node, "removed"), "");
+          leader.post("/v3/cluster/member/remove").json(Map.of("ID", id)).send();
+        }
+        return node;
+      });
     }
 
     private static Path marker(Node node, String name) {

@@ -32,16 +32,15 @@ final class ZooKeeperSession implements Closeable {
   ZooKeeperSession(InetSocketAddress server) throws IOException {
     try {
       connect(socket, server);
-      exchange(
-          out -> {
-            out.writeInt(0); // protocol version
-            out.writeLong(0); // last zxid seen
-            out.writeInt(SESSION_MILLIS);
-            out.writeLong(0); // no previous session
-            out.writeInt(PASSWORD_BYTES);
-            out.write(new byte[PASSWORD_BYTES]);
-            out.writeBoolean(false); // not read-only
-          });
+      exchange(out -> {
+        out.writeInt(0); // protocol version
+        out.writeLong(0); // last zxid seen
+        out.writeInt(SESSION_MILLIS);
+        out.writeLong(0); // no previous session
+        out.writeInt(PASSWORD_BYTES);
+        out.write(new byte[PASSWORD_BYTES]);
+        out.writeBoolean(false); // not read-only
+      });
     } catch (IOException failure) {
       socket.close();
       throw failure;
@@ -99,12 +98,11 @@ final class ZooKeeperSession implements Closeable {
   private ByteBuffer request(int type, Message body) throws IOException {
     int id = ++requests;
     ByteBuffer response =
-        exchange(
-            out -> {
-              out.writeInt(id);
-              out.writeInt(type);
-              body.write(out);
-            });
+        exchange(out -> {
+          out.writeInt(id);
+          out.writeInt(type);
+          body.write(out);
+        });
     int respondsTo = response.getInt();
     response.getLong(); // zxid
     int error = response.getInt();

@@ -51,11 +51,10 @@ public final class BatchApp {
     var ended = new CompletableFuture<Void>();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  app.isStopping = true;
-                  ended.join();
-                }));
+            new Thread(() -> {
+              app.isStopping = true;
+              ended.join();
+            }));
     server.start();
     try {
       app.work();

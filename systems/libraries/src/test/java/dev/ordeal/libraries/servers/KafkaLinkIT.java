@@ -62,15 +62,14 @@ class KafkaLinkIT {
 
     return trial
         .on(Stack.of(app))
-        .setup(
-            nodes ->
-                Clusters.publish(
-                    nodes.stream()
-                        .filter(one -> one.name().startsWith("app"))
-                        .findFirst()
-                        .orElseThrow(),
-                    -1,
-                    120))
+        .setup(nodes ->
+            Clusters.publish(
+                nodes.stream()
+                    .filter(one -> one.name().startsWith("app"))
+                    .findFirst()
+                    .orElseThrow(),
+                -1,
+                120))
         .workload(Actions.of("publish", publisher).eventually(Effect.atLeastOnce(events)))
         .faults(
             Plan.parse(

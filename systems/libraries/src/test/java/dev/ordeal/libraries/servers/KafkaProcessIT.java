@@ -97,15 +97,14 @@ class KafkaProcessIT {
     try (var files = Files.walk(folder, 4)) {
       assertThat(files.filter(file -> file.endsWith("server.properties")))
           .isNotEmpty()
-          .allSatisfy(
-              file -> {
-                var settings = new Properties();
-                settings.load(new StringReader(Files.readString(file)));
-                String own = settings.getProperty("listeners").replaceFirst(".*//", "@");
-                assertThat(settings.getProperty("controller.quorum.voters").split(","))
-                    .hasSize(3)
-                    .noneMatch(voter -> voter.endsWith(own));
-              });
+          .allSatisfy(file -> {
+            var settings = new Properties();
+            settings.load(new StringReader(Files.readString(file)));
+            String own = settings.getProperty("listeners").replaceFirst(".*//", "@");
+            assertThat(settings.getProperty("controller.quorum.voters").split(","))
+                .hasSize(3)
+                .noneMatch(voter -> voter.endsWith(own));
+          });
     }
   }
 }

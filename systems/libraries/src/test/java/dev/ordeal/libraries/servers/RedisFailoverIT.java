@@ -82,18 +82,16 @@ class RedisFailoverIT {
   private Stream<DynamicTest> withJedis(
       Map<String, Function<Jedis, Object>> calls, String result, String report) {
     return Stream.of(RedisProtocol.RESP2, RedisProtocol.RESP3)
-        .flatMap(
-            protocol ->
-                calls.entrySet().stream()
-                    .map(
-                        call ->
-                            DynamicTest.dynamicTest(
-                                call.getKey() + " in " + protocol,
-                                () -> {
-                                  try (var redis = jedis(protocol)) {
-                                    check(() -> call.getValue().apply(redis), result, report);
-                                  }
-                                })));
+        .flatMap(protocol ->
+            calls.entrySet().stream()
+                .map(call ->
+                    DynamicTest.dynamicTest(
+                        call.getKey() + " in " + protocol,
+                        () -> {
+                          try (var redis = jedis(protocol)) {
+                            check(() -> call.getValue().apply(redis), result, report);
+                          }
+                        })));
   }
 
   /** Makes a call before and during a failover, which must leave the counter unchanged. */
@@ -193,11 +191,10 @@ class RedisFailoverIT {
 
       assertThat(writes)
           .isNotEmpty()
-          .allSatisfy(
-              name ->
-                  assertThatThrownBy(
-                          () -> redis.sendCommand(() -> name.split("\\|")[0].getBytes(UTF_8)))
-                      .hasMessageStartingWith("READONLY"));
+          .allSatisfy(name ->
+              assertThatThrownBy(
+                      () -> redis.sendCommand(() -> name.split("\\|")[0].getBytes(UTF_8)))
+                  .hasMessageStartingWith("READONLY"));
     }
   }
 

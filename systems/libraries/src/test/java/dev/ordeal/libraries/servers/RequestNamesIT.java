@@ -91,10 +91,9 @@ class RequestNamesIT {
       }
       // Connector/J also creates its database, and rolls back when it closes.
       assertThat(cluster.capability(LinkRequests.class).orElseThrow().seen())
-          .filteredOn(
-              one ->
-                  one.role().compareTo(LinkRequests.Role.UPKEEP) > 0
-                      && !one.name().matches("CREATE|ROLLBACK"))
+          .filteredOn(one ->
+              one.role().compareTo(LinkRequests.Role.UPKEEP) > 0
+                  && !one.name().matches("CREATE|ROLLBACK"))
           .extracting(
               one -> one.name() + ": " + one.role() + " " + (double) one.count() / urls.length)
           .containsExactly(

@@ -122,15 +122,14 @@ abstract class SqlFailoverMatrix {
 
   private Stream<DynamicTest> withEachSetting(String name, Work test) {
     return settings().stream()
-        .map(
-            settings ->
-                DynamicTest.dynamicTest(
-                    name + " with " + settings,
-                    () -> {
-                      try (var connection = connect(settings)) {
-                        test.on(connection);
-                      }
-                    }));
+        .map(settings ->
+            DynamicTest.dynamicTest(
+                name + " with " + settings,
+                () -> {
+                  try (var connection = connect(settings)) {
+                    test.on(connection);
+                  }
+                }));
   }
 
   @TestFactory
@@ -145,16 +144,15 @@ abstract class SqlFailoverMatrix {
     writes.put("transaction", SqlFailoverMatrix::transaction);
     writes.put("READ WRITE", SqlFailoverMatrix::explicitTransaction);
     return writes.entrySet().stream()
-        .flatMap(
-            write ->
-                withEachSetting(
-                    write.getKey(),
-                    connection -> {
-                      for (int turn = 0; turn < WARM_UP; turn++) {
-                        write.getValue().on(connection);
-                      }
-                      assertRejected(write.getValue(), connection);
-                    }));
+        .flatMap(write ->
+            withEachSetting(
+                write.getKey(),
+                connection -> {
+                  for (int turn = 0; turn < WARM_UP; turn++) {
+                    write.getValue().on(connection);
+                  }
+                  assertRejected(write.getValue(), connection);
+                }));
   }
 
   @TestFactory
@@ -205,41 +203,38 @@ abstract class SqlFailoverMatrix {
   @TestFactory
   Stream<DynamicTest> a_check_of_the_role_sees_a_replica_and_confirms_the_fault() {
     return roleQueries().stream()
-        .flatMap(
-            sql ->
-                withEachSetting(
-                    sql,
-                    connection -> {
-                      for (int turn = 0; turn < WARM_UP; turn++) {
-                        assertThat(query(connection, sql)).matches("(?i)0|f|false|off");
-                      }
-                      var heal = Clusters.inject(cluster, FAILOVER);
-                      String role = query(connection, sql);
+        .flatMap(sql ->
+            withEachSetting(
+                sql,
+                connection -> {
+                  for (int turn = 0; turn < WARM_UP; turn++) {
+                    assertThat(query(connection, sql)).matches("(?i)0|f|false|off");
+                  }
+                  var heal = Clusters.inject(cluster, FAILOVER);
+                  String role = query(connection, sql);
 
-                      assertThat(heal.call()).contains("bit=true");
-                      assertThat(List.of(role, query(connection, sql)))
-                          .allMatch(one -> one.matches("(?i)1|t|true|on"));
-                    }));
+                  assertThat(heal.call()).contains("bit=true");
+                  assertThat(List.of(role, query(connection, sql)))
+                      .allMatch(one -> one.matches("(?i)1|t|true|on"));
+                }));
   }
 
   @TestFactory
   Stream<DynamicTest> unreadable_traffic_prevents_the_confirmation() {
     return unreadableSettings().entrySet().stream()
-        .map(
-            one ->
-                DynamicTest.dynamicTest(
-                    one.getKey(),
-                    () -> {
-                      try (var hidden = connect(one.getKey());
-                          var plain = connect(settings().get(0))) {
-                        var heal = Clusters.inject(cluster, FAILOVER);
-                        text(INSERT).on(hidden);
-                        assertThatThrownBy(() -> text(INSERT).on(plain))
-                            .isInstanceOf(SQLException.class);
+        .map(one ->
+            DynamicTest.dynamicTest(
+                one.getKey(),
+                () -> {
+                  try (var hidden = connect(one.getKey());
+                      var plain = connect(settings().get(0))) {
+                    var heal = Clusters.inject(cluster, FAILOVER);
+                    text(INSERT).on(hidden);
+                    assertThatThrownBy(() -> text(INSERT).on(plain))
+                        .isInstanceOf(SQLException.class);
 
-                        assertThat(heal.call())
-                            .contains("bit=false", "clients->db", one.getValue());
-                      }
-                    }));
+                    assertThat(heal.call()).contains("bit=false", "clients->db", one.getValue());
+                  }
+                }));
   }
 }

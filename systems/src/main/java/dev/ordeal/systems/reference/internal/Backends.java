@@ -45,10 +45,8 @@ public final class Backends {
     var command =
         JavaCommand.of(main)
             .classPath(classPath)
-            .arguments(
-                place ->
-                    Stream.concat(arguments(system, place), Stream.of("--until-stdin-ends"))
-                        .toList());
+            .arguments(place ->
+                Stream.concat(arguments(system, place), Stream.of("--until-stdin-ends")).toList());
     return ProcessBackend.of(nodes, command).leader(Backends::leader);
   }
 
@@ -58,9 +56,8 @@ public final class Backends {
    */
   public static ContainerBackend containers(int nodes, String system) {
     return ContainerBackend.of(nodes, JavaImage.holding(Main.class))
-        .command(
-            place ->
-                Stream.concat(Stream.of(Main.class.getName()), arguments(system, place)).toList())
+        .command(place ->
+            Stream.concat(Stream.of(Main.class.getName()), arguments(system, place)).toList())
         .leader(Backends::leader);
   }
 

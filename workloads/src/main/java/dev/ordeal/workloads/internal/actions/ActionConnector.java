@@ -58,25 +58,23 @@ public final class ActionConnector implements RunConnector {
     this.timeout = timeout;
     Flows flows = ActionKind.flows(kinds);
     issued = new IssuedIds(flows);
-    observers.forEach(
-        (one, source) -> {
-          String flow =
-              source instanceof Contents contents
-                  ? contents.flow()
-                  : flows.flow(one, observers.keySet());
-          contexts.put(one, new ObserverContext(one, flow, issued));
-        });
+    observers.forEach((one, source) -> {
+      String flow =
+          source instanceof Contents contents
+              ? contents.flow()
+              : flows.flow(one, observers.keySet());
+      contexts.put(one, new ObserverContext(one, flow, issued));
+    });
   }
 
   @Override
   public Client.Connector forRun() {
     var fresh =
         kinds.stream()
-            .map(
-                kind ->
-                    kind.connector() instanceof RunConnector shared
-                        ? kind.through(shared.forRun())
-                        : kind);
+            .map(kind ->
+                kind.connector() instanceof RunConnector shared
+                    ? kind.through(shared.forRun())
+                    : kind);
     return new ActionConnector(fresh.toList(), observers, timeout);
   }
 
@@ -135,11 +133,10 @@ public final class ActionConnector implements RunConnector {
     if (declared.rule() == Rule.ALWAYS || declared.rule() == Rule.EVENTUALLY) {
       var payloads =
           kinds.stream()
-              .flatMap(
-                  kind ->
-                      kind.connector() instanceof HttpAction http
-                          ? Stream.of(http.payloads())
-                          : Stream.empty());
+              .flatMap(kind ->
+                  kind.connector() instanceof HttpAction http
+                      ? Stream.of(http.payloads())
+                      : Stream.empty());
       return Payloads.traced(rows, payloads.toList());
     }
     issued.observed(declared, rows);

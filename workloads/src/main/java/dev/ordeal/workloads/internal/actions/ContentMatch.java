@@ -89,13 +89,12 @@ final class ContentMatch {
         && node(stored) instanceof Map<?, ?> all
         && node(side) instanceof Map<?, ?> own) {
       var some = new TreeMap<String, @Nullable Object>();
-      fields.forEach(
-          (key, value) -> {
-            String name = ExactJson.name(key);
-            if (!matches(path + "/" + name, value, field(all, key))) {
-              some.put(name, differing(path + "/" + name, field(own, key), value, field(all, key)));
-            }
-          });
+      fields.forEach((key, value) -> {
+        String name = ExactJson.name(key);
+        if (!matches(path + "/" + name, value, field(all, key))) {
+          some.put(name, differing(path + "/" + name, field(own, key), value, field(all, key)));
+        }
+      });
       return some;
     }
     return JsonRow.orNull(side);

@@ -131,10 +131,9 @@ record FinalActions(
     }
     return probes
         .begin(context, schedule)
-        .map(
-            one ->
-                new FinalActions(one.rest(), inputs, tracers, burst, inFlight)
-                    .begin(one.f(), one.process()))
+        .map(one ->
+            new FinalActions(one.rest(), inputs, tracers, burst, inFlight)
+                .begin(one.f(), one.process()))
         .or(() -> ofBurst(context))
         .or(() -> tracer(context, schedule, ledger));
   }

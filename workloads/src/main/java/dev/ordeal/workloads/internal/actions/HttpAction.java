@@ -112,11 +112,10 @@ public final class HttpAction implements RunConnector {
 
   private static Optional<Object> id(HttpAnswer response, @Nullable Object body, String field) {
     return Optional.<Object>ofNullable(JsonFields.value(body, field))
-        .or(
-            () ->
-                response
-                    .header(field)
-                    .map(url -> url.replaceFirst("/*([?#].*)?$", "").replaceFirst(".*/", "")))
+        .or(() ->
+            response
+                .header(field)
+                .map(url -> url.replaceFirst("/*([?#].*)?$", "").replaceFirst(".*/", "")))
         .filter(id -> id instanceof Long || id instanceof String);
   }
 }

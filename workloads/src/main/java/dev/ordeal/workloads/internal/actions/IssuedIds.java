@@ -125,9 +125,8 @@ final class IssuedIds {
   synchronized List<Object> keys(Predicate<String> isOfFlow) {
     var chosen =
         byId.values().stream()
-            .filter(
-                one ->
-                    one.sent > 0 && isOfFlow.test(one.flow) && !flows.kind(one.flow).generatesId())
+            .filter(one ->
+                one.sent > 0 && isOfFlow.test(one.flow) && !flows.kind(one.flow).generatesId())
             .<Object>map(one -> one.id);
     return Stream.concat(
             chosen,
@@ -156,11 +155,10 @@ final class IssuedIds {
   /** Returns the actions that had a generated id, or whose id is unknown. */
   synchronized List<Long> possibleOwners(String flow, Object key) {
     return byId.values().stream()
-        .filter(
-            one ->
-                one.flow.equals(flow)
-                    && one.sent > 0
-                    && (one.generated == null || key.equals(one.generated)))
+        .filter(one ->
+            one.flow.equals(flow)
+                && one.sent > 0
+                && (one.generated == null || key.equals(one.generated)))
         .map(one -> one.id)
         .toList();
   }

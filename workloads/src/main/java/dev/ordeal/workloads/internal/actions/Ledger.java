@@ -367,10 +367,8 @@ final class Ledger {
 
   private Stream<Action> acknowledged(Declaration effect) {
     return acknowledged()
-        .filter(
-            one ->
-                one.kind().equals(effect.subject())
-                    && entities().deletion(effect, one.id()).isEmpty());
+        .filter(one ->
+            one.kind().equals(effect.subject()) && entities().deletion(effect, one.id()).isEmpty());
   }
 
   /**
@@ -381,12 +379,11 @@ final class Ledger {
     long since = now - start.window.recovery() / Thresholds.STUCK_DIVISOR;
     var abandoned =
         attempts.stream()
-            .filter(
-                one ->
-                    one.invocation().time() >= start.window.start()
-                        && one.last().time() >= since
-                        && one.last().cause() == FailureCause.NO_RESPONSE
-                        && start.flows.kind(one.kind()).isRoot())
+            .filter(one ->
+                one.invocation().time() >= start.window.start()
+                    && one.last().time() >= since
+                    && one.last().cause() == FailureCause.NO_RESPONSE
+                    && start.flows.kind(one.kind()).isRoot())
             .toList();
     return abandoned.stream().anyMatch(this::hasEffect)
         && !hasEffect(abandoned.get(abandoned.size() - 1));

@@ -139,11 +139,10 @@ public final class ObserverContext {
    * rows. The supplier leaves out the entities whose delete has been requested when it is called.
    */
   public Supplier<List<List<Acknowledged>>> acknowledged() {
-    return issued.acknowledged(
-        kind ->
-            observer.rule() == Rule.CONTENT
-                ? kind.equals(flow)
-                : !observer.rule().isRequired() || kind.equals(observer.subject()));
+    return issued.acknowledged(kind ->
+        observer.rule() == Rule.CONTENT
+            ? kind.equals(flow)
+            : !observer.rule().isRequired() || kind.equals(observer.subject()));
   }
 
   /**

@@ -43,14 +43,13 @@ final class OmittedZeros {
     return row.absent().stream()
         .filter(zero -> !omitted.contains(zero))
         .findFirst()
-        .map(
-            zero ->
-                ("the row of action %d lacks the value %s%s, and no row from before a fault shows"
-                        + " whether the server omits it. If it does, expect null for it in"
-                        + " stores(...). Otherwise, send that value more often")
-                    .formatted(
-                        action,
-                        zero.value().isEmpty() ? "\"\"" : zero.value(),
-                        zero.path().isEmpty() ? "" : " at " + zero.path()));
+        .map(zero ->
+            ("the row of action %d lacks the value %s%s, and no row from before a fault shows"
+                    + " whether the server omits it. If it does, expect null for it in"
+                    + " stores(...). Otherwise, send that value more often")
+                .formatted(
+                    action,
+                    zero.value().isEmpty() ? "\"\"" : zero.value(),
+                    zero.path().isEmpty() ? "" : " at " + zero.path()));
   }
 }

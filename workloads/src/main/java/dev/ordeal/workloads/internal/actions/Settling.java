@@ -142,11 +142,10 @@ public record Settling(
     }
     var postponed =
         polls.stream()
-            .map(
-                poll ->
-                    mode == Mode.CHECK
-                        ? poll.notBefore(duringActions(poll.observer(), now, schedule))
-                        : poll)
+            .map(poll ->
+                mode == Mode.CHECK
+                    ? poll.notBefore(duringActions(poll.observer(), now, schedule))
+                    : poll)
             .toList();
     return new Settling(
         mode, quietPeriod, ledger.inNextRound(), postponed, round, IdleRound.begunAt(now), NEVER);
@@ -157,11 +156,10 @@ public record Settling(
    */
   private boolean mayBeDraining(FinalWindow window) {
     return polls.stream()
-        .anyMatch(
-            poll ->
-                poll.observer().rule() == Rule.AT_MOST_ONCE
-                    && poll.confirmed() - poll.work().progress().last() < window.stability()
-                    && ledger.lacksNewest(poll.observer()));
+        .anyMatch(poll ->
+            poll.observer().rule() == Rule.AT_MOST_ONCE
+                && poll.confirmed() - poll.work().progress().last() < window.stability()
+                && ledger.lacksNewest(poll.observer()));
   }
 
   @Override
@@ -208,12 +206,11 @@ public record Settling(
   private Optional<Step> action(Context context, Schedule schedule) {
     return actions
         .begin(context, schedule, ledger)
-        .map(
-            one ->
-                new Step(
-                    one.op(),
-                    one.process(),
-                    new Settling(mode, quietPeriod, ledger, polls, one.rest(), idle, NEVER)));
+        .map(one ->
+            new Step(
+                one.op(),
+                one.process(),
+                new Settling(mode, quietPeriod, ledger, polls, one.rest(), idle, NEVER)));
   }
 
   @Override

@@ -76,16 +76,15 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
 
   private static boolean hasItemsOrError(Map<?, ?> object) {
     return object.entrySet().stream()
-        .anyMatch(
-            field -> {
-              Object value = field.getValue();
-              if (value instanceof List<?> items) {
-                return !items.isEmpty();
-              }
-              return (ERROR.matcher(String.valueOf(field.getKey())).matches()
-                      && !String.valueOf(value).matches("(?i)|null|false|0|ok|success"))
-                  || (value instanceof Map<?, ?> inner && hasItemsOrError(inner));
-            });
+        .anyMatch(field -> {
+          Object value = field.getValue();
+          if (value instanceof List<?> items) {
+            return !items.isEmpty();
+          }
+          return (ERROR.matcher(String.valueOf(field.getKey())).matches()
+                  && !String.valueOf(value).matches("(?i)|null|false|0|ok|success"))
+              || (value instanceof Map<?, ?> inner && hasItemsOrError(inner));
+        });
   }
 
   /**
@@ -124,9 +123,7 @@ record Page(URI uri, HttpAnswer response, @Nullable Object body) {
         && fields.entrySet().stream()
             .filter(field -> MORE.matcher(String.valueOf(field.getKey())).matches())
             .map(Map.Entry::getValue)
-            .anyMatch(
-                value ->
-                    Boolean.TRUE.equals(value)
-                        || (value instanceof String text && !text.isEmpty()));
+            .anyMatch(value ->
+                Boolean.TRUE.equals(value) || (value instanceof String text && !text.isEmpty()));
   }
 }

@@ -79,11 +79,10 @@ record LoadConsumers(
 
   private boolean lacksMarker(List<Integer> together) {
     return markers.entrySet().stream()
-        .anyMatch(
-            marker ->
-                together.stream()
-                    .map(one -> consumers.state(one).next().getOrDefault(marker.getKey(), 0L))
-                    .allMatch(next -> next < marker.getValue()));
+        .anyMatch(marker ->
+            together.stream()
+                .map(one -> consumers.state(one).next().getOrDefault(marker.getKey(), 0L))
+                .allMatch(next -> next < marker.getValue()));
   }
 
   /** Returns whether a client's operation in flight is one of {@link #due(int, long)}. */

@@ -309,11 +309,10 @@ public record LogScan(
     Commits commits = setup.commits;
     return commits != null
         && Commits.readBy(invocation, completion).entrySet().stream()
-            .anyMatch(
-                one ->
-                    commits
-                        .replacing(one.getKey(), one.getValue(), Long.MAX_VALUE, Long.MAX_VALUE)
-                        .isPresent());
+            .anyMatch(one ->
+                commits
+                    .replacing(one.getKey(), one.getValue(), Long.MAX_VALUE, Long.MAX_VALUE)
+                    .isPresent());
   }
 
   @Override

@@ -83,10 +83,8 @@ public record FinalHeal(
     int last = position(history).orElse(history.size());
     var reports = new ArrayList<Events.Recorded<NodeReport>>();
     Events.all(history, RunEvent.AllHealed.class)
-        .filter(
-            one ->
-                one.op().index() < last
-                    && Events.next(history, one.op().index(), Release.class) < last)
+        .filter(one ->
+            one.op().index() < last && Events.next(history, one.op().index(), Release.class) < last)
         .forEach(
             one -> reports.add(new Events.Recorded<>(crashesIn(one.event().nodes()), one.op())));
     Events.positions(history, last)

@@ -35,10 +35,8 @@ public enum ProbeReason {
   /** Returns the reason that an observation stands for. */
   public static ProbeReason of(String observation) {
     return Stream.of(values())
-        .filter(
-            one ->
-                one.text.equals(observation)
-                    || (one == NO_FILE && observation.startsWith(one.text)))
+        .filter(one ->
+            one.text.equals(observation) || (one == NO_FILE && observation.startsWith(one.text)))
         .findAny()
         .orElse(OTHER);
   }

@@ -53,11 +53,9 @@ public final class TimeoutSettings {
     boolean isJvm = ended.areThreadsKnown() || ended.thread().isPresent();
     String program = isJvm ? ANY_JVM : ANY_PROGRAM;
     return ROWS.stream()
-        .filter(
-            row ->
-                ended.client().equals(Optional.of(row.client))
-                    || (row.client.equals(program)
-                        && row.protocols.contains(ended.call().protocol())))
+        .filter(row ->
+            ended.client().equals(Optional.of(row.client))
+                || (row.client.equals(program) && row.protocols.contains(ended.call().protocol())))
         .findFirst()
         .map(Row::setting)
         .orElse("a timeout in the client");

@@ -40,12 +40,11 @@ public record BypassSigns(LinkFacts links) {
     return uses.stream()
         .filter(use -> use.strays().recurs())
         .findFirst()
-        .map(
-            use ->
-                text.formatted(
-                    use.to(),
-                    use.strays().target(),
-                    use.strays().count(),
-                    use.from().equals(LinkFacts.CLIENTS) ? "a client" : use.from()));
+        .map(use ->
+            text.formatted(
+                use.to(),
+                use.strays().target(),
+                use.strays().count(),
+                use.from().equals(LinkFacts.CLIENTS) ? "a client" : use.from()));
   }
 }

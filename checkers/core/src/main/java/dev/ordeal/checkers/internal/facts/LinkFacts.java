@@ -92,15 +92,14 @@ public record LinkFacts(
   public static Optional<LinkFacts> in(RecordedFacts recorded) {
     return Optional.ofNullable(recorded.measurements().get(KEY))
         .map(PlainFields::lenient)
-        .map(
-            fields ->
-                new LinkFacts(
-                    fields.objects("services", Service::of),
-                    fields.objects("uses", LinkUse::of),
-                    fields.entries("undeclared", PlainFields::text),
-                    fields.entries("undeclared-http", PlainFields::text),
-                    fields.objects("silenced", Silenced::of),
-                    fields.flag("may-miss-bypass")));
+        .map(fields ->
+            new LinkFacts(
+                fields.objects("services", Service::of),
+                fields.objects("uses", LinkUse::of),
+                fields.entries("undeclared", PlainFields::text),
+                fields.entries("undeclared-http", PlainFields::text),
+                fields.objects("silenced", Silenced::of),
+                fields.flag("may-miss-bypass")));
   }
 
   /** Returns a copy with these silenced connections. */
@@ -123,11 +122,10 @@ public record LinkFacts(
   /** Returns the subjects of the links that some services declare, such as {@code app->db}. */
   public static List<String> declaredBy(List<Service> services) {
     return services.stream()
-        .flatMap(
-            from ->
-                services.stream()
-                    .filter(to -> from.dependencies().contains(to.name()))
-                    .map(to -> new Link(from.name(), to.name()).name()))
+        .flatMap(from ->
+            services.stream()
+                .filter(to -> from.dependencies().contains(to.name()))
+                .map(to -> new Link(from.name(), to.name()).name()))
         .toList();
   }
 
@@ -172,10 +170,9 @@ public record LinkFacts(
     String others = direct.size() > 1 ? ", and " + (direct.size() - 1) + " more" : "";
     return direct.stream()
         .findFirst()
-        .map(
-            use ->
-                "Direct connections bypassed %s, so faults missed them: %s to %s%s."
-                    .formatted(name(subject), use.from(), use.directTarget(), others))
+        .map(use ->
+            "Direct connections bypassed %s, so faults missed them: %s to %s%s."
+                .formatted(name(subject), use.from(), use.directTarget(), others))
         .map(text -> Gap.of(Gap.Cause.LINK_BYPASSED, subject, text));
   }
 

@@ -210,9 +210,8 @@ public final class FinalReads {
     long margin = stability().toNanos();
     var current =
         deciding.stream()
-            .filter(
-                read ->
-                    isAtDeadline(invocation.apply(read).time() + margin) || isComplete.test(read))
+            .filter(read ->
+                isAtDeadline(invocation.apply(read).time() + margin) || isComplete.test(read))
             .toList();
     boolean isOutdated = current.size() < deciding.size() && current.stream().allMatch(isComplete);
     return isOutdated
@@ -261,10 +260,9 @@ public final class FinalReads {
         history.time(end)
             - Math.max(heal.isPresent() ? 0 : lastUpdate, history.time(Math.max(0, lastFault)));
     return IntStream.range(end, last.index())
-        .noneMatch(
-            at ->
-                history.type(at + 1) == Op.Type.INVOKE
-                    && history.time(at + 1) - history.time(at) > waited);
+        .noneMatch(at ->
+            history.type(at + 1) == Op.Type.INVOKE
+                && history.time(at + 1) - history.time(at) > waited);
   }
 
   /** Returns whether the test paused after a read, and its last read did not succeed. */

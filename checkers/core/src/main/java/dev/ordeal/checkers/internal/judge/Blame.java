@@ -61,15 +61,14 @@ public record Blame(
       boolean isIncidental =
           !known.containsAll(bySymptom.keySet())
               || session.attempts().stream().noneMatch(one -> one.ending() == Ending.UNFINISHED);
-      bySymptom.forEach(
-          (symptom, alike) -> {
-            if (!(isIncidental
-                && known.contains(symptom)
-                && isObserved(alike.get(0))
-                && AnomalyTrait.CERTAIN.isOf(symptom.anomaly()))) {
-              byCause(alike, session).forEach(some -> all.add(of(some, session, log, verdicts)));
-            }
-          });
+      bySymptom.forEach((symptom, alike) -> {
+        if (!(isIncidental
+            && known.contains(symptom)
+            && isObserved(alike.get(0))
+            && AnomalyTrait.CERTAIN.isOf(symptom.anomaly()))) {
+          byCause(alike, session).forEach(some -> all.add(of(some, session, log, verdicts)));
+        }
+      });
     }
     return all;
   }
@@ -98,10 +97,9 @@ public record Blame(
     var ended = new HashSet<Symptom>();
     return all.stream()
         .filter(Blame::isOfBaseline)
-        .allMatch(
-            one ->
-                isObserved(one.anomalies.get(0))
-                    && (one.session.attempts().size() > 1 || ended.add(one.symptom())));
+        .allMatch(one ->
+            isObserved(one.anomalies.get(0))
+                && (one.session.attempts().size() > 1 || ended.add(one.symptom())));
   }
 
   /** Returns whether experiments that shared a check must still run again to find the cause. */
@@ -288,10 +286,9 @@ public record Blame(
             .noneMatch(one -> one.kind() == Obligation.Kind.OBSERVER)
         && verdict.anomalies().stream()
             .filter(one -> !isObserved(one))
-            .anyMatch(
-                one ->
-                    one.name().equals(FailedRestarts.ANOMALY)
-                        || !(isWithinOne(one, session) || isAcceptedForAll(one, session, log)));
+            .anyMatch(one ->
+                one.name().equals(FailedRestarts.ANOMALY)
+                    || !(isWithinOne(one, session) || isAcceptedForAll(one, session, log)));
   }
 
   private static List<String> experiments(Session session) {

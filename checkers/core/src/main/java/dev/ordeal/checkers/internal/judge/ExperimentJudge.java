@@ -86,11 +86,10 @@ public final class ExperimentJudge {
             log.sessions().stream().flatMap(one -> verdict(one).stream()).toList(),
             complete
                 .flatMap(one -> verdict(one).stream())
-                .filter(
-                    one ->
-                        one.anomalies().stream()
-                            .map(any -> Symptom.of(any).text())
-                            .allMatch(baselineSymptoms()::contains))
+                .filter(one ->
+                    one.anomalies().stream()
+                        .map(any -> Symptom.of(any).text())
+                        .allMatch(baselineSymptoms()::contains))
                 .toList());
     blames.forEach(blame -> blame.suspect().ifPresent(unresolved::add));
     log.entries().forEach(entry -> rows.add(row(entry)));
@@ -182,10 +181,9 @@ public final class ExperimentJudge {
     for (Session session : log.sessions()) {
       var blamed =
           blames.stream()
-              .filter(
-                  one ->
-                      one.session().number() == session.number()
-                          && one.experiment().equals(entry.name()))
+              .filter(one ->
+                  one.session().number() == session.number()
+                      && one.experiment().equals(entry.name()))
               .toList();
       var attempt =
           session.attempts().stream()
@@ -266,9 +264,8 @@ public final class ExperimentJudge {
     var group = session.sharing(attempt).stream().map(Attempt::experiment).toList();
     boolean hasFailedMember =
         blames.stream()
-            .anyMatch(
-                one ->
-                    one.session().number() == session.number() && group.contains(one.experiment()));
+            .anyMatch(one ->
+                one.session().number() == session.number() && group.contains(one.experiment()));
     return hasFailedMember
         ? row.as(Status.NOT_RUN, "it ran together with a failed one, and was not repeated")
         : row.as(
@@ -346,17 +343,16 @@ public final class ExperimentJudge {
     }
     return findings(session).stream()
         .filter(gap -> !(hasFailedLater && gap.cause() == Cause.CONNECTIONS_HUNG))
-        .filter(
-            gap ->
-                gap.cause().obligation() == Obligation.Kind.LINK
-                    ? gap.subject().equals(entry.target())
-                        && gap.category().compareTo(Gap.Category.UNEXERCISED) < 0
-                    : gap.category() == Gap.Category.MISWIRED
-                        || (gap.cause().obligation() == Obligation.Kind.CHECK
-                            && gap.category().compareTo(Gap.Category.UNDECIDED) <= 0
-                            && gap.cause() != Cause.NOTHING_TO_CHECK
-                            && !(gap.cause() == Cause.FOREIGN_ROWS && entry.name().equals(BASELINE))
-                            && !hasFailedLater))
+        .filter(gap ->
+            gap.cause().obligation() == Obligation.Kind.LINK
+                ? gap.subject().equals(entry.target())
+                    && gap.category().compareTo(Gap.Category.UNEXERCISED) < 0
+                : gap.category() == Gap.Category.MISWIRED
+                    || (gap.cause().obligation() == Obligation.Kind.CHECK
+                        && gap.category().compareTo(Gap.Category.UNDECIDED) <= 0
+                        && gap.cause() != Cause.NOTHING_TO_CHECK
+                        && !(gap.cause() == Cause.FOREIGN_ROWS && entry.name().equals(BASELINE))
+                        && !hasFailedLater))
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
@@ -376,10 +372,8 @@ public final class ExperimentJudge {
   private boolean hasDamage(Session session) {
     return verdict(session).stream()
         .flatMap(one -> one.evidence().faults().entrySet().stream())
-        .anyMatch(
-            kind ->
-                kind.getValue().bit() > 0
-                    && FaultTraits.has(kind.getKey(), FaultTrait.LEAVES_DAMAGE));
+        .anyMatch(kind ->
+            kind.getValue().bit() > 0 && FaultTraits.has(kind.getKey(), FaultTrait.LEAVES_DAMAGE));
   }
 
   private ExperimentRow unfinished(ExperimentRow row, Session session) {
@@ -444,12 +438,11 @@ public final class ExperimentJudge {
     for (Session session : log.sessions()) {
       var own = new HashMap<>(verdict(session).map(Verdict::counts).orElse(Map.of()));
       own.keySet().retainAll(violations(session).map(Anomaly::name).toList());
-      own.forEach(
-          (name, count) ->
-              counts.merge(
-                  name,
-                  count,
-                  (a, b) -> new Verdict.Count(a.number() + b.number(), a.exact() && b.exact())));
+      own.forEach((name, count) ->
+          counts.merge(
+              name,
+              count,
+              (a, b) -> new Verdict.Count(a.number() + b.number(), a.exact() && b.exact())));
     }
     Verdict leading = verdicts.getOrDefault(leadingSession(), Verdict.valid());
     String reason =

@@ -180,12 +180,11 @@ public final class ExplorationJudge<S> {
       return missedLinks.entrySet().stream()
           .filter(link -> !testedLinks.contains(link.getKey()))
           .findFirst()
-          .map(
-              link ->
-                  doubt(
-                      "no run tested the link " + link.getKey() + ". It was a target",
-                      link.getValue(),
-                      command));
+          .map(link ->
+              doubt(
+                  "no run tested the link " + link.getKey() + ". It was a target",
+                  link.getValue(),
+                  command));
     } else if (undecided.runs() > untested.runs()) {
       return Optional.of(
           doubt("no run was valid under faults. The checker could not decide", undecided, again));

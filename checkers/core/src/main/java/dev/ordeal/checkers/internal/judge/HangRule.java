@@ -59,12 +59,11 @@ public final class HangRule {
   static Verdict appliedTo(Verdict verdict, RunFacts facts, Waivers waivers) {
     var rule = new HangRule(facts, waivers);
     Events.all(facts.history(), Release.class)
-        .forEach(
-            one ->
-                facts
-                    .history()
-                    .completion(one.op())
-                    .ifPresent(done -> rule.check(one.event(), done, verdict)));
+        .forEach(one ->
+            facts
+                .history()
+                .completion(one.op())
+                .ifPresent(done -> rule.check(one.event(), done, verdict)));
     Verdict all = verdict;
     Collections.reverse(rule.anomalies);
     for (var alike : grouped(rule.anomalies, Anomaly::name).values()) {
@@ -101,9 +100,8 @@ public final class HangRule {
   private void check(Release release, Op done, Verdict later) {
     Released result = EventCodec.decode(done, Released.class).orElseThrow();
     EventCodec.failure(done)
-        .ifPresent(
-            why ->
-                gaps.add(new Gap(Cause.STILL_STUCK, "The hung calls could not be ended: " + why)));
+        .ifPresent(why ->
+            gaps.add(new Gap(Cause.STILL_STUCK, "The hung calls could not be ended: " + why)));
     var links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
     Function<EndedCall, String> link = one -> links.subject(one.call().from(), one.call().to());
     // A waiver of the finding also covers a proven hang, as long as the system works.
@@ -172,13 +170,11 @@ public final class HangRule {
     SilencedCall first = calls.get(0).call();
     facts.timeline().faults().stream()
         .filter(fault -> fault.began().position() < done.index())
-        .filter(
-            fault ->
-                FaultTraits.has(
-                    fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
-        .filter(
-            fault ->
-                fault.targets().links().contains(new FaultTargets.Link(first.from(), first.to())))
+        .filter(fault ->
+            FaultTraits.has(
+                fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
+        .filter(fault ->
+            fault.targets().links().contains(new FaultTargets.Link(first.from(), first.to())))
         .reduce((earlier, later) -> later.isConfirmed() || !earlier.isConfirmed() ? later : earlier)
         .ifPresent(fault -> witness.add(facts.history().get(fault.began().position())));
     witness.add(done);

@@ -59,11 +59,10 @@ final class NestedList {
     var begun =
         Events.all(history, RunEvent.Step.class)
             .map(Events.Recorded::event)
-            .map(
-                step ->
-                    Optional.ofNullable(missed.get(step.id()))
-                        .map(why -> row(step.name(), Status.NOT_RUN, why.observation()))
-                        .orElseGet(() -> row(step.name(), Status.PASSED, "")));
+            .map(step ->
+                Optional.ofNullable(missed.get(step.id()))
+                    .map(why -> row(step.name(), Status.NOT_RUN, why.observation()))
+                    .orElseGet(() -> row(step.name(), Status.PASSED, "")));
     var omitted =
         Events.all(history, RunEvent.AgendaEnd.class)
             .flatMap(end -> end.event().omitted().stream())

@@ -34,10 +34,9 @@ public record RepeatedCheck(Verdict original, Verdict checked) {
     // A composed verdict may put the name of a part before that part's reason.
     parts
         .values()
-        .removeIf(
-            check ->
-                objections(check).stream()
-                    .noneMatch(own -> lost.stream().anyMatch(one -> one.endsWith(own))));
+        .removeIf(check ->
+            objections(check).stream()
+                .noneMatch(own -> lost.stream().anyMatch(one -> one.endsWith(own))));
     Optional<String> name = nameInTrial();
     if (parts.isEmpty() && name.isEmpty()) {
       return checked;
@@ -71,9 +70,8 @@ public record RepeatedCheck(Verdict original, Verdict checked) {
     var leaves = new LinkedHashMap<String, Verdict>();
     verdict
         .parts()
-        .forEach(
-            (name, part) ->
-                leaves.putAll(part.parts().isEmpty() ? Map.of(name, part) : leaves(part)));
+        .forEach((name, part) ->
+            leaves.putAll(part.parts().isEmpty() ? Map.of(name, part) : leaves(part)));
     return leaves;
   }
 }

@@ -91,11 +91,10 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
         .flatMap(session -> session.evidence().obligations().stream())
         .filter(one -> one.status() != Status.UNMET)
         // The list itself shows which faults did not run.
-        .filter(
-            one ->
-                one.status() != Status.NOT_APPLICABLE
-                    || one.kind() != Obligation.Kind.FAULT
-                    || !FaultTraits.kinds().contains(one.subject()))
+        .filter(one ->
+            one.status() != Status.NOT_APPLICABLE
+                || one.kind() != Obligation.Kind.FAULT
+                || !FaultTraits.kinds().contains(one.subject()))
         .forEach(one -> table.merge(one.name(), one, BinaryOperator.maxBy(order)));
     return List.copyOf(table.values());
   }

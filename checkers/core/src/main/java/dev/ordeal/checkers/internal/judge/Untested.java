@@ -138,14 +138,13 @@ public final class Untested {
   private Stream<Entry> requests() {
     return items(Inventory.Kind.REQUEST)
         .filter(one -> rows(one.experiments().stream()).noneMatch(Untested::hasRun))
-        .map(
-            one ->
-                new Entry(
-                    Kind.REQUEST,
-                    one.link(),
-                    one.name(),
-                    reason(one.experiments().stream()).orElse(reason(one.sent())),
-                    one.sent() == Inventory.Sent.AT_START && one.experiments().isEmpty()));
+        .map(one ->
+            new Entry(
+                Kind.REQUEST,
+                one.link(),
+                one.name(),
+                reason(one.experiments().stream()).orElse(reason(one.sent())),
+                one.sent() == Inventory.Sent.AT_START && one.experiments().isEmpty()));
   }
 
   private static String reason(Inventory.Sent sent) {
@@ -161,17 +160,15 @@ public final class Untested {
   private Stream<Entry> tables() {
     var known = facts().flatMap(one -> Inventory.in(one).queried().stream()).toList();
     return items(Inventory.Kind.TABLE)
-        .filter(
-            one ->
-                !known.isEmpty() && known.stream().noneMatch(words -> words.contains(one.name())))
-        .map(
-            one ->
-                new Entry(
-                    Kind.TABLE,
-                    one.link(),
-                    one.name(),
-                    "changed under load, but in no SQL observer",
-                    false));
+        .filter(one ->
+            !known.isEmpty() && known.stream().noneMatch(words -> words.contains(one.name())))
+        .map(one ->
+            new Entry(
+                Kind.TABLE,
+                one.link(),
+                one.name(),
+                "changed under load, but in no SQL observer",
+                false));
   }
 
   private Stream<Obligation> obligations(String link, Obligation.Status status) {
@@ -184,22 +181,20 @@ public final class Untested {
   private Stream<Entry> links() {
     return facts()
         .flatMap(one -> LinkFacts.in(one).stream())
-        .flatMap(
-            links ->
-                links.uses().stream()
-                    .filter(use -> use.isUsed())
-                    .map(use -> links.subject(use.from(), use.to())))
+        .flatMap(links ->
+            links.uses().stream()
+                .filter(use -> use.isUsed())
+                .map(use -> links.subject(use.from(), use.to())))
         .distinct()
         .sorted()
         .filter(link -> obligations(link, Obligation.Status.MET).findAny().isEmpty())
-        .map(
-            link ->
-                new Entry(
-                    Kind.LINK,
-                    "",
-                    link,
-                    reason(experimentsOf(link)).orElse("no experiment disturbed it"),
-                    link.equals(LinkFacts.CLIENTS)));
+        .map(link ->
+            new Entry(
+                Kind.LINK,
+                "",
+                link,
+                reason(experimentsOf(link)).orElse("no experiment disturbed it"),
+                link.equals(LinkFacts.CLIENTS)));
   }
 
   private Stream<String> experimentsOf(String link) {
@@ -221,13 +216,12 @@ public final class Untested {
     // Older runs have not recorded which kinds their experiments inject.
     String otherwise = listed.isEmpty() ? "never confirmed" : "not in the list of this stack";
     return kinds.stream()
-        .map(
-            kind ->
-                new Entry(
-                    Kind.FAULT,
-                    "",
-                    kind,
-                    reason(listed.getOrDefault(kind, List.of()).stream()).orElse(otherwise),
-                    !listed.containsKey(kind)));
+        .map(kind ->
+            new Entry(
+                Kind.FAULT,
+                "",
+                kind,
+                reason(listed.getOrDefault(kind, List.of()).stream()).orElse(otherwise),
+                !listed.containsKey(kind)));
   }
 }

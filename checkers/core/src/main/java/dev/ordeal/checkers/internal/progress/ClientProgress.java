@@ -110,12 +110,11 @@ public record ClientProgress(String f, String what, Kind kind) {
     var byNode = all.after(heal).by(all::node);
     var anomalies = new ArrayList<Anomaly>();
     var findings = new ArrayList<Gap>();
-    starved.forEach(
-        (process, own) -> {
-          String failure = "p%d did not get %s after the final heal".formatted(process, what);
-          Requests peers = byNode.getOrDefault(all.node(own.first()), own);
-          liveness.decide(new Unserved("", failure, own, peers), anomalies::add, findings::add);
-        });
+    starved.forEach((process, own) -> {
+      String failure = "p%d did not get %s after the final heal".formatted(process, what);
+      Requests peers = byNode.getOrDefault(all.node(own.first()), own);
+      liveness.decide(new Unserved("", failure, own, peers), anomalies::add, findings::add);
+    });
     return anomalies.isEmpty()
         ? Verdict.unknown(findings.get(0).cause(), findings.get(0).text())
         : Verdict.of(anomalies);

@@ -96,17 +96,16 @@ public final class RecoveryMeter {
   }
 
   private void end(int at) {
-    active.removeIf(
-        fault -> {
-          boolean ends = fault.injection().healed().position() == at;
-          if (ends) {
-            awaiting.add(fault);
-            if (inFlight > 0) {
-              fault.onRequest(history.time(at));
-            }
-          }
-          return ends;
-        });
+    active.removeIf(fault -> {
+      boolean ends = fault.injection().healed().position() == at;
+      if (ends) {
+        awaiting.add(fault);
+        if (inFlight > 0) {
+          fault.onRequest(history.time(at));
+        }
+      }
+      return ends;
+    });
   }
 
   private void client(int at) {
@@ -146,9 +145,8 @@ public final class RecoveryMeter {
     active.stream()
         .map(fault -> fault.injection().kind())
         .distinct()
-        .forEach(
-            kind ->
-                loadByFault.computeIfAbsent(kind, any -> new LoadCount()).add(history, invocation));
+        .forEach(kind ->
+            loadByFault.computeIfAbsent(kind, any -> new LoadCount()).add(history, invocation));
   }
 
   private Recovery recovery() {

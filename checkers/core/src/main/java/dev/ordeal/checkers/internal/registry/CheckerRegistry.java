@@ -12,11 +12,10 @@ public interface CheckerRegistry {
   static CheckerRegistry builtIn() {
     return ServiceLoader.load(CheckerRegistry.class, CheckerRegistry.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "the built-in checkers are missing: depend on dev.ordeal:ordeal-checkers, and"
-                        + " keep its META-INF/services in a merged jar"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "the built-in checkers are missing: depend on dev.ordeal:ordeal-checkers, and"
+                    + " keep its META-INF/services in a merged jar"));
   }
 
   /** Returns the checkers whose names contain no parameters. */

@@ -110,10 +110,9 @@ public final class BypassedNodes {
     Requests whileDown = within(load, silences);
     // A client's timeout may be longer than the outage.
     Requests affected =
-        load.where(
-            at ->
-                silences.stream().anyMatch(one -> one.overlaps(history, at))
-                    && history.cause(history.partner(at)) != FailureCause.REJECTED);
+        load.where(at ->
+            silences.stream().anyMatch(one -> one.overlaps(history, at))
+                && history.cause(history.partner(at)) != FailureCause.REJECTED);
     if (whileDown.size() < Thresholds.BYPASSING_SUCCESSES
         || whileDown.hasFailure()
         || affected.hasFailure()) {

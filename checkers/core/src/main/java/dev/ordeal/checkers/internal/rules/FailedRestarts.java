@@ -128,12 +128,11 @@ public final class FailedRestarts {
     return fault.has(FaultTrait.ERASES_DATA)
         && faultsOn(node)
             .filter(AppliedFault::isCrash)
-            .anyMatch(
-                later ->
-                    isHealedBefore(fault, later)
-                        || (!later.has(FaultTrait.ERASES_DATA)
-                            && later.began().time() >= fault.healing().time()
-                            && canStartEmpty(fault, node)));
+            .anyMatch(later ->
+                isHealedBefore(fault, later)
+                    || (!later.has(FaultTrait.ERASES_DATA)
+                        && later.began().time() >= fault.healing().time()
+                        && canStartEmpty(fault, node)));
   }
 
   /** A system whose members can be replaced must start a new one without data. */

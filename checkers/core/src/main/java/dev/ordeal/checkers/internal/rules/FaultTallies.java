@@ -57,39 +57,37 @@ final class FaultTallies {
   /** Returns the obligations of the kinds that took effect under load. */
   List<Obligation> met() {
     var met = new ArrayList<Obligation>();
-    all.forEach(
-        (kind, tally) -> {
-          if (tally.bit() > 0 && tally.inFlight() > 0) {
-            String confirmed = tally.bit() + " of " + tally.applied() + " confirmed";
-            met.add(
-                Obligation.open(Kind.FAULT, kind)
-                    .met(confirmed + ", with " + tally.inFlight() + " operations in flight"));
-          } else if (isAuxiliary(timeline.ofKind(kind))) {
-            met.add(
-                Obligation.open(Kind.FAULT, kind)
-                    .notApplicable("not confirmed, but it only supports other faults"));
-          } else if (hadNothingToReject(timeline.ofKind(kind))) {
-            met.add(Obligation.open(Kind.FAULT, kind).notApplicable("it met only reads"));
-          } else if (isOmitted(timeline.ofKind(kind))) {
-            met.add(Obligation.open(Kind.FAULT, kind).notApplicable("its turn did not come"));
-          }
-        });
+    all.forEach((kind, tally) -> {
+      if (tally.bit() > 0 && tally.inFlight() > 0) {
+        String confirmed = tally.bit() + " of " + tally.applied() + " confirmed";
+        met.add(
+            Obligation.open(Kind.FAULT, kind)
+                .met(confirmed + ", with " + tally.inFlight() + " operations in flight"));
+      } else if (isAuxiliary(timeline.ofKind(kind))) {
+        met.add(
+            Obligation.open(Kind.FAULT, kind)
+                .notApplicable("not confirmed, but it only supports other faults"));
+      } else if (hadNothingToReject(timeline.ofKind(kind))) {
+        met.add(Obligation.open(Kind.FAULT, kind).notApplicable("it met only reads"));
+      } else if (isOmitted(timeline.ofKind(kind))) {
+        met.add(Obligation.open(Kind.FAULT, kind).notApplicable("its turn did not come"));
+      }
+    });
     return met;
   }
 
   List<Gap> gaps() {
     var gaps = new ArrayList<Gap>();
-    all.forEach(
-        (name, tally) -> {
-          KindRecord kind = timeline.ofKind(name);
-          if ((requiresProbes || kind.isProbed())
-              && !isAuxiliary(kind)
-              && !isOmitted(kind)
-              && !hadNothingToReject(kind)) {
-            gap(kind, tally).ifPresent(gaps::add);
-            FaultOverlaps.of(kind, timeline).ifPresent(gaps::add);
-          }
-        });
+    all.forEach((name, tally) -> {
+      KindRecord kind = timeline.ofKind(name);
+      if ((requiresProbes || kind.isProbed())
+          && !isAuxiliary(kind)
+          && !isOmitted(kind)
+          && !hadNothingToReject(kind)) {
+        gap(kind, tally).ifPresent(gaps::add);
+        FaultOverlaps.of(kind, timeline).ifPresent(gaps::add);
+      }
+    });
     return gaps;
   }
 

@@ -24,13 +24,12 @@ final class GoalRule {
     var all =
         Events.all(history, RunEvent.Goals.class)
             .map(Events.Recorded::event)
-            .map(
-                one ->
-                    new Goals(
-                        one.service(),
-                        one.goals(),
-                        seen.stream().filter(own -> own.id().equals(one.id())).toList(),
-                        outages.stream().filter(own -> own.id().equals(one.id())).findFirst()))
+            .map(one ->
+                new Goals(
+                    one.service(),
+                    one.goals(),
+                    seen.stream().filter(own -> own.id().equals(one.id())).toList(),
+                    outages.stream().filter(own -> own.id().equals(one.id())).findFirst()))
             .toList();
     var findings =
         (all.isEmpty() ? ofFormat19(seen) : all.stream().flatMap(one -> one.finding().stream()))
@@ -42,10 +41,9 @@ final class GoalRule {
                 one -> one.missed().filter(goal -> !goal.isRequired()).map(one::text).stream());
     var unknownTimes =
         seen.stream()
-            .filter(
-                one ->
-                    (one.kind() == Reaction.Kind.UNNOTICED && !hasSuccessor(one, seen))
-                        || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
+            .filter(one ->
+                (one.kind() == Reaction.Kind.UNNOTICED && !hasSuccessor(one, seen))
+                    || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
             .map(GoalRule::unknownTime);
     return Evidence.missing(findings)
         .and(
@@ -57,9 +55,8 @@ final class GoalRule {
   private static Stream<Gap> ofFormat19(List<Reaction> seen) {
     return seen.stream()
         .filter(one -> one.kind() == Reaction.Kind.NO_SUCCESSOR)
-        .map(
-            one ->
-                new Goals(one.service(), List.of(Goal.SUCCESSOR), List.of(one), Optional.empty()))
+        .map(one ->
+            new Goals(one.service(), List.of(Goal.SUCCESSOR), List.of(one), Optional.empty()))
         .map(one -> Gap.of(Gap.Cause.GOAL_MISSED, one.service(), one.text(Goal.SUCCESSOR)));
   }
 

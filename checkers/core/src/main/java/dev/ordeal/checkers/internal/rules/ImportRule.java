@@ -88,10 +88,9 @@ public final class ImportRule {
   private static Verdict ofUndecided(Verdict verdict, Mapping.Details file, Checker checker) {
     var notes =
         file.doubts().stream()
-            .filter(
-                one ->
-                    outcomes(one, other -> check(other, file, checker))
-                        .anyMatch(other -> other != Validity.UNKNOWN))
+            .filter(one ->
+                outcomes(one, other -> check(other, file, checker))
+                    .anyMatch(other -> other != Validity.UNKNOWN))
             .map(one -> "The history is undecided only if " + one.question() + ".")
             .toList();
     return verdict.withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
@@ -110,17 +109,14 @@ public final class ImportRule {
             reads.noStatus().stream(),
             lastHeal(file.history()).stream())
         .flatMap(Function.identity())
-        .filter(
-            one ->
-                outcomes(one, other -> check(other, file, checker))
-                    .noneMatch(Validity.INVALID::equals))
+        .filter(one ->
+            outcomes(one, other -> check(other, file, checker)).noneMatch(Validity.INVALID::equals))
         .findFirst()
         .map(one -> undecided("the history is invalid only if " + one.question()))
-        .orElseGet(
-            () ->
-                verdict.withEvidence(
-                    Evidence.noting(
-                        Evidence.NoteKind.LIMITATION, Reentrancy.notes(file.history(), checker))));
+        .orElseGet(() ->
+            verdict.withEvidence(
+                Evidence.noting(
+                    Evidence.NoteKind.LIMITATION, Reentrancy.notes(file.history(), checker))));
   }
 
   /**
@@ -136,28 +132,26 @@ public final class ImportRule {
     History weaker =
         History.of(
             history.stream()
-                .map(
-                    op ->
-                        op.isNemesis() && EventCodec.mayHold(op.f(), RunEvent.HealAll.class)
-                            ? new Op(
-                                op.index(),
-                                op.time(),
-                                op.process(),
-                                op.type(),
-                                "recover",
-                                op.value(),
-                                op.error())
-                            : op)
+                .map(op ->
+                    op.isNemesis() && EventCodec.mayHold(op.f(), RunEvent.HealAll.class)
+                        ? new Op(
+                            op.index(),
+                            op.time(),
+                            op.process(),
+                            op.type(),
+                            "recover",
+                            op.value(),
+                            op.error())
+                        : op)
                 .toList());
     return FaultTimeline.inferred(weaker).faults().stream()
         .filter(fault -> !fault.isHealed() && fault.id().isEmpty())
         .findFirst()
-        .map(
-            fault ->
-                new Assumption(
-                    () -> Stream.of(weaker),
-                    "its last heal also ended the %s, which has a heal of its own: record that too"
-                        .formatted(fault.kind())));
+        .map(fault ->
+            new Assumption(
+                () -> Stream.of(weaker),
+                "its last heal also ended the %s, which has a heal of its own: record that too"
+                    .formatted(fault.kind())));
   }
 
   private static Stream<Validity> outcomes(Assumption assumption, Checker checker) {

@@ -149,9 +149,8 @@ public final class LinkRule {
   private boolean haveClientsFeltCustomFaults() {
     var kinds =
         timeline.faults().stream()
-            .filter(
-                one ->
-                    one.has(FaultTrait.AFFECTS_LINKS) || !FaultTraits.kinds().contains(one.kind()))
+            .filter(one ->
+                one.has(FaultTrait.AFFECTS_LINKS) || !FaultTraits.kinds().contains(one.kind()))
             .map(AppliedFault::kind)
             .distinct()
             .toList();
@@ -258,10 +257,9 @@ public final class LinkRule {
   private boolean hadNoPackets(Subject subject) {
     return subject.uses.isEmpty()
         && packets
-            .filter(
-                use ->
-                    use.links().stream()
-                        .noneMatch(one -> links.subject(one.from(), one.to()).equals(subject.name)))
+            .filter(use ->
+                use.links().stream()
+                    .noneMatch(one -> links.subject(one.from(), one.to()).equals(subject.name)))
             .isPresent();
   }
 
@@ -289,10 +287,9 @@ public final class LinkRule {
     boolean isUnused = subject.isDeclared && subject.isIdle();
     groups
         .values()
-        .removeIf(
-            group ->
-                group.stream().allMatch(this::isReportedByKind)
-                    || (!isUnused && group.stream().anyMatch(this::isConfirmedAfterLastRestart)));
+        .removeIf(group ->
+            group.stream().allMatch(this::isReportedByKind)
+                || (!isUnused && group.stream().anyMatch(this::isConfirmedAfterLastRestart)));
     if (groups.isEmpty()) {
       return List.of();
     }
@@ -352,12 +349,9 @@ public final class LinkRule {
         .flatMap(one -> one.nodes().stream())
         .flatMap(node -> Stream.ofNullable(links.undeclared().get(node)))
         .findFirst()
-        .map(
-            address ->
-                Gap.of(
-                    Cause.LINK_UNPLANNED,
-                    service + "->undeclared",
-                    text.formatted(service, address)));
+        .map(address ->
+            Gap.of(
+                Cause.LINK_UNPLANNED, service + "->undeclared", text.formatted(service, address)));
   }
 
   /** A plan for a service's dependencies returns error statuses only where HTTP is declared. */

@@ -92,10 +92,9 @@ record LinkWiring(
     var unverified =
         new BypassSigns(links)
             .find(subject, callers)
-            .or(
-                () ->
-                    blindness(subject, disturbing, callers)
-                        .map(why -> BypassSigns.unverified(subject, why)));
+            .or(() ->
+                blindness(subject, disturbing, callers)
+                    .map(why -> BypassSigns.unverified(subject, why)));
     return Stream.concat(unverified.stream(), unmeasured(subject, callers).stream()).toList();
   }
 
@@ -133,9 +132,8 @@ record LinkWiring(
 
   private List<LinkUse> selectable(List<AppliedFault> faults, List<LinkUse> uses) {
     return uses.stream()
-        .filter(
-            use ->
-                includes(unnamed, use) || faults.stream().anyMatch(fault -> maySelect(fault, use)))
+        .filter(use ->
+            includes(unnamed, use) || faults.stream().anyMatch(fault -> maySelect(fault, use)))
         .toList();
   }
 
@@ -167,10 +165,8 @@ record LinkWiring(
         .filter(why -> !why.isEmpty())
         .findFirst()
         .map(why -> undecidedCut(subject).orElse(why))
-        .map(
-            why ->
-                Gap.of(
-                    Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
+        .map(why ->
+            Gap.of(Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
   }
 
   private long clientRequests() {

@@ -52,11 +52,10 @@ public final class LogRule {
   public static Optional<Long> timeOf(Anomaly anomaly) {
     return anomaly.witness().stream()
         .filter(any -> anomaly.name().equals(LogReport.ANOMALY))
-        .flatMap(
-            op ->
-                LogReport.of(op).matches().stream()
-                    .filter(match -> anomaly(match, op).because().equals(anomaly.because()))
-                    .map(match -> Math.max(0, time(match, op))))
+        .flatMap(op ->
+            LogReport.of(op).matches().stream()
+                .filter(match -> anomaly(match, op).because().equals(anomaly.because()))
+                .map(match -> Math.max(0, time(match, op))))
         .findFirst();
   }
 

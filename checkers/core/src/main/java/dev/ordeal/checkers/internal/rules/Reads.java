@@ -53,11 +53,10 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
   private static boolean hasRead(@Nullable Object steps) {
     return steps instanceof List<?> all
         && all.stream()
-            .anyMatch(
-                step ->
-                    step instanceof List<?> parts
-                        && !parts.isEmpty()
-                        && ("" + parts.get(0)).matches("r|read|get|poll"));
+            .anyMatch(step ->
+                step instanceof List<?> parts
+                    && !parts.isEmpty()
+                    && ("" + parts.get(0)).matches("r|read|get|poll"));
   }
 
   /** Returns whether the reads have many results, none of which any operation has as its input. */
@@ -84,14 +83,13 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
     return statuses.stream()
         .mapToObj(history::get)
         .findFirst()
-        .map(
-            op ->
-                Assumption.ofOutcomes(
-                    history,
-                    statuses,
-                    "the results that sound like errors are data. If not, translate them to nil,"
-                        + " fail or info, as in "
-                        + option(op, "TYPE")));
+        .map(op ->
+            Assumption.ofOutcomes(
+                history,
+                statuses,
+                "the results that sound like errors are data. If not, translate them to nil,"
+                    + " fail or info, as in "
+                    + option(op, "TYPE")));
   }
 
   /** Returns the assumption that no value such as -1 stands for nil, if no read returned nil. */
@@ -108,14 +106,13 @@ public record Reads(Vocabulary vocabulary, History history, Signatures functions
         .mapToObj(history::get)
         .findFirst()
         .filter(any -> !results().contains(Optional.empty()))
-        .map(
-            op ->
-                new Assumption(
-                    withNil,
-                    "no read returned nil, and the history is valid with "
-                        + option(op, "nil")
-                        + ": if that is what the value means, use it, and otherwise"
-                        + " --initial=nil"));
+        .map(op ->
+            new Assumption(
+                withNil,
+                "no read returned nil, and the history is valid with "
+                    + option(op, "nil")
+                    + ": if that is what the value means, use it, and otherwise"
+                    + " --initial=nil"));
   }
 
   private static String option(Op op, String type) {

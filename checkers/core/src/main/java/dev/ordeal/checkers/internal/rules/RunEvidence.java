@@ -70,17 +70,16 @@ public final class RunEvidence {
     if (invoked > 0) {
       all.add(Obligation.open(Kind.RUN, "").met("ended after " + invoked + " operations"));
     }
-    tallies.forEach(
-        (f, tally) -> {
-          var open = Obligation.open(Kind.OPERATION, f);
-          if (tally.ok() > 0) {
-            all.add(open.met(tally.ok() + " of " + tally.invoked() + " succeeded"));
-          } else if (expected.exempt().contains(f)) {
-            all.add(open.notApplicable("it never succeeded, which the workload allows"));
-          } else {
-            all.add(open);
-          }
-        });
+    tallies.forEach((f, tally) -> {
+      var open = Obligation.open(Kind.OPERATION, f);
+      if (tally.ok() > 0) {
+        all.add(open.met(tally.ok() + " of " + tally.invoked() + " succeeded"));
+      } else if (expected.exempt().contains(f)) {
+        all.add(open.notApplicable("it never succeeded, which the workload allows"));
+      } else {
+        all.add(open);
+      }
+    });
     return all;
   }
 
@@ -119,12 +118,11 @@ public final class RunEvidence {
     return Evidence.missing(
         TriggersOf.history(history).stream()
             .filter(trigger -> trigger.hits().isEmpty())
-            .map(
-                one ->
-                    Gap.of(
-                        Gap.Cause.TRIGGER_NOT_FIRED,
-                        one.when(),
-                        text.formatted(one.when(), one.plan())))
+            .map(one ->
+                Gap.of(
+                    Gap.Cause.TRIGGER_NOT_FIRED,
+                    one.when(),
+                    text.formatted(one.when(), one.plan())))
             .toList());
   }
 
@@ -142,13 +140,12 @@ public final class RunEvidence {
     }
     counts.keySet().removeIf(Observers::isObservation);
     var tallies = new LinkedHashMap<String, Tally>();
-    counts.forEach(
-        (f, by) -> {
-          int ok = by[Op.Type.OK.ordinal()];
-          int fail = by[Op.Type.FAIL.ordinal()];
-          int info = by[Op.Type.INFO.ordinal()];
-          tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
-        });
+    counts.forEach((f, by) -> {
+      int ok = by[Op.Type.OK.ordinal()];
+      int fail = by[Op.Type.FAIL.ordinal()];
+      int info = by[Op.Type.INFO.ordinal()];
+      tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
+    });
     return tallies;
   }
 }

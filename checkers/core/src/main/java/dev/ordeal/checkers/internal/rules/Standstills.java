@@ -71,17 +71,15 @@ final class Standstills {
    */
   List<Gap> gaps() {
     var gaps = new ArrayList<Gap>();
-    kinds.forEach(
-        (kind, spells) -> {
-          Spell first = spells.get(0);
-          Spell last = spells.get(spells.size() - 1);
-          if (first.sequel() == Sequel.CUT_OFF || first.sequel() == Sequel.FAILURE) {
-            gaps.add(
-                gap(kind, first, "so the run does not show that the system tolerates this fault"));
-          } else if (last.sequel() == Sequel.FAILURE) {
-            gaps.add(gap("the last " + kind, last, "so the system never recovered"));
-          }
-        });
+    kinds.forEach((kind, spells) -> {
+      Spell first = spells.get(0);
+      Spell last = spells.get(spells.size() - 1);
+      if (first.sequel() == Sequel.CUT_OFF || first.sequel() == Sequel.FAILURE) {
+        gaps.add(gap(kind, first, "so the run does not show that the system tolerates this fault"));
+      } else if (last.sequel() == Sequel.FAILURE) {
+        gaps.add(gap("the last " + kind, last, "so the system never recovered"));
+      }
+    });
     return gaps;
   }
 
@@ -97,11 +95,10 @@ final class Standstills {
     return kinds.entrySet().stream()
         .filter(kind -> kind.getValue().get(0).sequel() == Sequel.SILENCE)
         .filter(kind -> !momentary.contains(kind.getKey()))
-        .map(
-            kind ->
-                NOTHING_REQUESTED
-                    + moment(kind.getKey(), kind.getValue().get(0))
-                    + ", so the run does not show that the system tolerates this fault.")
+        .map(kind ->
+            NOTHING_REQUESTED
+                + moment(kind.getKey(), kind.getValue().get(0))
+                + ", so the run does not show that the system tolerates this fault.")
         .map(text -> new Gap(Gap.Cause.NOTHING_AFTER_FAULT, text))
         .toList();
   }
@@ -115,13 +112,12 @@ final class Standstills {
         .filter(kind -> some.contains(kind.getKey()))
         .map(kind -> kind.getValue().get(0))
         .filter(window -> window.sequel() == Sequel.SUCCESS)
-        .map(
-            window ->
-                "No client operation was in flight during "
-                    + window.kind()
-                    + " "
-                    + words(window.span())
-                    + ".")
+        .map(window ->
+            "No client operation was in flight during "
+                + window.kind()
+                + " "
+                + words(window.span())
+                + ".")
         .toList();
   }
 
@@ -130,14 +126,12 @@ final class Standstills {
    */
   List<String> notes() {
     var notes = new ArrayList<String>();
-    kinds.forEach(
-        (kind, spells) -> {
-          var unsuccessful =
-              spells.stream().filter(window -> window.of(Set.of()).isInVain()).toList();
-          if (!unsuccessful.isEmpty() && spells.get(0).sequel() == Sequel.SUCCESS) {
-            notes.add(note(kind, unsuccessful, spells.size()));
-          }
-        });
+    kinds.forEach((kind, spells) -> {
+      var unsuccessful = spells.stream().filter(window -> window.of(Set.of()).isInVain()).toList();
+      if (!unsuccessful.isEmpty() && spells.get(0).sequel() == Sequel.SUCCESS) {
+        notes.add(note(kind, unsuccessful, spells.size()));
+      }
+    });
     return notes;
   }
 

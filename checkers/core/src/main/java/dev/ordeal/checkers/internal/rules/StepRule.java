@@ -141,11 +141,8 @@ public final class StepRule {
   private static Gap missed(String step, List<AppliedFault> faults) {
     String why =
         faults.stream()
-            .filter(
-                one ->
-                    one.isIneffective()
-                        && !one.metOnlyReads()
-                        && !one.probe().observation().isEmpty())
+            .filter(one ->
+                one.isIneffective() && !one.metOnlyReads() && !one.probe().observation().isEmpty())
             .map(one -> " Last observation: " + FaultNotes.sentence(one.probe().observation()))
             .reduce("", (before, last) -> last);
     return Gap.of(Cause.FAULT_UNCONFIRMED, step, "The " + step + " was never confirmed." + why);

@@ -27,11 +27,10 @@ public final class SweepRule {
           .orElse(Evidence.none());
     }
     return PointTable.of(facts.timeline()).stream()
-        .flatMap(
-            table ->
-                Stream.concat(
-                    table.io().stream().map(measure -> io(measure, table.hasEnded())),
-                    Stream.of(hooks(table), points(table, facts))))
+        .flatMap(table ->
+            Stream.concat(
+                table.io().stream().map(measure -> io(measure, table.hasEnded())),
+                Stream.of(hooks(table), points(table, facts))))
         .reduce(Evidence.none(), Evidence::and);
   }
 
@@ -45,10 +44,9 @@ public final class SweepRule {
     var rest =
         Stream.of("The sweep of I/O calls ended with " + table.summary() + "; more time may help.")
             .filter(any -> !table.unexercised().isEmpty())
-            .filter(
-                any ->
-                    Events.all(facts.history(), RunEvent.Step.class)
-                        .anyMatch(one -> !one.event().id().isOfExperiment()));
+            .filter(any ->
+                Events.all(facts.history(), RunEvent.Step.class)
+                    .anyMatch(one -> !one.event().id().isOfExperiment()));
     return Evidence.noting(Evidence.NoteKind.UNTESTED, rest.toList())
         .and(Evidence.of(unseen.toList()));
   }

@@ -63,11 +63,9 @@ public final class ClientFailures {
     var failures = new ClientFailures(timeline.history(), all.get(0).began().position());
     return failures.isConclusive(
         timeline.ofKind(kind).applied().stream()
-            .filter(
-                one ->
-                    others.stream()
-                        .noneMatch(
-                            other -> other.overlaps(one.began().time(), one.healed().time())))
+            .filter(one ->
+                others.stream()
+                    .noneMatch(other -> other.overlaps(one.began().time(), one.healed().time())))
             .map(one -> one.probed(failures.probe(one)))
             .toList());
   }
@@ -106,10 +104,8 @@ public final class ClientFailures {
 
   private Probe probe(AppliedFault fault) {
     return during(fault)
-        .mapToObj(
-            at ->
-                new Probe(
-                    Probe.Result.CONFIRMED, failure(at).orElseThrow(), Moment.at(history, at)))
+        .mapToObj(at ->
+            new Probe(Probe.Result.CONFIRMED, failure(at).orElseThrow(), Moment.at(history, at)))
         .findFirst()
         .orElseGet(() -> unconfirmed(fault));
   }

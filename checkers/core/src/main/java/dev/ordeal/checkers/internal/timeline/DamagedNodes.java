@@ -47,10 +47,9 @@ public final class DamagedNodes {
   public static DamagedNodes in(History history) {
     boolean hasAny =
         Events.ops(history).stream()
-            .anyMatch(
-                op ->
-                    FaultTraits.has(op.f(), op.value(), FaultTrait.LEAVES_DAMAGE)
-                        || FaultTraits.has(op.f(), FaultTrait.ERASES_DATA));
+            .anyMatch(op ->
+                FaultTraits.has(op.f(), op.value(), FaultTrait.LEAVES_DAMAGE)
+                    || FaultTraits.has(op.f(), FaultTrait.ERASES_DATA));
     return hasAny ? in(FaultTimeline.inferred(history)) : new DamagedNodes(history, List.of());
   }
 

@@ -43,14 +43,12 @@ final class FaultFreeService {
   /** Returns the functions that one node served, while others kept rejecting them. */
   Set<String> ofLeader() {
     var found = new HashSet<String>();
-    servers.forEach(
-        (f, nodes) -> {
-          var others =
-              rejections.getOrDefault(f, List.of()).stream().filter(one -> !nodes.get(one));
-          if (nodes.cardinality() == 1 && others.count() >= Thresholds.ACTIVE_ALTERNATIONS) {
-            found.add(f);
-          }
-        });
+    servers.forEach((f, nodes) -> {
+      var others = rejections.getOrDefault(f, List.of()).stream().filter(one -> !nodes.get(one));
+      if (nodes.cardinality() == 1 && others.count() >= Thresholds.ACTIVE_ALTERNATIONS) {
+        found.add(f);
+      }
+    });
     return found;
   }
 

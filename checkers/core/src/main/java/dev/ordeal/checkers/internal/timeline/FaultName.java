@@ -180,11 +180,10 @@ record FaultName(List<String> words, boolean isOfNodes) {
   private static boolean ends(String verb, List<String> rest, FaultName other) {
     String undone = verb.startsWith("un") ? verb.substring(2) : "";
     return other.words.stream()
-        .anyMatch(
-            done ->
-                ENDS.getOrDefault(verb, Set.of()).contains(done) && isOf(rest, other, done)
-                    || HEALING_VERBS.contains(verb) && !rest.isEmpty() && isOf(rest, other, done)
-                    || done.equals(undone) && isOf(rest, other, done));
+        .anyMatch(done ->
+            ENDS.getOrDefault(verb, Set.of()).contains(done) && isOf(rest, other, done)
+                || HEALING_VERBS.contains(verb) && !rest.isEmpty() && isOf(rest, other, done)
+                || done.equals(undone) && isOf(rest, other, done));
   }
 
   /** Returns whether the other name applies the verb to these objects, or no object is given. */

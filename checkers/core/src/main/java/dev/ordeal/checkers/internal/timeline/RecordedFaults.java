@@ -64,27 +64,25 @@ public final class RecordedFaults implements FaultRoles {
         late.clear();
       }
     }
-    names.forEach(
-        (f, name) -> {
-          boolean isHealOnly =
-              name.isVague() && (late.contains(f) || ofAllNodes.contains(f)) && !isUndone(name);
-          boolean mayInject = !planned.heals(f) && !EventCodec.isMark(f);
-          if (planned.injects(f) || (mayInject && isFault(f, history) && !isHealOnly)) {
-            kinds.put(f, "");
-          }
-        });
+    names.forEach((f, name) -> {
+      boolean isHealOnly =
+          name.isVague() && (late.contains(f) || ofAllNodes.contains(f)) && !isUndone(name);
+      boolean mayInject = !planned.heals(f) && !EventCodec.isMark(f);
+      if (planned.injects(f) || (mayInject && isFault(f, history) && !isHealOnly)) {
+        kinds.put(f, "");
+      }
+    });
     for (String f : names.keySet()) {
       if (!begins(f) && !EventCodec.isMark(f)) {
         healed.put(f, kinds.keySet().stream().filter(kind -> heals(f, kind)).collect(toSet()));
       }
     }
     kinds.replaceAll((kind, none) -> healer(kind));
-    kinds.forEach(
-        (kind, healer) -> {
-          if (healer.isEmpty() && name(kind).isMomentary() && !planned.injects(kind)) {
-            healed.put(kind, Set.of(kind));
-          }
-        });
+    kinds.forEach((kind, healer) -> {
+      if (healer.isEmpty() && name(kind).isMomentary() && !planned.injects(kind)) {
+        healed.put(kind, Set.of(kind));
+      }
+    });
     targets = new RecordedTargets(history, healed);
   }
 

@@ -47,12 +47,11 @@ final class RecordedTargets {
         }
       }
     }
-    healed.forEach(
-        (heal, kinds) ->
-            kinds.stream()
-                .map(kind -> words.getOrDefault(kind, Set.of()))
-                .filter(own -> !Collections.disjoint(own, words.getOrDefault(heal, Set.of())))
-                .forEach(known::addAll));
+    healed.forEach((heal, kinds) ->
+        kinds.stream()
+            .map(kind -> words.getOrDefault(kind, Set.of()))
+            .filter(own -> !Collections.disjoint(own, words.getOrDefault(heal, Set.of())))
+            .forEach(known::addAll));
   }
 
   private Collection<?> named(int invocation, boolean injects) {
@@ -72,10 +71,9 @@ final class RecordedTargets {
     boolean isList = history.value(invocation) instanceof List;
     boolean areNodes =
         named.stream()
-            .allMatch(
-                one ->
-                    one instanceof String name
-                        && (isList || known.contains(name) || NUMBERED.matcher(name).matches()));
+            .allMatch(one ->
+                one instanceof String name
+                    && (isList || known.contains(name) || NUMBERED.matcher(name).matches()));
     return areNodes ? named.stream().map(String::valueOf).collect(toSet()) : Set.of();
   }
 }

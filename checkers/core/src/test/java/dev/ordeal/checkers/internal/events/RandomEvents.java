@@ -95,10 +95,9 @@ record RandomEvents(SplittableRandom random) {
             texts(),
             list.isLast() ? texts() : List.of(),
             maybe(
-                some(
-                    () ->
-                        new IoMeasure(
-                            any(IoMeasure.Kind.values()), text(), any(IoMeasure.Result.values())))),
+                some(() ->
+                    new IoMeasure(
+                        any(IoMeasure.Kind.values()), text(), any(IoMeasure.Result.values())))),
             some(() -> new FoundPoint(text(), text(), flag(), texts()))),
         new ReportFirstStart(),
         new FirstStart(firstStart()),

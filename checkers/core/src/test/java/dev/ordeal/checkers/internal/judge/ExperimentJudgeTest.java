@@ -63,20 +63,19 @@ class ExperimentJudgeTest {
     return Verdict.of(
         Stream.of(symptoms)
             .map(Symptom::parse)
-            .map(
-                one ->
-                    Anomaly.of(
-                        one.anomaly(),
-                        "",
-                        new Op(action, 0, 0, Op.Type.OK, "order", 1L, null),
-                        new Op(
-                            observation,
-                            0,
-                            0,
-                            Op.Type.OK,
-                            "observe:" + one.observer(),
-                            List.of(),
-                            null)))
+            .map(one ->
+                Anomaly.of(
+                    one.anomaly(),
+                    "",
+                    new Op(action, 0, 0, Op.Type.OK, "order", 1L, null),
+                    new Op(
+                        observation,
+                        0,
+                        0,
+                        Op.Type.OK,
+                        "observe:" + one.observer(),
+                        List.of(),
+                        null)))
             .toList());
   }
 

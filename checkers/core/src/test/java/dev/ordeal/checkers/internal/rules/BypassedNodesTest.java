@@ -40,12 +40,11 @@ class BypassedNodesTest {
   private static List<String> gaps(List<String> nodes, IntFunction<String> endOf) {
     var ops =
         IntStream.range(0, 12)
-            .mapToObj(
-                i -> {
-                  var f = i % 2 == 0 ? "read" : "add";
-                  return "1.%d0s p1 invoke %s%n1.%d5s p1 %s %s"
-                      .formatted(10 + i, f, 10 + i, endOf.apply(i), f);
-                })
+            .mapToObj(i -> {
+              var f = i % 2 == 0 ? "read" : "add";
+              return "1.%d0s p1 invoke %s%n1.%d5s p1 %s %s"
+                  .formatted(10 + i, f, 10 + i, endOf.apply(i), f);
+            })
             .collect(Collectors.joining("\n"));
     return BypassedNodes.gap(timeline(KILL + ops + "\n" + RESTART), nodes).stream().toList();
   }

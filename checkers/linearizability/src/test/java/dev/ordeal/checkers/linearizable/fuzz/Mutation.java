@@ -63,13 +63,10 @@ final class Mutation {
 
   private Optional<History> swapResults() {
     return any(op -> op.type() == Type.OK)
-        .flatMap(
-            first ->
-                any(op -> op.type() == Type.OK && op.f().equals(first.f()))
-                    .flatMap(
-                        second ->
-                            with(
-                                first.withValue(second.value()), second.withValue(first.value()))));
+        .flatMap(first ->
+            any(op -> op.type() == Type.OK && op.f().equals(first.f()))
+                .flatMap(second ->
+                    with(first.withValue(second.value()), second.withValue(first.value()))));
   }
 
   private Optional<History> drop() {
@@ -79,10 +76,9 @@ final class Mutation {
 
   private Optional<History> changeInput() {
     return any(op -> op.type() == Type.INVOKE)
-        .flatMap(
-            op ->
-                any(other -> other.type() == Type.INVOKE && other.f().equals(op.f()))
-                    .flatMap(other -> with(op.withValue(other.value()))));
+        .flatMap(op ->
+            any(other -> other.type() == Type.INVOKE && other.f().equals(op.f()))
+                .flatMap(other -> with(op.withValue(other.value()))));
   }
 
   /** Moves an invocation or a completion to another position, keeping the order of its process. */

@@ -86,11 +86,10 @@ record Proof<S>(History history, Model<S> model) {
               .toList();
       var ops =
           history.stream()
-              .filter(
-                  op ->
-                      inside.contains(op.index())
-                          || more.contains(op.index())
-                          || more.contains(history.partner(op.index())));
+              .filter(op ->
+                  inside.contains(op.index())
+                      || more.contains(op.index())
+                      || more.contains(history.partner(op.index())));
       if (isAllowed(History.of(ops.toList()))) {
         return Optional.of(more);
       }

@@ -243,17 +243,16 @@ public final class Entities {
     }
     byAction
         .entrySet()
-        .removeIf(
-            rows -> {
-              var received =
-                  entity(rows.getKey())
-                      .flatMap(Entity::first)
-                      .map(Action::generatedIds)
-                      .orElse(List.of());
-              return !received.isEmpty()
-                  && Collections.disjoint(received, rows.getValue())
-                  && !isDeleted(observer, rows.getKey());
-            });
+        .removeIf(rows -> {
+          var received =
+              entity(rows.getKey())
+                  .flatMap(Entity::first)
+                  .map(Action::generatedIds)
+                  .orElse(List.of());
+          return !received.isEmpty()
+              && Collections.disjoint(received, rows.getValue())
+              && !isDeleted(observer, rows.getKey());
+        });
     return byAction;
   }
 

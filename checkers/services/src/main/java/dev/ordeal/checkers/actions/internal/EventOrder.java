@@ -56,9 +56,8 @@ public final class EventOrder {
   public long testedSince(Optional<EventOrder> earlier) {
     return byKey.entrySet().stream()
         .filter(key -> key.getValue().size() > 1)
-        .filter(
-            key ->
-                earlier.filter(old -> key.getValue().equals(old.byKey.get(key.getKey()))).isEmpty())
+        .filter(key ->
+            earlier.filter(old -> key.getValue().equals(old.byKey.get(key.getKey()))).isEmpty())
         .count();
   }
 }

@@ -64,22 +64,20 @@ public final class FlowRules {
   /** Returns the violations of an entity, given how often each observer returned its id. */
   public List<Violation> violations(Entity entity, Function<Declaration, Range> counts) {
     var violations = new ArrayList<Violation>();
-    byKind.forEach(
-        (kind, rules) -> {
-          Optional<Type> outcome = entity.outcome(kind);
-          for (Violation one : rules.violations(outcome.orElse(Type.FAIL), counts)) {
-            boolean isUnrequested = outcome.isEmpty() && one.kind() == Kind.ABORTED;
-            violations.add(isUnrequested ? new Violation(Kind.UNREQUESTED, one.effect()) : one);
-          }
-        });
+    byKind.forEach((kind, rules) -> {
+      Optional<Type> outcome = entity.outcome(kind);
+      for (Violation one : rules.violations(outcome.orElse(Type.FAIL), counts)) {
+        boolean isUnrequested = outcome.isEmpty() && one.kind() == Kind.ABORTED;
+        violations.add(isUnrequested ? new Violation(Kind.UNREQUESTED, one.effect()) : one);
+      }
+    });
     for (List<String> steps : competitions) {
       loser(entity, steps, counts)
-          .ifPresent(
-              effect -> {
-                violations.removeIf(
-                    one -> one.kind() == Kind.PARTIAL && one.action().equals(effect.action()));
-                violations.add(new Violation(Kind.CONFLICT, effect));
-              });
+          .ifPresent(effect -> {
+            violations.removeIf(
+                one -> one.kind() == Kind.PARTIAL && one.action().equals(effect.action()));
+            violations.add(new Violation(Kind.CONFLICT, effect));
+          });
     }
     flows.deletion(entity).ifPresent(delete -> applyDelete(delete, counts, violations));
     return violations;

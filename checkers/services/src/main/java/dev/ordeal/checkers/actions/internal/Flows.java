@@ -207,9 +207,8 @@ public record Flows(List<Kind> kinds) {
   public String flow(Declaration observer, Collection<Declaration> all) {
     var compensated =
         all.stream()
-            .filter(
-                one ->
-                    observer.rule() == Rule.COMPENSATION && one.name().equals(observer.subject()));
+            .filter(one ->
+                observer.rule() == Rule.COMPENSATION && one.name().equals(observer.subject()));
     return root(compensated.findFirst().orElse(observer).subject()).name();
   }
 

@@ -40,12 +40,11 @@ public final class Views {
     var surplus = rows(result, 0);
     rows(result, 1).forEach((row, count) -> surplus.merge(row, -count, Integer::sum));
     var differences = new ArrayList<String>();
-    surplus.forEach(
-        (row, count) -> {
-          for (int i = 0; i < Math.abs(count); i++) {
-            differences.add(row + " only in the " + (count > 0 ? "first" : "second"));
-          }
-        });
+    surplus.forEach((row, count) -> {
+      for (int i = 0; i < Math.abs(count); i++) {
+        differences.add(row + " only in the " + (count > 0 ? "first" : "second"));
+      }
+    });
     // The two versions of one row then stand side by side.
     differences.sort(null);
     return differences;

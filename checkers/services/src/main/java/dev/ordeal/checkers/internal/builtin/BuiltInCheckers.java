@@ -50,11 +50,9 @@ public final class BuiltInCheckers implements CheckerRegistry {
     checkers.put("multi-register", TransactionCheckers::registers);
     checkers.put("list-append", TransactionCheckers::appends);
     Models.names()
-        .forEach(
-            name ->
-                checkers.put(
-                    "linearizable-" + name,
-                    () -> ModelCheckers.of(Models.named(name).orElseThrow())));
+        .forEach(name ->
+            checkers.put(
+                "linearizable-" + name, () -> ModelCheckers.of(Models.named(name).orElseThrow())));
     checkers.put("session-guarantees-register", SessionGuarantees::ofRegister);
     checkers.put("session-guarantees-keys", SessionGuarantees::ofKeys);
     checkers.put("sequential-register", SequentialConsistency::ofRegister);

@@ -51,24 +51,22 @@ public final class Commits {
     Budget.spend(1);
     long end = history.outcome(at) == Op.Type.OK ? end(at) : Long.MAX_VALUE;
     LogSteps.offsets(history.value(at))
-        .forEach(
-            (key, offset) -> {
-              long until = Math.max(end, possibleUntil(key, offset, history.time(at)));
-              requests
-                  .computeIfAbsent(new Commit(key, offset), any -> new TreeMap<>())
-                  .put(history.time(at), until);
-            });
+        .forEach((key, offset) -> {
+          long until = Math.max(end, possibleUntil(key, offset, history.time(at)));
+          requests
+              .computeIfAbsent(new Commit(key, offset), any -> new TreeMap<>())
+              .put(history.time(at), until);
+        });
   }
 
   private void acknowledge(int at) {
     LogSteps.offsets(history.value(at))
-        .forEach(
-            (key, offset) -> {
-              var ofKey = latest.computeIfAbsent(key, any -> new TreeMap<>());
-              if (ofKey.isEmpty() || ofKey.lastEntry().getValue().invocation < at) {
-                ofKey.put(end(at), new Acknowledged(at, offset));
-              }
-            });
+        .forEach((key, offset) -> {
+          var ofKey = latest.computeIfAbsent(key, any -> new TreeMap<>());
+          if (ofKey.isEmpty() || ofKey.lastEntry().getValue().invocation < at) {
+            ofKey.put(end(at), new Acknowledged(at, offset));
+          }
+        });
   }
 
   private long end(int invocation) {

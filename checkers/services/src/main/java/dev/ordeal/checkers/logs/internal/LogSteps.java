@@ -145,11 +145,9 @@ public record LogSteps(
     var offsets = new LinkedHashMap<String, Long>();
     items(value).forEach(key -> offsets.put(String.valueOf(key), 0L));
     if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, offset) ->
-              offsets.put(
-                  String.valueOf(key),
-                  Math.max(0, Objects.requireNonNullElse(offset(offset), 0L))));
+      map.forEach((key, offset) ->
+          offsets.put(
+              String.valueOf(key), Math.max(0, Objects.requireNonNullElse(offset(offset), 0L))));
     }
     return offsets;
   }

@@ -47,15 +47,13 @@ public final class KeyUpdates {
     var keys = new LinkedHashMap<Object, KeyUpdates>();
     history
         .operations()
-        .forEach(
-            operation -> {
-              if (operation.invoke().value() instanceof List<?> pair
-                  && pair.size() == 2
-                  && pair.get(0) != null) {
-                keys.computeIfAbsent(pair.get(0), any -> new KeyUpdates())
-                    .add(operation, pair.get(1));
-              }
-            });
+        .forEach(operation -> {
+          if (operation.invoke().value() instanceof List<?> pair
+              && pair.size() == 2
+              && pair.get(0) != null) {
+            keys.computeIfAbsent(pair.get(0), any -> new KeyUpdates()).add(operation, pair.get(1));
+          }
+        });
     return keys;
   }
 

@@ -97,19 +97,18 @@ public final class Certainty {
   private Verdict remapped(Verdict verdict, List<Integer> places) {
     var anomalies =
         verdict.anomalies().stream()
-            .map(
-                anomaly ->
-                    new Anomaly(
-                        anomaly.name(),
-                        anomaly.because(),
-                        anomaly.witness().stream()
-                            .map(op -> places.get(op.index()))
-                            .distinct()
-                            .sorted()
-                            .map(original::get)
-                            .toList(),
-                        anomaly.argument(),
-                        original.get(places.get(anomaly.breaks().index()))))
+            .map(anomaly ->
+                new Anomaly(
+                    anomaly.name(),
+                    anomaly.because(),
+                    anomaly.witness().stream()
+                        .map(op -> places.get(op.index()))
+                        .distinct()
+                        .sorted()
+                        .map(original::get)
+                        .toList(),
+                    anomaly.argument(),
+                    original.get(places.get(anomaly.breaks().index()))))
             .toList();
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     if (stats.get("linearization") instanceof List<?> order) {

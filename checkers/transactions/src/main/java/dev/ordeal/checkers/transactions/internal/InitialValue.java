@@ -66,10 +66,9 @@ public final class InitialValue {
     }
     Verdict verdict =
         Rewriting.of(history, this::renamed)
-            .judge(
-                plain ->
-                    checker.judge(
-                        new Reading(reading.vocabulary(), reading.recorded(), plain, List.of())));
+            .judge(plain ->
+                checker.judge(
+                    new Reading(reading.vocabulary(), reading.recorded(), plain, List.of())));
     String note = "In the explanations, nothing, nil and null stand for the initial value %s.";
     return verdict.validity() == Validity.INVALID
         ? verdict.withEvidence(Evidence.noting(note.formatted(initial)))

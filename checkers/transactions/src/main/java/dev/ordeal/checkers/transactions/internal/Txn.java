@@ -90,11 +90,10 @@ public record Txn(Operation operation, List<Step> steps) {
     }
     var requested =
         steps(operation.invoke().value())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "a transaction must be a list of [f key value], but was "
-                            + operation.invoke().value()));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "a transaction must be a list of [f key value], but was "
+                        + operation.invoke().value()));
     var returned =
         operation.outcome() == Type.OK
             ? steps(operation.completion().orElseThrow().value()).orElse(List.of())

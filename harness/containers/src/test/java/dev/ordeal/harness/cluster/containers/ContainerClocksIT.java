@@ -65,10 +65,9 @@ class ContainerClocksIT extends ClockConformance {
   private static GenericContainer<?> droppingRoot() {
     GenericContainer<?> container = new GenericContainer<>(TestNodes.IMAGE.build());
     container.withCopyFileToContainer(MountableFile.forHostPath("/usr/sbin/chroot"), "/chroot");
-    container.withCreateContainerCmdModifier(
-        command ->
-            command.withEntrypoint(
-                "/chroot", "--userspec=65534:65534", "/", "java", "-Xmx64m", "-cp", "/app/*"));
+    container.withCreateContainerCmdModifier(command ->
+        command.withEntrypoint(
+            "/chroot", "--userspec=65534:65534", "/", "java", "-Xmx64m", "-cp", "/app/*"));
     return container;
   }
 

@@ -57,10 +57,8 @@ class RunningContainersIT {
         processes.kill(node);
         assertThat(probes.node(node, ofSeconds(30)).answer()).isIn(Answer.REFUSED, Answer.RESET);
         if (!isFixed) {
-          assertThatThrownBy(
-                  () ->
-                      new ServerSocket(first.port(), 1, InetAddress.getByName(first.host()))
-                          .close())
+          assertThatThrownBy(() ->
+                  new ServerSocket(first.port(), 1, InetAddress.getByName(first.host())).close())
               .as("the freed port is reserved until the restart")
               .isInstanceOf(BindException.class);
         }

@@ -48,11 +48,10 @@ class SidecarIT {
                 place -> {
                   var container = Images.container(image);
                   containers.put(place.name(), container.withExposedPorts(7000));
-                  container.withCreateContainerCmdModifier(
-                      command ->
-                          command
-                              .getHostConfig()
-                              .withPortBindings(PortBinding.parse("127.0.0.1::7000")));
+                  container.withCreateContainerCmdModifier(command ->
+                      command
+                          .getHostConfig()
+                          .withPortBindings(PortBinding.parse("127.0.0.1::7000")));
                   return container;
                 })
             .command(TestNodeCommand::withClass)

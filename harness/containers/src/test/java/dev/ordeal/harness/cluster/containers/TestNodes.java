@@ -60,11 +60,10 @@ public final class TestNodes {
         .flatMap(container -> container.getNetworkSettings().getNetworks().values().stream())
         .filter(network -> Engine.find().isAttachedTo(String.valueOf(network.getNetworkID())))
         .map(network -> String.valueOf(network.getIpAddress()))
-        .forEach(
-            address -> {
-              assertThat(Listening.at(new HostPort(address, GatewayMain.PORT))).isTrue();
-              assertThat(Listening.at(new HostPort(address, GatewayMain.API.port()))).isFalse();
-            });
+        .forEach(address -> {
+          assertThat(Listening.at(new HostPort(address, GatewayMain.PORT))).isTrue();
+          assertThat(Listening.at(new HostPort(address, GatewayMain.API.port()))).isFalse();
+        });
   }
 
   /** Asserts that a link can be cut and healed, and that a node can be killed and restarted. */

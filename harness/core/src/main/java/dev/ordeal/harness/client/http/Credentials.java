@@ -56,19 +56,18 @@ final class Credentials {
   synchronized void authorize(
       HttpRequest.Builder request, String path, Map<String, String> headers) {
     var all = new ArrayList<String>();
-    headers.forEach(
-        (name, template) -> {
-          if (response != null || !areNeededBy(template)) {
-            String value =
-                PLACEHOLDER
-                    .matcher(template)
-                    .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), path)));
-            request.setHeader(name, value);
-            if (name.equalsIgnoreCase("Cookie")) {
-              all.add(value);
-            }
-          }
-        });
+    headers.forEach((name, template) -> {
+      if (response != null || !areNeededBy(template)) {
+        String value =
+            PLACEHOLDER
+                .matcher(template)
+                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), path)));
+        request.setHeader(name, value);
+        if (name.equalsIgnoreCase("Cookie")) {
+          all.add(value);
+        }
+      }
+    });
     cookies.sentTo(path).forEach(one -> all.add(one.getKey() + "=" + one.getValue()));
     if (!all.isEmpty()) {
       request.setHeader("Cookie", String.join("; ", all));
@@ -89,23 +88,19 @@ final class Credentials {
     HttpAnswer granted = Objects.requireNonNull(response);
     return fields
         .computeIfAbsent(field, any -> find(granted, field))
-        .or(
-            () ->
-                cookies.sentTo(path).stream()
-                    .filter(one -> one.getKey().equals(field))
-                    .map(Map.Entry::getValue)
-                    .findFirst())
-        .orElseThrow(
-            () ->
-                new NoSuchElementException(
-                    ("its response has no field, header or cookie '%s', but the fields %s and"
-                            + " the cookies %s")
-                        .formatted(
-                            field,
-                            granted.value() instanceof Map<?, ?> object
-                                ? object.keySet()
-                                : Set.of(),
-                            cookies.sentTo(path).stream().map(Map.Entry::getKey).toList())))
+        .or(() ->
+            cookies.sentTo(path).stream()
+                .filter(one -> one.getKey().equals(field))
+                .map(Map.Entry::getValue)
+                .findFirst())
+        .orElseThrow(() ->
+            new NoSuchElementException(
+                ("its response has no field, header or cookie '%s', but the fields %s and"
+                        + " the cookies %s")
+                    .formatted(
+                        field,
+                        granted.value() instanceof Map<?, ?> object ? object.keySet() : Set.of(),
+                        cookies.sentTo(path).stream().map(Map.Entry::getKey).toList())))
         .toString()
         .strip();
   }

@@ -22,11 +22,10 @@ public final class ArtifactParts {
         ARTIFACTS.stream()
             .filter(roots -> !TestOutput.isTests(home) && roots.stream().anyMatch(name::startsWith))
             .flatMap(List::stream)
-            .flatMap(
-                root ->
-                    type.getClassLoader()
-                        .resources(root)
-                        .flatMap(url -> OwnClassPath.entry(url, root).stream()))
+            .flatMap(root ->
+                type.getClassLoader()
+                    .resources(root)
+                    .flatMap(url -> OwnClassPath.entry(url, root).stream()))
             .filter(part -> !TestOutput.isTests(part));
     return Stream.concat(Stream.of(home), others).distinct();
   }

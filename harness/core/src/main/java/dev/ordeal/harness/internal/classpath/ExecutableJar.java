@@ -32,13 +32,12 @@ public record ExecutableJar(Path file, String mainClass) {
       return new ExecutableJar(
           file,
           mainClass(file)
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          file
-                              + " has no Main-Class in its manifest: pass the executable jar, such"
-                              + " as the one that Spring Boot repackages, or pass the main"
-                              + " class")));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      file
+                          + " has no Main-Class in its manifest: pass the executable jar, such"
+                          + " as the one that Spring Boot repackages, or pass the main"
+                          + " class")));
     } catch (IOException unreadable) {
       throw new IllegalArgumentException(
           file + " is not a readable jar: " + unreadable + "; build it again", unreadable);

@@ -77,19 +77,17 @@ public record BlockedThreads(Map<String, String> stacks) {
    */
   public Optional<String> reader(SilencedCall call) {
     return first(READ, call)
-        .filter(
-            any ->
-                call.waiting() == SilencedCall.Wait.EXCLUSIVE || call.protocol().equals("redis"));
+        .filter(any ->
+            call.waiting() == SilencedCall.Wait.EXCLUSIVE || call.protocol().equals("redis"));
   }
 
   /** Returns the stack of the {@link #caller}. */
   public Optional<String> callerStack(SilencedCall call) {
     return caller(call)
-        .flatMap(
-            name ->
-                Stream.concat(waiting(READ, call), waiting(RESULT, call))
-                    .filter(one -> name(one).equals(name))
-                    .findFirst())
+        .flatMap(name ->
+            Stream.concat(waiting(READ, call), waiting(RESULT, call))
+                .filter(one -> name(one).equals(name))
+                .findFirst())
         .map(Map.Entry::getValue);
   }
 

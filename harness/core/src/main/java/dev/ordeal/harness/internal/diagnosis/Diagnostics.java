@@ -158,14 +158,13 @@ public final class Diagnostics implements AutoCloseable {
 
   private FutureTask<Boolean> start(String node, Work work) {
     var task =
-        new FutureTask<Boolean>(
-            () -> {
-              Optional<JvmThreads> jvm = jvms.of(node);
-              if (jvm.isPresent()) {
-                work.on(node, jvm.get());
-              }
-              return true;
-            });
+        new FutureTask<Boolean>(() -> {
+          Optional<JvmThreads> jvm = jvms.of(node);
+          if (jvm.isPresent()) {
+            work.on(node, jvm.get());
+          }
+          return true;
+        });
     Daemons.start("ordeal-threads-" + node, task);
     return task;
   }

@@ -60,13 +60,12 @@ public final class OrphanSweep {
     var identity = ProcessIdentity.of(pid);
     identity
         .flatMap(ProcessIdentity::handle)
-        .ifPresent(
-            handle -> {
-              LOG.log(
-                  Level.INFO,
-                  "killing an orphan of an earlier test run that was killed: process " + pid);
-              handle.destroyForcibly();
-            });
+        .ifPresent(handle -> {
+          LOG.log(
+              Level.INFO,
+              "killing an orphan of an earlier test run that was killed: process " + pid);
+          handle.destroyForcibly();
+        });
     return identity;
   }
 }

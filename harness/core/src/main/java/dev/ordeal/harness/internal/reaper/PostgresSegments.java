@@ -31,9 +31,8 @@ public final class PostgresSegments implements Cleanup {
           .findFirst()
           .filter(line -> line.matches(" *\\d+ +\\d+"))
           .map(line -> line.strip().split(" +", -1))
-          .map(
-              cells ->
-                  new Segment("0x%08x".formatted(new BigInteger(cells[0]).intValue()), cells[1]));
+          .map(cells ->
+              new Segment("0x%08x".formatted(new BigInteger(cells[0]).intValue()), cells[1]));
     }
 
     /** Linux lists the key and the id; macOS lists {@code m}, the id and the key. */

@@ -71,10 +71,8 @@ public final class Control {
         cluster.backend().equals("running")
             || cluster.capability(Services.class).stream()
                 .flatMap(all -> all.all().stream())
-                .anyMatch(
-                    one ->
-                        one.kind().equals("running")
-                            && !Collections.disjoint(serving, one.nodes()));
+                .anyMatch(one ->
+                    one.kind().equals("running") && !Collections.disjoint(serving, one.nodes()));
     return Optional.of("the trial did not start the system")
         .filter(any -> settings.cluster().isPresent() || isRunning);
   }
@@ -154,13 +152,8 @@ public final class Control {
         .filter(one -> settings.accepted().stream().noneMatch(accepted -> accepted.covers(one)))
         .findFirst()
         .map(one -> "it has " + Symptom.of(one).text() + " even without faults")
-        .or(
-            () ->
-                control
-                    .execution()
-                    .facts()
-                    .interruption()
-                    .map(why -> "it ended early: " + why.text()))
+        .or(() ->
+            control.execution().facts().interruption().map(why -> "it ended early: " + why.text()))
         .orElse("");
   }
 

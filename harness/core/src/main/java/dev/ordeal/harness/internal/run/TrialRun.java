@@ -191,11 +191,9 @@ public final class TrialRun {
       Backend backend = settings.backend().orElseThrow();
       describe(Describe.planned(backend));
       FirstStart start =
-          opener.open(
-              () ->
-                  ForbiddenLine.announce(
-                      settings.forbiddenLines(),
-                      output.site().wanting(settings.faults().wanted())));
+          opener.open(() ->
+              ForbiddenLine.announce(
+                  settings.forbiddenLines(), output.site().wanting(settings.faults().wanted())));
       describe(start, backend);
       return start;
     } catch (SetupFailure failure) {
@@ -222,13 +220,12 @@ public final class TrialRun {
             : "starting the cluster";
     long began = System.nanoTime();
     try (var line =
-        ProgressLine.of(
-            () ->
-                "%s: %s, %d s"
-                    .formatted(
-                        settings.name(),
-                        phase,
-                        Duration.ofNanos(System.nanoTime() - began).toSeconds()))) {
+        ProgressLine.of(() ->
+            "%s: %s, %d s"
+                .formatted(
+                    settings.name(),
+                    phase,
+                    Duration.ofNanos(System.nanoTime() - began).toSeconds()))) {
       if (output.showsProgress()) {
         line.start();
       }

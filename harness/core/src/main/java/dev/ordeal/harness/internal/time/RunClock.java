@@ -77,15 +77,14 @@ public final class RunClock {
   public static void after(long nanos, Runnable task) {
     long deadline = nanoTime() + nanos;
     CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-        .execute(
-            () -> {
-              long left = remaining(deadline);
-              if (left == 0) {
-                task.run();
-              } else {
-                after(left, task);
-              }
-            });
+        .execute(() -> {
+          long left = remaining(deadline);
+          if (left == 0) {
+            task.run();
+          } else {
+            after(left, task);
+          }
+        });
   }
 
   /** Returns the result of a task as {@link Future#get(long, TimeUnit)} does, by this clock. */

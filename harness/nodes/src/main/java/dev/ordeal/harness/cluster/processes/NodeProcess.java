@@ -407,12 +407,11 @@ final class NodeProcess {
       return;
     }
     end()
-        .ifPresent(
-            how -> {
-              wasReady = false;
-              var lines = log.tail(startedAt, LastWords.TAIL_LINES);
-              unexpectedDeaths.add(new Death(name, exitedAt.getNow(Instant.now()), how, lines));
-            });
+        .ifPresent(how -> {
+          wasReady = false;
+          var lines = log.tail(startedAt, LastWords.TAIL_LINES);
+          unexpectedDeaths.add(new Death(name, exitedAt.getNow(Instant.now()), how, lines));
+        });
   }
 
   /** Describes how the process exited, or returns empty if it has not. */

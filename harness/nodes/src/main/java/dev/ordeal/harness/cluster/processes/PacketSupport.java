@@ -86,9 +86,8 @@ public final class PacketSupport {
         .proc()
         .sysctl(parameter)
         .filter(forbids::equals)
-        .map(
-            value ->
-                "this system restricts unprivileged user namespaces; allow them with"
-                    + " 'sudo sysctl -w %s=%s'".formatted(parameter, allows));
+        .map(value ->
+            "this system restricts unprivileged user namespaces; allow them with"
+                + " 'sudo sysctl -w %s=%s'".formatted(parameter, allows));
   }
 }

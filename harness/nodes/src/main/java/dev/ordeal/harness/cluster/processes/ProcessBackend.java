@@ -92,11 +92,8 @@ public final class ProcessBackend implements Backend {
       Function<? super NodePlace, ? extends List<String>> command, String... nodes) {
     var there = Set.of(nodes);
     return with(
-        settings.withCommand(
-            place ->
-                there.contains(place.name())
-                    ? command.apply(place)
-                    : settings.command().apply(place)));
+        settings.withCommand(place ->
+            there.contains(place.name()) ? command.apply(place) : settings.command().apply(place)));
   }
 
   /**

@@ -130,20 +130,18 @@ public final class Agents {
     }
     return of(name)
         .filter(agent -> !agent.hasConnected())
-        .map(
-            agent ->
-                complaint(name)
-                    .map(
-                        line ->
-                            "on "
-                                + name
-                                + ", "
-                                + line
-                                + "; it needs Java 17 or later, on this machine's kernel")
-                    .orElse(
-                        name
-                            + " is not a JVM that the java command has started, so it has no Java"
-                            + " agent"));
+        .map(agent ->
+            complaint(name)
+                .map(line ->
+                    "on "
+                        + name
+                        + ", "
+                        + line
+                        + "; it needs Java 17 or later, on this machine's kernel")
+                .orElse(
+                    name
+                        + " is not a JVM that the java command has started, so it has no Java"
+                        + " agent"));
   }
 
   /** Returns the line in which a JVM of the node reported that it runs without the agent. */

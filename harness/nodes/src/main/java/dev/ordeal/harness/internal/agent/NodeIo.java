@@ -79,14 +79,13 @@ final class NodeIo {
    * @param lastSent as {@link IoAudit.Proxies#lastSent} returns it
    */
   synchronized void endPeriod(Map<String, Instant> lastSent) {
-    lastSent.forEach(
-        (peer, time) -> {
-          if (period > 0 && !time.equals(sent.get(peer))) {
-            // Data may reach the proxy in the period after its call.
-            boolean isSeen = lastSeen.getOrDefault(Part.ofPeer(peer), -1) >= period - 1;
-            unexplained.merge(peer, isSeen ? 0 : 1, Integer::sum);
-          }
-        });
+    lastSent.forEach((peer, time) -> {
+      if (period > 0 && !time.equals(sent.get(peer))) {
+        // Data may reach the proxy in the period after its call.
+        boolean isSeen = lastSeen.getOrDefault(Part.ofPeer(peer), -1) >= period - 1;
+        unexplained.merge(peer, isSeen ? 0 : 1, Integer::sum);
+      }
+    });
     sent = lastSent;
     period++;
   }
@@ -102,9 +101,8 @@ final class NodeIo {
       recent.stream()
           .filter(one -> !connections.contains(one) && isUnseen(one.port()))
           .collect(groupingBy(Connection::peer, mapping(Connection::port, toList())))
-          .forEach(
-              (peer, ports) ->
-                  unreported.computeIfAbsent(peer, any -> new ArrayList<>()).add(ports));
+          .forEach((peer, ports) ->
+              unreported.computeIfAbsent(peer, any -> new ArrayList<>()).add(ports));
     }
     connections = recent;
     starts = newStarts;
@@ -128,15 +126,14 @@ final class NodeIo {
 
   synchronized List<IoMeasure> measures() {
     var all = new ArrayList<IoMeasure>();
-    unexplained.forEach(
-        (peer, periods) ->
-            all.add(
-                new IoMeasure(
-                    Kind.LINK,
-                    peer.isEmpty() ? "any->" + node : node + "->" + peer,
-                    periods >= BLIND_PERIODS || hasUnseenConnections(peer)
-                        ? Result.UNSEEN
-                        : result(Part.ofPeer(peer)))));
+    unexplained.forEach((peer, periods) ->
+        all.add(
+            new IoMeasure(
+                Kind.LINK,
+                peer.isEmpty() ? "any->" + node : node + "->" + peer,
+                periods >= BLIND_PERIODS || hasUnseenConnections(peer)
+                    ? Result.UNSEEN
+                    : result(Part.ofPeer(peer)))));
     if (visibilities.containsKey(new Part(Scope.CHILDREN, ""))) {
       all.add(new IoMeasure(Kind.PROCESS, node + "->children", Result.UNSEEN));
     }

@@ -143,15 +143,14 @@ public abstract class FileClocks implements Clocks {
       return;
     }
     skew(node)
-        .ifPresent(
-            reading -> {
-              long ahead = reading.skew().minus(file.expected(reading.at())).toNanos();
-              long certain =
-                  Math.abs(ahead) - Math.round(reading.within().toNanos() * Math.max(1, rate));
-              if (certain > 0) {
-                file.correct(Duration.ofNanos(ahead > 0 ? certain : -certain));
-              }
-            });
+        .ifPresent(reading -> {
+          long ahead = reading.skew().minus(file.expected(reading.at())).toNanos();
+          long certain =
+              Math.abs(ahead) - Math.round(reading.within().toNanos() * Math.max(1, rate));
+          if (certain > 0) {
+            file.correct(Duration.ofNanos(ahead > 0 ? certain : -certain));
+          }
+        });
   }
 
   @Override

@@ -19,13 +19,12 @@ public final class Debugging {
     Setting.DEBUG
         .find()
         .filter(name -> !candidates.contains(name))
-        .ifPresent(
-            name -> {
-              throw new SetupFailure(
-                  ("-Dordeal.debug=%s must name a service or a node that runs as a local process"
-                          + " without packets(), and this cluster has these: %s")
-                      .formatted(name, candidates));
-            });
+        .ifPresent(name -> {
+          throw new SetupFailure(
+              ("-Dordeal.debug=%s must name a service or a node that runs as a local process"
+                      + " without packets(), and this cluster has these: %s")
+                  .formatted(name, candidates));
+        });
   }
 
   /** Returns whether the setting names a node or its service. */

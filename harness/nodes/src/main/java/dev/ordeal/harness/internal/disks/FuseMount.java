@@ -63,10 +63,9 @@ final class FuseMount implements AutoCloseable {
    */
   static FuseMount open(Path mountPoint, List<String> volumes, long capacityBytes) {
     FuseSupport.problem()
-        .ifPresent(
-            problem -> {
-              throw new SetupFailure(problem);
-            });
+        .ifPresent(problem -> {
+          throw new SetupFailure(problem);
+        });
     var mount = new FuseMount(mountPoint);
     try {
       mount.start(volumes, capacityBytes);

@@ -249,13 +249,12 @@ final class HostConnection implements AutoCloseable {
   /** Opens a connection to a script that prints the event {@code open} itself when it is ready. */
   SshChannel greetingChannel(String script, List<String> forwards) {
     String library = Shell.quoteText(facts().root() + "/library");
-    return SshClient.logIn(
-        () ->
-            SshChannel.open(
-                name,
-                client.start(forwards, /* mergesErrors= */ false),
-                "source " + library + " && " + script,
-                eventPrefix() + "open\n"));
+    return SshClient.logIn(() ->
+        SshChannel.open(
+            name,
+            client.start(forwards, /* mergesErrors= */ false),
+            "source " + library + " && " + script,
+            eventPrefix() + "open\n"));
   }
 
   /** Returns what precedes each event that the function {@code event} prints. */

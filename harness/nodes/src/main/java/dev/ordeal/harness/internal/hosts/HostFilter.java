@@ -102,10 +102,9 @@ final class HostFilter implements PacketFilter {
     String uncounted = "over IPv6, or from or to another address than those of the hosts";
     return now.outgoing().stream()
         .filter(this::isStray)
-        .map(
-            socket ->
-                "from %s to %s, which are not both the addresses of their hosts"
-                    .formatted(ip(socket.local()), ip(socket.remote())))
+        .map(socket ->
+            "from %s to %s, which are not both the addresses of their hosts"
+                .formatted(ip(socket.local()), ip(socket.remote())))
         .findFirst()
         .or(() -> Optional.of(uncounted).filter(any -> now.hasStrays()));
   }
@@ -175,9 +174,8 @@ final class HostFilter implements PacketFilter {
     cuts = senders;
     var rules =
         senders.entrySet().stream()
-            .flatMap(
-                cut ->
-                    rules(cut.getKey(), cut.getValue() == Cut.REFUSE ? Action.REFUSE : Action.DROP))
+            .flatMap(cut ->
+                rules(cut.getKey(), cut.getValue() == Cut.REFUSE ? Action.REFUSE : Action.DROP))
             .distinct()
             .toList();
     if (!rules.equals(cutRules)) {
@@ -218,12 +216,11 @@ final class HostFilter implements PacketFilter {
 
   private List<Rule> countingRules() {
     return watched.stream()
-        .flatMap(
-            sender ->
-                Stream.concat(
-                    rules(sender, Action.COUNT_DATA),
-                    rules(sender.address(), "dport", ports, Action.COUNT_CONNECTIONS)
-                        .filter(Rule::isTcp)))
+        .flatMap(sender ->
+            Stream.concat(
+                rules(sender, Action.COUNT_DATA),
+                rules(sender.address(), "dport", ports, Action.COUNT_CONNECTIONS)
+                    .filter(Rule::isTcp)))
         .distinct()
         .toList();
   }

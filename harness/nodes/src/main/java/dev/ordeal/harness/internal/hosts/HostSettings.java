@@ -54,15 +54,14 @@ public record HostSettings(
             .find()
             .map(text -> Stream.of(text.split(",", -1)).map(String::strip).toList());
     return own.or(() -> named.map(HostSettings::of))
-        .map(
-            hosts ->
-                new HostSettings(
-                    named.orElse(hosts.names),
-                    Setting.HOSTS_CONFIG.find().map(Path::of).or(hosts::config),
-                    hosts.addresses,
-                    hosts.folder,
-                    hosts.uploads,
-                    hosts.install));
+        .map(hosts ->
+            new HostSettings(
+                named.orElse(hosts.names),
+                Setting.HOSTS_CONFIG.find().map(Path::of).or(hosts::config),
+                hosts.addresses,
+                hosts.folder,
+                hosts.uploads,
+                hosts.install));
   }
 
   /** Returns a copy with a configuration file. */

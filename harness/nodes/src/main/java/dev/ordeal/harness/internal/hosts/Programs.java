@@ -62,14 +62,12 @@ final class Programs {
   void install(List<String> scripts) {
     hasOwn = !declared.isEmpty() || !scripts.isEmpty();
     var upload = new Upload();
-    declared.forEach(
-        (local, remote) -> {
-          if (!Files.exists(local)) {
-            throw new SetupFailure(
-                "cannot upload " + local + ": it does not exist; build it first");
-          }
-          upload.add(local, remote, any -> true);
-        });
+    declared.forEach((local, remote) -> {
+      if (!Files.exists(local)) {
+        throw new SetupFailure("cannot upload " + local + ": it does not exist; build it first");
+      }
+      upload.add(local, remote, any -> true);
+    });
     upload.sendTo(host);
     scripts.forEach(this::run);
   }
@@ -243,12 +241,11 @@ final class Programs {
     Path home = Path.of(System.getProperty("java.home"));
     Stream.of("bin/java", "lib", "conf", "release")
         .filter(part -> Files.exists(home.resolve(part)))
-        .forEach(
-            part ->
-                upload.add(
-                    home.resolve(part),
-                    root + "/java/" + part,
-                    file -> !NOT_FOR_RUNNING.contains(String.valueOf(file.getFileName()))));
+        .forEach(part ->
+            upload.add(
+                home.resolve(part),
+                root + "/java/" + part,
+                file -> !NOT_FOR_RUNNING.contains(String.valueOf(file.getFileName()))));
     upload.sendTo(host);
     return root + "/java/bin/java";
   }

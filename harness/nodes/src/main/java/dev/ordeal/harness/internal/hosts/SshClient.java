@@ -97,11 +97,10 @@ final class SshClient {
     ReaperHandle.shared().watch(handle);
     var unused =
         ssh.onExit()
-            .thenRun(
-                () -> {
-                  running.remove(ssh);
-                  ReaperHandle.shared().forget(handle);
-                });
+            .thenRun(() -> {
+              running.remove(ssh);
+              ReaperHandle.shared().forget(handle);
+            });
     return ssh;
   }
 

@@ -27,14 +27,13 @@ final class Upload {
   /** Adds a file, or a folder with its contents. Links are followed, and broken ones left out. */
   void add(Path local, String remote, Predicate<Path> isWanted) {
     addFolder(remote.substring(0, remote.lastIndexOf('/')));
-    parts.add(
-        out -> {
-          try (var all = Files.walk(local, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path path : all.filter(isWanted).toList()) {
-              write(out, path, remote + suffix(local, path));
-            }
-          }
-        });
+    parts.add(out -> {
+      try (var all = Files.walk(local, FileVisitOption.FOLLOW_LINKS)) {
+        for (Path path : all.filter(isWanted).toList()) {
+          write(out, path, remote + suffix(local, path));
+        }
+      }
+    });
   }
 
   /** Returns the path from a folder to a file in it, with a slash before each name. */
@@ -46,13 +45,12 @@ final class Upload {
   /** Adds a folder of classes as a jar, which saves a process on the host for each file. */
   void addAsJar(Path folder, String remote) {
     addFolder(remote.substring(0, remote.lastIndexOf('/')));
-    parts.add(
-        out -> {
-          var jar = new ByteArrayOutputStream();
-          FolderJar.write(folder, jar);
-          header(out, "f", jar.size(), remote);
-          jar.writeTo(out);
-        });
+    parts.add(out -> {
+      var jar = new ByteArrayOutputStream();
+      FolderJar.write(folder, jar);
+      header(out, "f", jar.size(), remote);
+      jar.writeTo(out);
+    });
   }
 
   private void addFolder(String remote) {

@@ -219,13 +219,11 @@ public final class LinkMesh implements Network, AutoCloseable {
 
   private void each(String what, Stream<LinkProxy> all, ApiAction action) {
     var calls = new ArrayList<Callable<Boolean>>();
-    all.forEach(
-        proxy ->
-            calls.add(
-                () -> {
-                  action.to(proxy);
-                  return true;
-                }));
+    all.forEach(proxy ->
+        calls.add(() -> {
+          action.to(proxy);
+          return true;
+        }));
     control.all(what, calls);
   }
 
@@ -339,12 +337,11 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   private void reportClients(Map<Link, LinkState> wanted, boolean isRefused) {
-    wanted.forEach(
-        (link, state) -> {
-          if (link.from().equals(CLIENTS) && state.refused() == isRefused) {
-            layout.clientsRefused(link.to(), isRefused);
-          }
-        });
+    wanted.forEach((link, state) -> {
+      if (link.from().equals(CLIENTS) && state.refused() == isRefused) {
+        layout.clientsRefused(link.to(), isRefused);
+      }
+    });
   }
 
   private void becomeOneByOne(String what, Map<Link, LinkState> wanted) {

@@ -42,9 +42,8 @@ final class LinkProxies {
     for (String to : nodes) {
       Stream.concat(Stream.of(Network.CLIENTS), nodes.stream())
           .filter(from -> !from.equals(to) && layout.isThere(from, to))
-          .forEach(
-              from ->
-                  layout.ports(to).forEach(port -> plans.add(new Plan(new Link(from, to), port))));
+          .forEach(from ->
+              layout.ports(to).forEach(port -> plans.add(new Plan(new Link(from, to), port))));
     }
     plans.removeIf(plan -> byLink.getOrDefault(plan.link(), Map.of()).containsKey(plan.port()));
     var calls = new ArrayList<Callable<LinkProxy>>();

@@ -124,16 +124,14 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
   @Override
   public List<Held> held() {
     return reports().stream()
-        .flatMap(
-            report ->
-                report
-                    .objects("held")
-                    .map(
-                        one ->
-                            new Held(
-                                report.link,
-                                one.get("request").getAsString(),
-                                one.get("response").getAsBoolean())))
+        .flatMap(report ->
+            report
+                .objects("held")
+                .map(one ->
+                    new Held(
+                        report.link,
+                        one.get("request").getAsString(),
+                        one.get("response").getAsBoolean())))
         .toList();
   }
 
@@ -213,9 +211,8 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
   private void end(String how, Collection<Pending> calls) {
     var ids = calls.stream().map(Pending::id).toList();
     withLeftovers()
-        .forEach(
-            one ->
-                one.end(how, one.objects("unanswered").filter(call -> ids.contains(one.id(call)))));
+        .forEach(one ->
+            one.end(how, one.objects("unanswered").filter(call -> ids.contains(one.id(call)))));
   }
 
   @Override

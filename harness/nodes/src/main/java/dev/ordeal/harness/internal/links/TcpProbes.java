@@ -197,15 +197,14 @@ public final class TcpProbes implements Probes {
   private Map<Link, Reply> replies(Map<Link, Socket> sockets, int bytes, Duration timeout) {
     var replies = new ConcurrentHashMap<Link, Reply>();
     var probing = new ArrayList<Thread>();
-    sockets.forEach(
-        (link, socket) -> {
-          var address = links.apply(link).orElseThrow();
-          var to = new Destination(link.to(), address, greets.getOrDefault(link.to(), false));
-          Runnable probe = () -> replies.put(link, sendProbe(socket, to, bytes, timeout));
-          var thread = Daemons.thread("ordeal-probe-" + link, probe);
-          thread.start();
-          probing.add(thread);
-        });
+    sockets.forEach((link, socket) -> {
+      var address = links.apply(link).orElseThrow();
+      var to = new Destination(link.to(), address, greets.getOrDefault(link.to(), false));
+      Runnable probe = () -> replies.put(link, sendProbe(socket, to, bytes, timeout));
+      var thread = Daemons.thread("ordeal-probe-" + link, probe);
+      thread.start();
+      probing.add(thread);
+    });
     probing.forEach(TcpProbes::join);
     return Map.copyOf(replies);
   }

@@ -113,11 +113,10 @@ public final class KeptData implements DataArchiving {
     if (wanted.isEmpty()) {
       List.copyOf(failed.keySet()).forEach(this::started);
     }
-    folders.forEach(
-        (node, data) ->
-            wanted
-                .filter(any -> !keptEarly.contains(node))
-                .ifPresent(kind -> keep(kind, node, () -> data)));
+    folders.forEach((node, data) ->
+        wanted
+            .filter(any -> !keptEarly.contains(node))
+            .ifPresent(kind -> keep(kind, node, () -> data)));
     wanted = Optional.empty();
     failed.clear();
   }

@@ -110,16 +110,15 @@ public record NodeSettings(
 
   /** Returns a copy with this function for finding the leader. */
   public NodeSettings withLeader(Function<? super List<Node>, Optional<Node>> leader) {
-    return withLeaderSearch(
-        queries ->
-            (nodes, canRespond) -> {
-              Runnable end = queries.begin();
-              try {
-                return leader.apply(nodes).stream().toList();
-              } finally {
-                end.run();
-              }
-            });
+    return withLeaderSearch(queries ->
+        (nodes, canRespond) -> {
+          Runnable end = queries.begin();
+          try {
+            return leader.apply(nodes).stream().toList();
+          } finally {
+            end.run();
+          }
+        });
   }
 
   /** Returns a copy in which each node is asked whether it leads. */

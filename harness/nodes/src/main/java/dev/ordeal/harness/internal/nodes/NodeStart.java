@@ -280,13 +280,12 @@ final class NodeStart {
         return Optional.of(end.get() + " right after it became ready");
       }
     }
-    unlessCancelled(
-        () -> {
-          launcher.ready(node);
-          launcher.restarted(node, true);
-          timer.reset();
-          result.complete(Optional.empty());
-        });
+    unlessCancelled(() -> {
+      launcher.ready(node);
+      launcher.restarted(node, true);
+      timer.reset();
+      result.complete(Optional.empty());
+    });
     return Optional.empty();
   }
 

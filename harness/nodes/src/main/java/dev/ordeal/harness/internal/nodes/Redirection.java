@@ -58,9 +58,8 @@ public record Redirection(String pid, Optional<String> hiddenOwner, String descr
         .lines()
         .map(line -> line.split(" ", 3))
         .filter(row -> row.length == 3)
-        .map(
-            row ->
-                new Redirection(row[0], Optional.of(row[1]).filter(id -> !id.equals("-")), row[2]))
+        .map(row ->
+            new Redirection(row[0], Optional.of(row[1]).filter(id -> !id.equals("-")), row[2]))
         .toList();
   }
 

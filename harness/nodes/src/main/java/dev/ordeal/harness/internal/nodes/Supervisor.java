@@ -261,13 +261,12 @@ public final class Supervisor implements Supervision {
     }
     var now = Instant.now();
     return deaths.stream()
-        .map(
-            one ->
-                NodeCrash.of(
-                    one.node(),
-                    Duration.between(one.at(), now),
-                    one.how(),
-                    LastWords.last(LastWords.TAIL_LINES, one.log())))
+        .map(one ->
+            NodeCrash.of(
+                one.node(),
+                Duration.between(one.at(), now),
+                one.how(),
+                LastWords.last(LastWords.TAIL_LINES, one.log())))
         .toList();
   }
 
@@ -285,15 +284,14 @@ public final class Supervisor implements Supervision {
             .map(Node::name)
             .toList();
     return failures.stream()
-        .map(
-            one ->
-                new FailedStart(
-                    one.node(),
-                    one.kind() == Kind.EXITED,
-                    Secrets.redact(one.reason()),
-                    one.log().stream().map(Secrets::redact).toList(),
-                    alsoDown,
-                    false))
+        .map(one ->
+            new FailedStart(
+                one.node(),
+                one.kind() == Kind.EXITED,
+                Secrets.redact(one.reason()),
+                one.log().stream().map(Secrets::redact).toList(),
+                alsoDown,
+                false))
         .toList();
   }
 

@@ -89,12 +89,11 @@ public final class NetworkNamespace implements PacketFilter {
   @Override
   public void drop(Map<PacketFilter, Cut> senders) {
     var rules = new ArrayList<String>();
-    senders.forEach(
-        (sender, style) ->
-            rules.addAll(
-                style == Cut.REFUSE
-                    ? refusing(sender.address())
-                    : List.of("-s " + sender.address() + " -j DROP")));
+    senders.forEach((sender, style) ->
+        rules.addAll(
+            style == Cut.REFUSE
+                ? refusing(sender.address())
+                : List.of("-s " + sender.address() + " -j DROP")));
     replace("ORDEAL", rules);
   }
 

@@ -93,10 +93,9 @@ public final class PacketNetwork implements Network {
     var receivers = sharing(link.to());
     boolean isExact =
         senders.stream()
-            .allMatch(
-                from ->
-                    receivers.stream()
-                        .allMatch(to -> !from.equals(to) && all.contains(new Link(from, to))));
+            .allMatch(from ->
+                receivers.stream()
+                    .allMatch(to -> !from.equals(to) && all.contains(new Link(from, to))));
     return isExact
         ? Optional.empty()
         : Optional.of(
@@ -173,10 +172,9 @@ public final class PacketNetwork implements Network {
     for (Imposition one : impositions) {
       one.links.stream()
           .filter(link -> link.to().equals(receiver))
-          .forEach(
-              link ->
-                  senders.merge(
-                      of(link.from()), one.style, (old, added) -> old == Cut.REFUSE ? old : added));
+          .forEach(link ->
+              senders.merge(
+                  of(link.from()), one.style, (old, added) -> old == Cut.REFUSE ? old : added));
     }
     return senders;
   }

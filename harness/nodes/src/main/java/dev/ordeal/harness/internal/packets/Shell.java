@@ -62,11 +62,10 @@ public final class Shell {
   /** Quotes text as one word of bash. Each character must fit into a byte. */
   public static String quote(String text) {
     return text.chars()
-        .mapToObj(
-            c ->
-                c >= ' ' && c <= '~' && c != '\'' && c != '\\'
-                    ? Character.toString(c)
-                    : String.format(Locale.ROOT, "\\x%02x", c & 0xff))
+        .mapToObj(c ->
+            c >= ' ' && c <= '~' && c != '\'' && c != '\\'
+                ? Character.toString(c)
+                : String.format(Locale.ROOT, "\\x%02x", c & 0xff))
         .collect(Collectors.joining("", "$'", "'"));
   }
 

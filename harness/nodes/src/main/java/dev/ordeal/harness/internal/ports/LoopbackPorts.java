@@ -36,16 +36,15 @@ public final class LoopbackPorts implements AutoCloseable {
       int port =
           BLOCKS
               .next(candidate -> !TAKEN.contains(candidate) && free(candidate))
-              .orElseThrow(
-                  () ->
-                      new SetupFailure(
-                          "no port on "
-                              + HOST
-                              + " from "
-                              + PortBlocks.FIRST
-                              + " to "
-                              + PortBlocks.LAST
-                              + " is free; stop the processes that listen on these ports"));
+              .orElseThrow(() ->
+                  new SetupFailure(
+                      "no port on "
+                          + HOST
+                          + " from "
+                          + PortBlocks.FIRST
+                          + " to "
+                          + PortBlocks.LAST
+                          + " is free; stop the processes that listen on these ports"));
       TAKEN.add(port);
       ours.add(port);
       return new HostPort(HOST, port);

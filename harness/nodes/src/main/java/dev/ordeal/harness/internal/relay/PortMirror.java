@@ -76,12 +76,11 @@ public final class PortMirror implements AutoCloseable {
 
   /** Listens at exactly these ports of an address. Open connections are not affected. */
   public synchronized void mirror(String host, Set<Integer> ports) {
-    listeners.forEach(
-        (at, listener) -> {
-          if (at.host().equals(host) && !ports.contains(at.port())) {
-            listener.refuse();
-          }
-        });
+    listeners.forEach((at, listener) -> {
+      if (at.host().equals(host) && !ports.contains(at.port())) {
+        listener.refuse();
+      }
+    });
     if (!isClosed) {
       ports.forEach(port -> listen(new HostPort(host, port)));
     }

@@ -200,11 +200,10 @@ public final class AdvertisedAddresses implements AutoCloseable {
         topology.services().stream()
             .filter(one -> one.kind() != Runner.Kind.CONTAINERS && !topology.isJob(one))
             .flatMap(one -> one.nodeNames().stream())
-            .filter(
-                from ->
-                    topology.of(from).name().equals(service)
-                        || topology.of(from).dependencies().contains(service)
-                        || requests.getOrDefault(new Link(from, to), 0L) > 0);
+            .filter(from ->
+                topology.of(from).name().equals(service)
+                    || topology.of(from).dependencies().contains(service)
+                    || requests.getOrDefault(new Link(from, to), 0L) > 0);
     return Stream.concat(
             nodes, Stream.of(Network.CLIENTS).filter(any -> topology.servesClients(to)))
         .filter(from -> parts.wiring().carries(new Link(from, to)))

@@ -80,18 +80,16 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
       String node, Map<Link, Instant> requests, Map<Link, Instant> responses) {
     var sent = new HashMap<String, Instant>();
     var later = BinaryOperator.<Instant>maxBy(Comparator.naturalOrder());
-    requests.forEach(
-        (link, time) -> {
-          if (link.from().equals(node)) {
-            sent.merge(service(link.to()), time, later);
-          }
-        });
-    responses.forEach(
-        (link, time) -> {
-          if (link.to().equals(node)) {
-            sent.merge(INCOMING, time, later);
-          }
-        });
+    requests.forEach((link, time) -> {
+      if (link.from().equals(node)) {
+        sent.merge(service(link.to()), time, later);
+      }
+    });
+    responses.forEach((link, time) -> {
+      if (link.to().equals(node)) {
+        sent.merge(INCOMING, time, later);
+      }
+    });
     return sent;
   }
 

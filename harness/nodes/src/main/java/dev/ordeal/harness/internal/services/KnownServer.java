@@ -102,9 +102,8 @@ public enum KnownServer {
    */
   static boolean canBeDemoted(ServiceSpec spec) {
     return Stream.of(POSTGRESQL, MARIADB, REDIS)
-        .anyMatch(
-            one ->
-                spec.server().equals(Optional.of(one)) || one.probe.equals(spec.nodes().probe()));
+        .anyMatch(one ->
+            spec.server().equals(Optional.of(one)) || one.probe.equals(spec.nodes().probe()));
   }
 
   /** Returns the signal for a prompt shutdown, if SIGTERM makes the server wait for its clients. */

@@ -47,9 +47,8 @@ record LeaderWait(ServiceHost host, List<Node> nodes, Leadership leadership) {
     return "no leader among %s after %d ms: see their logs, or raise .startTimeout(...)"
             .formatted(nodes, host.startTimeout().toMillis())
         + nodes.stream()
-            .flatMap(
-                node ->
-                    host.lastLeaderResponse(node).map(last -> "\n  " + node + ": " + last).stream())
+            .flatMap(node ->
+                host.lastLeaderResponse(node).map(last -> "\n  " + node + ": " + last).stream())
             .collect(Collectors.joining());
   }
 }

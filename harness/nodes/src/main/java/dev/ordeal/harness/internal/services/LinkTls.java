@@ -88,12 +88,11 @@ public final class LinkTls {
   /** Gives the proxies their certificates. No node may have started yet. */
   void terminate() {
     for (ProxyTls server : servers()) {
-      identities.forEach(
-          (service, identity) ->
-              server.terminate(
-                  link -> topology.of(link.to()).name().equals(service) && isDecrypted(link),
-                  identity.certificatePem(),
-                  identity.privateKeyPem()));
+      identities.forEach((service, identity) ->
+          server.terminate(
+              link -> topology.of(link.to()).name().equals(service) && isDecrypted(link),
+              identity.certificatePem(),
+              identity.privateKeyPem()));
     }
   }
 

@@ -81,16 +81,15 @@ public final class NodeData {
    */
   public void withhold(NodePlace place, Map<String, String> files) {
     String prefix = place.data().replaceFirst("/*$", "/");
-    files.forEach(
-        (name, text) -> {
-          Secrets.rememberFile(name, text);
-          String inside = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
-          givenPaths.add(List.of(place.name(), inside.replaceFirst("^(\\./|/)+", "")));
-          kept.exclude(
-              Optional.ofNullable(folders.get(place.name()))
-                  .map(folder -> Path.of(folder.toString(), inside)),
-              text);
-        });
+    files.forEach((name, text) -> {
+      Secrets.rememberFile(name, text);
+      String inside = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+      givenPaths.add(List.of(place.name(), inside.replaceFirst("^(\\./|/)+", "")));
+      kept.exclude(
+          Optional.ofNullable(folders.get(place.name()))
+              .map(folder -> Path.of(folder.toString(), inside)),
+          text);
+    });
   }
 
   /** Returns the writer of the test's files into a node's data folder. */

@@ -131,10 +131,9 @@ public final class ServiceCluster implements Cluster {
       requirePorts(resolved);
       Debugging.requireAmong(
           resolved.stream()
-              .filter(
-                  one ->
-                      one.kind() == Runner.Kind.PROCESSES
-                          && !one.nodes().options().contains(NodeSettings.Option.PACKETS))
+              .filter(one ->
+                  one.kind() == Runner.Kind.PROCESSES
+                      && !one.nodes().options().contains(NodeSettings.Option.PACKETS))
               .flatMap(one -> Stream.concat(Stream.of(one.name()), one.nodeNames().stream()))
               .filter(name -> !name.isEmpty())
               .distinct()
@@ -264,11 +263,10 @@ public final class ServiceCluster implements Cluster {
   }
 
   private Optional<LeaderWait> leaderWait() {
-    return first(
-        host -> {
-          var own = nodesOf(host.spec());
-          return host.leadership(own).map(leadership -> new LeaderWait(host, own, leadership));
-        });
+    return first(host -> {
+      var own = nodesOf(host.spec());
+      return host.leadership(own).map(leadership -> new LeaderWait(host, own, leadership));
+    });
   }
 
   private boolean startsNodes() {

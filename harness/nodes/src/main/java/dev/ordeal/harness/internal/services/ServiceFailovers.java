@@ -56,13 +56,12 @@ record ServiceFailovers(ClusterParts parts) implements Failovers {
   @Override
   public Optional<String> moveObstacle(Node node) {
     return replicas(node)
-        .or(
-            () ->
-                Optional.of(
-                        ("no service finds %s by a host name; containers do if its port has a"
-                                + " number, and Java processes on Linux if it has .withHostName()")
-                            .formatted(node.name()))
-                    .filter(any -> namedLinksTo(node).isEmpty()));
+        .or(() ->
+            Optional.of(
+                    ("no service finds %s by a host name; containers do if its port has a"
+                            + " number, and Java processes on Linux if it has .withHostName()")
+                        .formatted(node.name()))
+                .filter(any -> namedLinksTo(node).isEmpty()));
   }
 
   @Override

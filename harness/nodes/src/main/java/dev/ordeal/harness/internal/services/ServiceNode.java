@@ -83,11 +83,10 @@ final class ServiceNode implements Node {
   public Node awaitLeader() throws InterruptedException {
     return leader
         .get()
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "cannot wait for a leader, because none is declared: add .leaderWhen(...) to"
-                        + " the service or backend"))
+        .orElseThrow(() ->
+            new SetupFailure(
+                "cannot wait for a leader, because none is declared: add .leaderWhen(...) to"
+                    + " the service or backend"))
         .await();
   }
 

@@ -36,9 +36,8 @@ record ServiceProcesses(ClusterParts parts, Supervisor supervisor)
   public Optional<String> objection(Deed action, Node node) {
     return host(node)
         .objection(action)
-        .or(
-            () ->
-                parts.topology().restartObjection(node.name()).filter(any -> action != Deed.PAUSE));
+        .or(() ->
+            parts.topology().restartObjection(node.name()).filter(any -> action != Deed.PAUSE));
   }
 
   @Override

@@ -109,13 +109,12 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
     servers.stream()
         .flatMap(server -> server.meshes().stream())
         .flatMap(mesh -> mesh.schemes().entrySet().stream())
-        .forEach(
-            link -> {
-              var service = parts.topology().of(link.getKey().to());
-              if (!service.isHttp() && service.server().isEmpty()) {
-                found.put(service.name(), link.getValue());
-              }
-            });
+        .forEach(link -> {
+          var service = parts.topology().of(link.getKey().to());
+          if (!service.isHttp() && service.server().isEmpty()) {
+            found.put(service.name(), link.getValue());
+          }
+        });
     return found;
   }
 

@@ -150,18 +150,17 @@ public final class Topology {
   Services described() {
     return new Services(
         services().stream()
-            .map(
-                one ->
-                    new Services.Member(
-                        one.name(),
-                        one.kind().word(),
-                        one.nodeNames(),
-                        called(one).distinct().toList(),
-                        one.isExempt() || isJob(one),
-                        one.isHttp(),
-                        isJob(one),
-                        one.lossWindow(),
-                        one.failsOver()))
+            .map(one ->
+                new Services.Member(
+                    one.name(),
+                    one.kind().word(),
+                    one.nodeNames(),
+                    called(one).distinct().toList(),
+                    one.isExempt() || isJob(one),
+                    one.isHttp(),
+                    isJob(one),
+                    one.lossWindow(),
+                    one.failsOver()))
             .toList());
   }
 
@@ -169,11 +168,10 @@ public final class Topology {
   private Stream<String> called(ServiceSpec service) {
     return service.dependencies().stream()
         .map(name -> of(firstNode(name)))
-        .flatMap(
-            one ->
-                one.isJob()
-                    ? called(one)
-                    : Stream.of(one.name()).filter(any -> !one.ports().isEmpty()));
+        .flatMap(one ->
+            one.isJob()
+                ? called(one)
+                : Stream.of(one.name()).filter(any -> !one.ports().isEmpty()));
   }
 
   /** Returns why a restart of a node would cut off its senders on this machine for good. */

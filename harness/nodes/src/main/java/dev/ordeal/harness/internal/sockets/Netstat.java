@@ -40,14 +40,9 @@ final class Netstat {
         .lines()
         .map(ROW::matcher)
         .filter(Matcher::lookingAt)
-        .map(
-            row ->
-                new TcpSocket(
-                    end(row, 1),
-                    end(row, 3),
-                    0,
-                    TcpSocket.UNKNOWN_USER,
-                    CLOSED.contains(row.group(5))))
+        .map(row ->
+            new TcpSocket(
+                end(row, 1), end(row, 3), 0, TcpSocket.UNKNOWN_USER, CLOSED.contains(row.group(5))))
         .filter(socket -> !socket.local().isUnresolved() && !socket.remote().isUnresolved())
         .toList();
   }

@@ -95,16 +95,15 @@ record SocketReport(
     }
     return attribute(message, ATTRIBUTES, INET_DIAG_INFO)
         .filter(info -> info.limit() > DATA_SEGS_OUT)
-        .map(
-            info ->
-                new SocketReport(
-                    true,
-                    message.get(STATE) == TCP_CLOSE,
-                    local,
-                    remote,
-                    unsigned(info, DATA_SEGS_IN) + unsigned(info, DATA_SEGS_OUT),
-                    time.minus(Duration.ofMillis(unsigned(info, LAST_DATA_SENT))),
-                    time.minus(Duration.ofMillis(unsigned(info, LAST_DATA_RECV)))));
+        .map(info ->
+            new SocketReport(
+                true,
+                message.get(STATE) == TCP_CLOSE,
+                local,
+                remote,
+                unsigned(info, DATA_SEGS_IN) + unsigned(info, DATA_SEGS_OUT),
+                time.minus(Duration.ofMillis(unsigned(info, LAST_DATA_SENT))),
+                time.minus(Duration.ofMillis(unsigned(info, LAST_DATA_RECV)))));
   }
 
   private static InetSocketAddress end(ByteBuffer message, int index) throws IOException {

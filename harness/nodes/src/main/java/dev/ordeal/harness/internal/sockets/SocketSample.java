@@ -41,9 +41,8 @@ public record SocketSample(
   Optional<String> nodeOn(InetAddress host) {
     return nodes.entrySet().stream()
         .filter(any -> !host.isLoopbackAddress() && !host.isAnyLocalAddress())
-        .filter(
-            node ->
-                node.getValue().addresses().stream().anyMatch(own -> host.equals(own.getAddress())))
+        .filter(node ->
+            node.getValue().addresses().stream().anyMatch(own -> host.equals(own.getAddress())))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -108,12 +107,11 @@ public record SocketSample(
     return sender
         .others()
         .to(to.others(), hasDatagrams && to.view() == NodeSockets.View.PROCESSES)
-        .or(
-            () ->
-                undeclaredServers(from)
-                    .filter(server -> mayBeUnknownPort(server, link.to()))
-                    .findFirst()
-                    .map(SocketSample::possible));
+        .or(() ->
+            undeclaredServers(from)
+                .filter(server -> mayBeUnknownPort(server, link.to()))
+                .findFirst()
+                .map(SocketSample::possible));
   }
 
   /**
@@ -147,22 +145,21 @@ public record SocketSample(
   /** Returns the connections between nodes that some of their sockets show. */
   Map<Connection, Link> direct(Predicate<TcpSocket> isWanted) {
     var found = new HashMap<Connection, Link>();
-    nodes.forEach(
-        (name, node) -> {
-          var ports = node.ports();
-          for (TcpSocket socket : node.sockets()) {
-            var peer = nodeAt(socket.remote()).filter(other -> !other.equals(name));
-            if (peer.isEmpty() || !isWanted.test(socket)) {
-              continue;
-            }
-            // Only the side that closes first remembers a connection, so both sides count.
-            if (ports.contains(socket.local().getPort())) {
-              found.put(Connection.acceptedBy(socket), new Link(peer.get(), name));
-            } else {
-              found.put(Connection.openedBy(socket), new Link(name, peer.get()));
-            }
-          }
-        });
+    nodes.forEach((name, node) -> {
+      var ports = node.ports();
+      for (TcpSocket socket : node.sockets()) {
+        var peer = nodeAt(socket.remote()).filter(other -> !other.equals(name));
+        if (peer.isEmpty() || !isWanted.test(socket)) {
+          continue;
+        }
+        // Only the side that closes first remembers a connection, so both sides count.
+        if (ports.contains(socket.local().getPort())) {
+          found.put(Connection.acceptedBy(socket), new Link(peer.get(), name));
+        } else {
+          found.put(Connection.openedBy(socket), new Link(name, peer.get()));
+        }
+      }
+    });
     return found;
   }
 }

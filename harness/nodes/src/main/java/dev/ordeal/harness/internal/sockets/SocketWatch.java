@@ -108,9 +108,8 @@ public final class SocketWatch implements LinkMonitor {
     var ofNodes = all.stream().filter(link -> !link.from().equals(Network.CLIENTS)).toList();
     return !ofNodes.isEmpty()
         && ofNodes.stream()
-            .allMatch(
-                link ->
-                    links.isOnlyRoute(link) || links.isOnlyRoute(new Link(link.to(), link.from())));
+            .allMatch(link ->
+                links.isOnlyRoute(link) || links.isOnlyRoute(new Link(link.to(), link.from())));
   }
 
   /**
@@ -199,26 +198,24 @@ public final class SocketWatch implements LinkMonitor {
     strays.add(sample);
     sample
         .nodes()
-        .forEach(
-            (name, node) ->
-                sample
-                    .undeclaredServers(node)
-                    .map(SocketSample::text)
-                    .distinct()
-                    .forEach(server -> undeclared.merge(new Link(name, server), 1, Integer::sum)));
+        .forEach((name, node) ->
+            sample
+                .undeclaredServers(node)
+                .map(SocketSample::text)
+                .distinct()
+                .forEach(server -> undeclared.merge(new Link(name, server), 1, Integer::sum)));
     var counters = sample.local().datagramCounters();
     boolean hasDatagrams = samples > 1 && !counters.equals(datagramCounters);
     datagramCounters = counters;
-    tallies.forEach(
-        (link, tally) -> {
-          View view = sample.view(link.from());
-          if (view != View.HIDDEN) {
-            tally.sender = view;
-            tally.readSamples++;
-          }
-          sample.sideChannel(link, hasDatagrams).ifPresent(tally::addSideChannel);
-          tally.hadContact |= sample.hadContact(link);
-        });
+    tallies.forEach((link, tally) -> {
+      View view = sample.view(link.from());
+      if (view != View.HIDDEN) {
+        tally.sender = view;
+        tally.readSamples++;
+      }
+      sample.sideChannel(link, hasDatagrams).ifPresent(tally::addSideChannel);
+      tally.hadContact |= sample.hadContact(link);
+    });
   }
 
   @Override
@@ -248,26 +245,25 @@ public final class SocketWatch implements LinkMonitor {
     var ofTestJvm = new HashMap<String, StrayTraffic>();
     links
         .requests()
-        .forEach(
-            (link, count) -> {
-              Tally tally = tally(link);
-              tally.isUsed = count > tally.earlierRequests;
-              uses.add(
-                  new LinkUse(
-                      link.from(),
-                      link.to(),
-                      count - tally.earlierRequests,
-                      List.copyOf(tally.directPorts),
-                      switch (isUnreadProcess(tally) ? View.PROCESSES : tally.sender) {
-                        case PROCESSES ->
-                            ofProcesses.computeIfAbsent(link.to(), to -> strays.to(to, false));
-                        case TEST_JVM ->
-                            ofTestJvm.computeIfAbsent(link.to(), to -> strays.to(to, true));
-                        case NAMESPACE, HIDDEN -> StrayTraffic.NONE;
-                      },
-                      2 * tally.readSamples < samples,
-                      sideChannel(link, tally)));
-            });
+        .forEach((link, count) -> {
+          Tally tally = tally(link);
+          tally.isUsed = count > tally.earlierRequests;
+          uses.add(
+              new LinkUse(
+                  link.from(),
+                  link.to(),
+                  count - tally.earlierRequests,
+                  List.copyOf(tally.directPorts),
+                  switch (isUnreadProcess(tally) ? View.PROCESSES : tally.sender) {
+                    case PROCESSES ->
+                        ofProcesses.computeIfAbsent(link.to(), to -> strays.to(to, false));
+                    case TEST_JVM ->
+                        ofTestJvm.computeIfAbsent(link.to(), to -> strays.to(to, true));
+                    case NAMESPACE, HIDDEN -> StrayTraffic.NONE;
+                  },
+                  2 * tally.readSamples < samples,
+                  sideChannel(link, tally)));
+        });
     return uses;
   }
 
@@ -321,12 +317,11 @@ public final class SocketWatch implements LinkMonitor {
   /** Returns a server outside the trial for each node that used one for most of the run. */
   public Map<String, String> undeclared() {
     var servers = new HashMap<String, String>();
-    undeclared.forEach(
-        (link, count) -> {
-          if (2 * count >= samples) {
-            servers.put(link.from(), link.to());
-          }
-        });
+    undeclared.forEach((link, count) -> {
+      if (2 * count >= samples) {
+        servers.put(link.from(), link.to());
+      }
+    });
     return servers;
   }
 

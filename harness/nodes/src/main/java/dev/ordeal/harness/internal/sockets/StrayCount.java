@@ -177,13 +177,12 @@ final class StrayCount {
         .collect(Collectors.groupingBy(call -> List.of(call.caller(), call.f())))
         .values()
         .stream()
-        .filter(
-            ofFunction ->
-                switch (ofFunction.get(0).caller()) {
-                  case OBSERVER -> kind == Kind.TEST_JVM || opensConnections(ofFunction, closings);
-                  case LINK_FAULT -> false;
-                  case OTHER -> true;
-                })
+        .filter(ofFunction ->
+            switch (ofFunction.get(0).caller()) {
+              case OBSERVER -> kind == Kind.TEST_JVM || opensConnections(ofFunction, closings);
+              case LINK_FAULT -> false;
+              case OTHER -> true;
+            })
         .flatMap(List::stream);
   }
 

@@ -88,17 +88,14 @@ final class Strays implements AutoCloseable {
     traffic.atNewAddresses(latest).forEach(this::add);
     latest
         .nodes()
-        .forEach(
-            (name, node) -> {
-              count(name);
-              node.others()
-                  .unix()
-                  .local()
-                  .forEach(
-                      path ->
-                          listeners(name)
-                              .computeIfAbsent(path, any -> new UnixListener(path, proc)));
-            });
+        .forEach((name, node) -> {
+          count(name);
+          node.others()
+              .unix()
+              .local()
+              .forEach(path ->
+                  listeners(name).computeIfAbsent(path, any -> new UnixListener(path, proc)));
+        });
   }
 
   private StrayCount count(String node) {
@@ -152,12 +149,11 @@ final class Strays implements AutoCloseable {
       add(new DirectUse(node, Kind.SHORT, "advertised address", since(previous)));
     }
     listeners(node)
-        .forEach(
-            (path, listener) -> {
-              if (listener.wasUsed()) {
-                add(new DirectUse(node, Kind.SHORT, "Unix socket " + path, since(previous)));
-              }
-            });
+        .forEach((path, listener) -> {
+          if (listener.wasUsed()) {
+            add(new DirectUse(node, Kind.SHORT, "Unix socket " + path, since(previous)));
+          }
+        });
   }
 
   /** Readiness checks use a node that is starting. */
@@ -179,10 +175,8 @@ final class Strays implements AutoCloseable {
       synchronized (this) {
         poll();
         counts.values().forEach(StrayCount::beginLoad);
-        counts.forEach(
-            (node, count) ->
-                lasting.put(
-                    node, new OpenConnections(stillOpen(node), count.lookupsIn(any -> true))));
+        counts.forEach((node, count) ->
+            lasting.put(node, new OpenConnections(stillOpen(node), count.lookupsIn(any -> true))));
       }
     }
   }
@@ -205,10 +199,9 @@ final class Strays implements AutoCloseable {
     StrayCount count = count(node);
     return Optional.of(count.excess())
         .filter(excess -> !whyCoarse.isEmpty() && excess.recurs() && count.isAmbiguous(polls))
-        .map(
-            excess ->
-                "%s had %d more direct connections at its %s than the observers and probes need"
-                    .formatted(node, excess.count(), excess.target()));
+        .map(excess ->
+            "%s had %d more direct connections at its %s than the observers and probes need"
+                .formatted(node, excess.count(), excess.target()));
   }
 
   /** See {@link OpenConnections#surplusPort}. It is empty with sock_diag, which shows more. */
@@ -256,10 +249,9 @@ final class Strays implements AutoCloseable {
     }
     return listeners(node).entrySet().stream()
         .filter(one -> !one.getValue().isMeasurable())
-        .map(
-            one ->
-                "the Unix socket %s of %s has no usable access time, so turn it off"
-                    .formatted(one.getKey(), node))
+        .map(one ->
+            "the Unix socket %s of %s has no usable access time, so turn it off"
+                .formatted(one.getKey(), node))
         .findFirst()
         .orElse("");
   }

@@ -52,14 +52,13 @@ public record TcpSocket(
     return lines.stream()
         .map(ROW::matcher)
         .filter(Matcher::lookingAt)
-        .map(
-            row ->
-                new TcpSocket(
-                    end(row, 1),
-                    end(row, 3),
-                    Long.parseLong(row.group(7)),
-                    Long.parseLong(row.group(6)),
-                    CLOSED_STATES.contains(row.group(5))))
+        .map(row ->
+            new TcpSocket(
+                end(row, 1),
+                end(row, 3),
+                Long.parseLong(row.group(7)),
+                Long.parseLong(row.group(6)),
+                CLOSED_STATES.contains(row.group(5))))
         .toList();
   }
 

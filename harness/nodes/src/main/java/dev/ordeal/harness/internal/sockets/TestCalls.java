@@ -79,10 +79,9 @@ final class TestCalls {
     var all = new ArrayList<>(completed);
     all.add(new Call(Caller.OTHER, "setup", new Interval(Long.MIN_VALUE, load.start()), true));
     directCalls.get().forEach(time -> all.add(new Call(Caller.OTHER, "direct", time, true)));
-    starts.forEach(
-        (key, times) ->
-            times.forEach(
-                start -> all.add(new Call(key.caller, key.f, new Interval(start, OPEN), false))));
+    starts.forEach((key, times) ->
+        times.forEach(
+            start -> all.add(new Call(key.caller, key.f, new Interval(start, OPEN), false))));
     return all;
   }
 

@@ -35,9 +35,8 @@ final class UnixListener {
       // The columns are the device, the mount point, the type and the options.
       return proc.lines("self/mounts").stream()
           .map(row -> row.split(" ", -1))
-          .filter(
-              mount ->
-                  mount[1].equals("/") || real.startsWith(mount[1].replace("\\040", " ") + "/"))
+          .filter(mount ->
+              mount[1].equals("/") || real.startsWith(mount[1].replace("\\040", " ") + "/"))
           .reduce((outer, later) -> later[1].length() < outer[1].length() ? outer : later)
           .filter(mount -> !mount[2].startsWith("fuse") && !mount[3].contains("noatime"))
           .isPresent();

@@ -31,9 +31,8 @@ final class UnixPeers {
     var peers = new HashMap<Long, Long>();
     for (ByteBuffer message : SocketReport.split(response.toByteArray())) {
       SocketReport.attribute(message, ATTRIBUTES, UNIX_DIAG_PEER)
-          .ifPresent(
-              peer ->
-                  peers.put(SocketReport.unsigned(message, INODE), SocketReport.unsigned(peer, 0)));
+          .ifPresent(peer ->
+              peers.put(SocketReport.unsigned(message, INODE), SocketReport.unsigned(peer, 0)));
     }
     return peers;
   }

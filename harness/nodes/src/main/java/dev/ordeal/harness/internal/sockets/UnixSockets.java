@@ -62,14 +62,12 @@ record UnixSockets(List<String> accepted, List<String> listening, List<String> m
     var shared = new ArrayList<String>();
     paths(table, LISTENING, any -> true)
         .map(UnixSockets::real)
-        .forEach(
-            path ->
-                mounts.forEach(
-                    (destination, source) -> {
-                      if (contains(real(destination), path)) {
-                        shared.add(source + path.substring(real(destination).length()));
-                      }
-                    }));
+        .forEach(path ->
+            mounts.forEach((destination, source) -> {
+              if (contains(real(destination), path)) {
+                shared.add(source + path.substring(real(destination).length()));
+              }
+            }));
     return new UnixSockets(List.of(), shared, List.copyOf(mounts.values()));
   }
 
@@ -78,10 +76,8 @@ record UnixSockets(List<String> accepted, List<String> listening, List<String> m
         .map(kind::matcher)
         .filter(Matcher::matches)
         .filter(row -> isOwn.test(Long.parseLong(row.group(1))))
-        .map(
-            row ->
-                new String(
-                    row.group(2).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+        .map(row ->
+            new String(row.group(2).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
         .filter(path -> !path.contains(ATTACH));
   }
 

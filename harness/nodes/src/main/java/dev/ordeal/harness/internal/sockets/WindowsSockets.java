@@ -84,10 +84,8 @@ final class WindowsSockets {
   private boolean namesOwnListener() throws IOException {
     try (var own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return owned(TCP_TABLE_OWNER_PID_LISTENER).stream()
-          .anyMatch(
-              row ->
-                  row.local().getPort() == own.getLocalPort()
-                      && row.key() == LocalSockets.THIS_JVM);
+          .anyMatch(row ->
+              row.local().getPort() == own.getLocalPort() && row.key() == LocalSockets.THIS_JVM);
     }
   }
 

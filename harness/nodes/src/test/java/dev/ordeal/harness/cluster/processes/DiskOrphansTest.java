@@ -96,50 +96,46 @@ class DiskOrphansTest {
   @Test
   @Tag("long")
   void killing_the_server_and_then_the_owner_leaves_no_mount_and_no_data() throws Exception {
-    assertNothingIsLeftAfter(
-        (owner, server) -> {
-          server.destroyForcibly();
-          server.onExit().get();
-          owner.destroyForcibly();
-        });
+    assertNothingIsLeftAfter((owner, server) -> {
+      server.destroyForcibly();
+      server.onExit().get();
+      owner.destroyForcibly();
+    });
     awaitTheEndOfTheData();
   }
 
   @Test
   void killing_the_owner_and_its_reaper_leaves_no_mount() throws Exception {
-    assertNothingIsLeftAfter(
-        (owner, server) -> {
-          var nodes = owner.descendants().filter(child -> runs(child, "TestNodeMain")).toList();
-          owner
-              .descendants()
-              .filter(child -> runs(child, "Reaper"))
-              .forEach(ProcessHandle::destroyForcibly);
-          owner.destroyForcibly();
-          server.onExit().get();
-          await().atMost(Duration.ofSeconds(60)).until(() -> !mounted());
-          // The owner and the reaper are dead, so the test must kill the nodes.
-          nodes.forEach(ProcessHandle::destroyForcibly);
-        });
+    assertNothingIsLeftAfter((owner, server) -> {
+      var nodes = owner.descendants().filter(child -> runs(child, "TestNodeMain")).toList();
+      owner
+          .descendants()
+          .filter(child -> runs(child, "Reaper"))
+          .forEach(ProcessHandle::destroyForcibly);
+      owner.destroyForcibly();
+      server.onExit().get();
+      await().atMost(Duration.ofSeconds(60)).until(() -> !mounted());
+      // The owner and the reaper are dead, so the test must kill the nodes.
+      nodes.forEach(ProcessHandle::destroyForcibly);
+    });
   }
 
   @Test
   @Tag("long")
   void terminating_the_owner_leaves_no_mount_and_no_data() throws Exception {
-    assertNothingIsLeftAfter(
-        (owner, server) -> {
-          owner.destroy();
-          owner.waitFor();
-        });
+    assertNothingIsLeftAfter((owner, server) -> {
+      owner.destroy();
+      owner.waitFor();
+    });
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
   @Test
   @Tag("long")
   void interrupting_the_owner_leaves_no_mount_and_no_data() throws Exception {
-    assertNothingIsLeftAfter(
-        (owner, server) -> {
-          OwnerJvm.interrupt(owner);
-        });
+    assertNothingIsLeftAfter((owner, server) -> {
+      OwnerJvm.interrupt(owner);
+    });
     assertThat(folder.resolve("data")).doesNotExist();
   }
 

@@ -78,14 +78,13 @@ class OrphansTest {
   @Test
   void killing_the_reaper_and_then_the_owner_leaves_nothing_to_the_next_start() throws Exception {
     var children =
-        childrenAfter(
-            owner -> {
-              var reapers = owner.descendants().filter(OrphansTest::isReaper).toList();
-              assertThat(reapers).isNotEmpty();
-              reapers.forEach(ProcessHandle::destroyForcibly);
-              reapers.forEach(reaper -> reaper.onExit().join());
-              owner.destroyForcibly().waitFor();
-            });
+        childrenAfter(owner -> {
+          var reapers = owner.descendants().filter(OrphansTest::isReaper).toList();
+          assertThat(reapers).isNotEmpty();
+          reapers.forEach(ProcessHandle::destroyForcibly);
+          reapers.forEach(reaper -> reaper.onExit().join());
+          owner.destroyForcibly().waitFor();
+        });
     assertThat(children).as("what nobody is left to end").anyMatch(ProcessIdentity::isAlive);
     assertThat(OrphanSweep.sweep()).isNotEmpty();
     assertGone(children);
@@ -107,10 +106,9 @@ class OrphansTest {
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
   void interrupting_the_owner_leaves_no_node_and_no_data() throws Exception {
     assertGone(
-        childrenAfter(
-            owner -> {
-              OwnerJvm.interrupt(owner);
-            }));
+        childrenAfter(owner -> {
+          OwnerJvm.interrupt(owner);
+        }));
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
@@ -118,22 +116,20 @@ class OrphansTest {
   @Tag("long")
   void terminating_the_owner_leaves_no_node_and_no_data() throws Exception {
     assertGone(
-        childrenAfter(
-            owner -> {
-              owner.destroy();
-              owner.waitFor();
-            }));
+        childrenAfter(owner -> {
+          owner.destroy();
+          owner.waitFor();
+        }));
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
   @Test
   void an_owner_that_ends_without_closing_leaves_no_node() throws Exception {
     assertGone(
-        childrenAfter(
-            owner -> {
-              owner.getOutputStream().close();
-              owner.waitFor();
-            }));
+        childrenAfter(owner -> {
+          owner.getOutputStream().close();
+          owner.waitFor();
+        }));
     assertThat(folder.resolve("data")).doesNotExist();
   }
 }

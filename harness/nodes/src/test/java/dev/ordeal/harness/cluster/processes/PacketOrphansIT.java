@@ -55,11 +55,10 @@ class PacketOrphansIT {
       owner.destroyForcibly().waitFor();
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () -> {
-                assertThat(links()).noneMatch(its::contains);
-                assertThat(helpers).noneMatch(ProcessIdentity::isAlive);
-              });
+          .untilAsserted(() -> {
+            assertThat(links()).noneMatch(its::contains);
+            assertThat(helpers).noneMatch(ProcessIdentity::isAlive);
+          });
     } finally {
       owner.destroyForcibly();
     }

@@ -127,10 +127,9 @@ class ProcessBackendTest {
     var refusing =
         ProcessBackend.of(1, TestNodes.command())
             .startTimeout(Duration.ofSeconds(2))
-            .readyWhen(
-                node -> {
-                  throw new IllegalStateException("DENIED by " + node.name());
-                });
+            .readyWhen(node -> {
+              throw new IllegalStateException("DENIED by " + node.name());
+            });
     assertThat(failure(refusing))
         .hasMessageContaining(
             "the readyWhen check fails (java.lang.IllegalStateException: DENIED by n1)");
@@ -141,15 +140,14 @@ class ProcessBackendTest {
     var hanging =
         ProcessBackend.of(1, TestNodes.command())
             .startTimeout(Duration.ofSeconds(2))
-            .readyWhen(
-                node -> {
-                  try {
-                    new CountDownLatch(1).await();
-                  } catch (InterruptedException end) {
-                    // An interrupt counts as not ready.
-                  }
-                  return false;
-                });
+            .readyWhen(node -> {
+              try {
+                new CountDownLatch(1).await();
+              } catch (InterruptedException end) {
+                // An interrupt counts as not ready.
+              }
+              return false;
+            });
     assertThat(failure(hanging)).hasMessageContaining("was not ready within 2.0 s");
   }
 
@@ -158,15 +156,14 @@ class ProcessBackendTest {
     var calls = new AtomicInteger();
     var querying =
         ProcessBackend.of(2, TestNodes.command())
-            .readyWhen(
-                node -> {
-                  try (var rpc = node.rpc()) {
-                    rpc.call(Map.of("type", "ping"), Duration.ofSeconds(5))
-                        .toCompletableFuture()
-                        .join();
-                  }
-                  return calls.incrementAndGet() > 3;
-                });
+            .readyWhen(node -> {
+              try (var rpc = node.rpc()) {
+                rpc.call(Map.of("type", "ping"), Duration.ofSeconds(5))
+                    .toCompletableFuture()
+                    .join();
+              }
+              return calls.incrementAndGet() > 3;
+            });
     try (var cluster = querying.open(site)) {
       assertThat(calls.get()).isGreaterThan(4);
       assertThat(new ClusterDriver(cluster).responds(cluster.nodes().get(0))).isTrue();

@@ -451,11 +451,8 @@ class SshHostsTest {
         """;
     var backend =
         EchoNodes.after(2, script)
-            .environment(
-                place ->
-                    place.name().equals("n2")
-                        ? Map.of("PEER", place.fill("${n1.address}"))
-                        : Map.of());
+            .environment(place ->
+                place.name().equals("n2") ? Map.of("PEER", place.fill("${n1.address}")) : Map.of());
     try (var cluster = open(backend)) {
       var link = new Link("n2", "n1");
       var traffic = cluster.capability(Traffic.class).orElseThrow().since(Duration.ZERO);

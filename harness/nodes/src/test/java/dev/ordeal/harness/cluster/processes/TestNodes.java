@@ -11,12 +11,11 @@ final class TestNodes {
 
   static JavaCommand command() {
     return ignoringStdin()
-        .arguments(
-            place -> {
-              var arguments = new ArrayList<>(TestNodeCommand.arguments(place));
-              arguments.add("--until-stdin-ends");
-              return arguments;
-            });
+        .arguments(place -> {
+          var arguments = new ArrayList<>(TestNodeCommand.arguments(place));
+          arguments.add("--until-stdin-ends");
+          return arguments;
+        });
   }
 
   /** Returns a command for a node that keeps running when its parent exits. */

@@ -54,14 +54,13 @@ final class AgentProcess implements AutoCloseable {
 
   String receive() {
     return AgentCluster.await(
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return output.readLine();
-              } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-              }
-            }));
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return output.readLine();
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+        }));
   }
 
   Duration cpu() {

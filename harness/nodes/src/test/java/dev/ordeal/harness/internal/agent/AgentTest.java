@@ -310,10 +310,9 @@ class AgentTest {
     long most = System.currentTimeMillis() - began + 2;
 
     assertThat(second)
-        .allSatisfy(
-            (api, time) -> {
-              int speed = api.equals("nanoTime") ? 1 : rate;
-              assertThat(time - first.get(api)).as(api).isBetween(speed * least, speed * most);
-            });
+        .allSatisfy((api, time) -> {
+          int speed = api.equals("nanoTime") ? 1 : rate;
+          assertThat(time - first.get(api)).as(api).isBetween(speed * least, speed * most);
+        });
   }
 }

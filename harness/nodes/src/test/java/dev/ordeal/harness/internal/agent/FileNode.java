@@ -163,17 +163,16 @@ public final class FileNode {
     FutureTask<Boolean> writer;
     try (var channel = FileChannel.open(file, CREATE, APPEND)) {
       writer =
-          new FutureTask<>(
-              () -> {
-                try {
-                  while (true) {
-                    channel.write(ByteBuffer.allocate(1));
-                    hasWritten.countDown();
-                  }
-                } catch (ClosedChannelException expected) {
-                  return true;
-                }
-              });
+          new FutureTask<>(() -> {
+            try {
+              while (true) {
+                channel.write(ByteBuffer.allocate(1));
+                hasWritten.countDown();
+              }
+            } catch (ClosedChannelException expected) {
+              return true;
+            }
+          });
       new Thread(writer).start();
       hasWritten.await();
     }
@@ -184,13 +183,12 @@ public final class FileNode {
     var tasks = new ArrayList<FutureTask<Boolean>>();
     for (String step : new String[] {"append", "dot", "overwrite", "replace", "rotate", "resize"}) {
       var task =
-          new FutureTask<>(
-              () -> {
-                for (int round = 0; round < ROUNDS; round++) {
-                  apply(step, file);
-                }
-                return true;
-              });
+          new FutureTask<>(() -> {
+            for (int round = 0; round < ROUNDS; round++) {
+              apply(step, file);
+            }
+            return true;
+          });
       tasks.add(task);
       new Thread(task).start();
     }

@@ -36,11 +36,10 @@ final class DurabilityModel {
   record Tree(TreeMap<String, byte[]> entries) {
     static String describe(Map<String, byte[]> entries) {
       var text = new StringBuilder();
-      entries.forEach(
-          (path, bytes) ->
-              text.append(path)
-                  .append(bytes == null ? "/" : " " + bytes.length + " " + Arrays.hashCode(bytes))
-                  .append('\n'));
+      entries.forEach((path, bytes) ->
+          text.append(path)
+              .append(bytes == null ? "/" : " " + bytes.length + " " + Arrays.hashCode(bytes))
+              .append('\n'));
       return text.toString();
     }
 
@@ -201,13 +200,12 @@ final class DurabilityModel {
       TreeMap<String, byte[]> entries) {
     names
         .getOrDefault(folder, new TreeMap<>())
-        .forEach(
-            (name, inode) -> {
-              boolean isFolder = folders.get(inode);
-              entries.put(path + name, isFolder ? null : contents.of(inode));
-              if (isFolder) {
-                collect(path + name + "/", inode, names, contents, entries);
-              }
-            });
+        .forEach((name, inode) -> {
+          boolean isFolder = folders.get(inode);
+          entries.put(path + name, isFolder ? null : contents.of(inode));
+          if (isFolder) {
+            collect(path + name + "/", inode, names, contents, entries);
+          }
+        });
   }
 }

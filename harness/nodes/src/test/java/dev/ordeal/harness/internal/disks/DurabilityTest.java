@@ -107,14 +107,13 @@ class DurabilityTest {
       var above = open.remove(open.size() - 1);
       names
           .getOrDefault(above.inode, new TreeMap<>())
-          .forEach(
-              (name, inode) -> {
-                var entry = new Entry(above.inode, name, inode, above.path.resolve(name));
-                entries.add(entry);
-                if (model.isFolder(inode)) {
-                  open.add(entry);
-                }
-              });
+          .forEach((name, inode) -> {
+            var entry = new Entry(above.inode, name, inode, above.path.resolve(name));
+            entries.add(entry);
+            if (model.isFolder(inode)) {
+              open.add(entry);
+            }
+          });
     }
     return entries;
   }

@@ -263,14 +263,13 @@ class FaultsTest {
   private CompletableFuture<Void> slowedSync(FileChannel file) {
     long before = disks.evidence(node).syncsSlowed();
     var sync =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                file.force(false);
-              } catch (IOException failure) {
-                throw new IllegalStateException(failure);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try {
+            file.force(false);
+          } catch (IOException failure) {
+            throw new IllegalStateException(failure);
+          }
+        });
     await().atMost(Duration.ofMinutes(1)).until(() -> disks.evidence(node).syncsSlowed() > before);
     return sync;
   }

@@ -84,11 +84,10 @@ class HeapTextTest {
   @MethodSource("heaps")
   void every_collector_is_understood(String collector, String text, long used, long size) {
     assertThat(HeapText.read(text))
-        .hasValueSatisfying(
-            heap -> {
-              assertThat(heap.used()).isEqualTo(used << 10);
-              assertThat(heap.size()).isEqualTo(size << 10);
-            });
+        .hasValueSatisfying(heap -> {
+          assertThat(heap.used()).isEqualTo(used << 10);
+          assertThat(heap.size()).isEqualTo(size << 10);
+        });
   }
 
   @Test

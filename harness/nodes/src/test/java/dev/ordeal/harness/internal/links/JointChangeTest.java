@@ -69,12 +69,11 @@ class JointChangeTest {
 
     var over = new AtomicBoolean();
     var partitions =
-        new Thread(
-            () -> {
-              while (!over.get()) {
-                mesh.cut(halves, style).lift();
-              }
-            });
+        new Thread(() -> {
+          while (!over.get()) {
+            mesh.cut(halves, style).lift();
+          }
+        });
     partitions.start();
     Set<Integer> seen = new TreeSet<>();
     try {

@@ -250,14 +250,13 @@ class TcpProbesTest {
   @Test
   void closing_the_connection_does_not_replace_the_expected_response() throws Exception {
     try (var closing = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-      EchoPeer.daemon(
-          () -> {
-            try {
-              closing.accept().close();
-            } catch (IOException closed) {
-              // The test is over.
-            }
-          });
+      EchoPeer.daemon(() -> {
+        try {
+          closing.accept().close();
+        } catch (IOException closed) {
+          // The test is over.
+        }
+      });
       var at = new HostPort("127.0.0.1", closing.getLocalPort());
       assertThat(ofNode(PING.answered("PING"), at)).isEqualTo(Answer.RESET);
     }

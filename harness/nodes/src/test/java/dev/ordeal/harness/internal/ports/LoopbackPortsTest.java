@@ -48,15 +48,14 @@ class LoopbackPortsTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void a_port_is_free_although_processes_start_meanwhile() throws Throwable {
-    ProcessStarts.repeatMeanwhile(
-        () -> {
-          try (var ports = new LoopbackPorts();
-              var server = SocketChannel.open()) {
-            server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            var address = new InetSocketAddress(LoopbackPorts.HOST, ports.take().port());
-            assertThatNoException().isThrownBy(() -> server.bind(address));
-          }
-        });
+    ProcessStarts.repeatMeanwhile(() -> {
+      try (var ports = new LoopbackPorts();
+          var server = SocketChannel.open()) {
+        server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+        var address = new InetSocketAddress(LoopbackPorts.HOST, ports.take().port());
+        assertThatNoException().isThrownBy(() -> server.bind(address));
+      }
+    });
   }
 
   /** Two allocators in one JVM look the same to the kernel as allocators in two JVMs. */

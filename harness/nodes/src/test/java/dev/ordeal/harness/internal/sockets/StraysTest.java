@@ -61,12 +61,11 @@ class StraysTest {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(10))
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              use.run();
-              strays.poll();
-              assertThat(strays.to("db", isFromTestJvm).count()).isGreaterThan(2);
-            });
+        .untilAsserted(() -> {
+          use.run();
+          strays.poll();
+          assertThat(strays.to("db", isFromTestJvm).count()).isGreaterThan(2);
+        });
     return strays.to("db", isFromTestJvm);
   }
 

@@ -68,11 +68,10 @@ class TimeWaitTableTest {
       await()
           .pollInSameThread()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                strays.poll();
-                return strays.to("db", false).recurs();
-              });
+          .until(() -> {
+            strays.poll();
+            return strays.to("db", false).recurs();
+          });
       strays.poll();
 
       // The kernel may give a later connection the port of a closed one.
@@ -113,11 +112,10 @@ class TimeWaitTableTest {
       await()
           .pollInSameThread()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                strays.poll();
-                assertThat(strays.heldPort("db", true)).contains(server.getLocalPort());
-              });
+          .untilAsserted(() -> {
+            strays.poll();
+            assertThat(strays.heldPort("db", true)).contains(server.getLocalPort());
+          });
     }
   }
 
@@ -163,11 +161,10 @@ class TimeWaitTableTest {
       var printed =
           TcpSocket.parse(TcpSocket.tables(Platform.current().proc(), LocalSockets.THIS_JVM))
               .stream()
-              .filter(
-                  row ->
-                      row.key() != 0
-                          && row.local().getPort() == ports.get(0)
-                          && (row.isListening() || row.remote().getPort() == ports.get(1)))
+              .filter(row ->
+                  row.key() != 0
+                      && row.local().getPort() == ports.get(0)
+                      && (row.isListening() || row.remote().getPort() == ports.get(1)))
               .toList();
 
       assertThat(listed.orElseThrow()).containsAll(printed);

@@ -43,11 +43,10 @@ final class SimulatedAssertions implements Assertions {
   static String callSite() {
     return StackWalker.getInstance()
         .walk(frames -> frames.skip(2).findFirst())
-        .map(
-            frame ->
-                frame.getFileName() == null
-                    ? frame.getClassName()
-                    : frame.getFileName() + ":" + frame.getLineNumber())
+        .map(frame ->
+            frame.getFileName() == null
+                ? frame.getClassName()
+                : frame.getFileName() + ":" + frame.getLineNumber())
         .orElse("unknown source");
   }
 
@@ -121,10 +120,9 @@ final class SimulatedAssertions implements Assertions {
     long now = cluster.now();
     var taken =
         failures.values().stream()
-            .map(
-                one ->
-                    new FailedAssertion(
-                        one.name(), one.isInvariant(), one.node(), now - one.time(), one.site()))
+            .map(one ->
+                new FailedAssertion(
+                    one.name(), one.isInvariant(), one.node(), now - one.time(), one.site()))
             .toList();
     failures.clear();
     return taken;

@@ -37,12 +37,11 @@ final class SimulatedClocks implements Clocks {
   public Optional<Reading> skew(Node node) {
     var incarnation = cluster.member(node).incarnation();
     return Optional.ofNullable(incarnation)
-        .map(
-            alive -> {
-              var ours = WallClock.trueTime(cluster.now());
-              var skew = Duration.between(ours, alive.wallClock());
-              return new Reading(ours, skew, Duration.ZERO, READER);
-            });
+        .map(alive -> {
+          var ours = WallClock.trueTime(cluster.now());
+          var skew = Duration.between(ours, alive.wallClock());
+          return new Reading(ours, skew, Duration.ZERO, READER);
+        });
   }
 
   /**
@@ -53,11 +52,10 @@ final class SimulatedClocks implements Clocks {
   public Optional<Pace> pace(Node node, Duration apart) {
     var member = cluster.member(node);
     return Optional.ofNullable(member.incarnation())
-        .map(
-            alive -> {
-              var later = member.wallClock().at(cluster.now() + apart.toNanos());
-              double passed = Duration.between(alive.wallClock(), later).toNanos();
-              return new Pace(passed / apart.toNanos(), 0, READER);
-            });
+        .map(alive -> {
+          var later = member.wallClock().at(cluster.now() + apart.toNanos());
+          double passed = Duration.between(alive.wallClock(), later).toNanos();
+          return new Pace(passed / apart.toNanos(), 0, READER);
+        });
   }
 }

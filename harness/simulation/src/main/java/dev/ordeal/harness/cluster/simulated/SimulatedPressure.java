@@ -39,10 +39,9 @@ final class SimulatedPressure implements Pressure {
   @Override
   public Pressed press(Node node, Resource resource, double left) {
     obstacle(resource, node)
-        .ifPresent(
-            why -> {
-              throw new IllegalStateException(node.name() + " cannot be starved: " + why);
-            });
+        .ifPresent(why -> {
+          throw new IllegalStateException(node.name() + " cannot be starved: " + why);
+        });
     var member = cluster.member(node);
     var weight = new Weight(member, (long) (EVENT_NANOS / left));
     weights.add(weight);

@@ -67,11 +67,9 @@ final class SimulatedRestarts implements Supervision {
             .map(Node::name)
             .toList();
     return suspects.stream()
-        .flatMap(
-            one ->
-                one.restartCrash().stream()
-                    .map(
-                        why -> new FailedStart(one.name(), true, why, one.tail(), alsoDown, false)))
+        .flatMap(one ->
+            one.restartCrash().stream()
+                .map(why -> new FailedStart(one.name(), true, why, one.tail(), alsoDown, false)))
         .toList();
   }
 

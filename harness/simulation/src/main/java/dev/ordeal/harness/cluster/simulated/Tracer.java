@@ -179,18 +179,17 @@ final class Tracer implements Tracing {
   public Trace trace() {
     var all =
         messages.stream()
-            .map(
-                one ->
-                    new Trace.Message(
-                        one.step,
-                        one.from,
-                        one.to,
-                        one.type,
-                        one.body,
-                        one.cause,
-                        one.received,
-                        one.loss,
-                        one.isDuplicate))
+            .map(one ->
+                new Trace.Message(
+                    one.step,
+                    one.from,
+                    one.to,
+                    one.type,
+                    one.body,
+                    one.cause,
+                    one.received,
+                    one.loss,
+                    one.isDuplicate))
             .toList();
     return new Trace(all, List.copyOf(changes), since);
   }

@@ -105,9 +105,8 @@ final class GossipNode implements SimulatedNode {
     var node = cluster.nodes().get(dice.nextInt(5));
     node.rpc()
         .call(Map.of("type", "ask"), Duration.ofMillis(30))
-        .whenComplete(
-            (response, failure) ->
-                seen.append(time.now()).append(' ').append(response).append(failure).append('\n'));
+        .whenComplete((response, failure) ->
+            seen.append(time.now()).append(' ').append(response).append(failure).append('\n'));
   }
 
   private static void disturb(Cluster cluster, SeededRandom dice) {

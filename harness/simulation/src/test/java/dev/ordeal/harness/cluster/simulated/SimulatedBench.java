@@ -47,13 +47,12 @@ public final class SimulatedBench {
 
   private static void again(Rpc rpc, long[] done) {
     rpc.call(Map.of("type", "write", "owner", "p3", "value", done[0]), Duration.ofSeconds(5))
-        .whenComplete(
-            (response, failure) -> {
-              if (response != null) {
-                done[0]++;
-                again(rpc, done);
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (response != null) {
+            done[0]++;
+            again(rpc, done);
+          }
+        });
   }
 
   /** A node that responds to a write after two rounds of majority votes. */

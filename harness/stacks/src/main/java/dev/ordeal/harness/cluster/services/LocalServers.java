@@ -173,13 +173,12 @@ final class LocalServers {
         service
             .spec()
             .withLaunchSteps(formatting(classPath))
-            .withFiles(
-                place ->
-                    Map.of(
-                        KafkaLaunchSteps.SETTINGS_FILE,
-                        brokerSettings(place),
-                        "logback-test.xml",
-                        LOGBACK));
+            .withFiles(place ->
+                Map.of(
+                    KafkaLaunchSteps.SETTINGS_FILE,
+                    brokerSettings(place),
+                    "logback-test.xml",
+                    LOGBACK));
     return known(KnownServer.KAFKA, service.with(ProcessRunner.sharingClasses(spec, broker)));
   }
 

@@ -95,10 +95,9 @@ class ComposeHealthIT {
   private void assertChecked(Stack stack, String mark) throws IOException {
     try (var cluster = Callers.open(stack, folder)) {
       assertThat(Stream.of("image", "file"))
-          .filteredOn(
-              file ->
-                  Caller.request(Callers.node(cluster, "app").direct("db"), "read /" + file)
-                      .contains("[gc]"))
+          .filteredOn(file ->
+              Caller.request(Callers.node(cluster, "app").direct("db"), "read /" + file)
+                  .contains("[gc]"))
           .containsExactly(mark);
     }
   }

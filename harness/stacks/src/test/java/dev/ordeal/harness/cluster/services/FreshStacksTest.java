@@ -88,11 +88,10 @@ class FreshStacksTest {
       await()
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                Callers.restart(cluster, "app");
-                return Files.readString(folder.resolve("app.log")).contains(shared);
-              });
+          .until(() -> {
+            Callers.restart(cluster, "app");
+            return Files.readString(folder.resolve("app.log")).contains(shared);
+          });
     }
     assertThat(Files.readAllLines(folder.resolve("app.log")))
         .filteredOn(line -> line.contains(".Caller source:"))

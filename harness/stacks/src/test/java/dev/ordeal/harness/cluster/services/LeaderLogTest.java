@@ -42,12 +42,11 @@ class LeaderLogTest {
       String address = "127.0.0.1:" + stub.address().getPort();
       var backend =
           RunningBackend.at(address, address)
-              .leader(
-                  nodes -> {
-                    asked.add(nodes.get(0).hostPort().toString());
-                    polls.countDown();
-                    return Optional.of(nodes.get(polls.getCount() == 2 ? 0 : 1));
-                  });
+              .leader(nodes -> {
+                asked.add(nodes.get(0).hostPort().toString());
+                polls.countDown();
+                return Optional.of(nodes.get(polls.getCount() == 2 ? 0 : 1));
+              });
       var run =
           Trial.named("leaders")
               .store(RunStore.at(folder).withoutReports())

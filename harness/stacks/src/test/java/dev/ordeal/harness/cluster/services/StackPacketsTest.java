@@ -41,12 +41,11 @@ class StackPacketsTest {
             Service.process("api", "api").https(), "Remove https()",
             Service.process("cache", "cache").withHostName(), "Remove withHostName()",
             Service.postgres("db"), "only connections from loopback")
-        .forEach(
-            (service, fix) -> {
-              assertThatThrownBy(stack.with(service)::packets)
-                  .hasMessageContainingAll("cannot be used with " + service, fix);
-              assertThatThrownBy(() -> stack.packets().with(service)).hasMessageContaining(fix);
-            });
+        .forEach((service, fix) -> {
+          assertThatThrownBy(stack.with(service)::packets)
+              .hasMessageContainingAll("cannot be used with " + service, fix);
+          assertThatThrownBy(() -> stack.packets().with(service)).hasMessageContaining(fix);
+        });
   }
 
   @Test

@@ -48,10 +48,8 @@ class TlsNamesIT {
   private static void assertVerified(Cluster cluster, String service, String... addresses) {
     for (int failovers = 0; failovers < 2; failovers++) {
       assertThat(addresses)
-          .allSatisfy(
-              address ->
-                  assertThat(Callers.request(cluster, "app", "tls " + address))
-                      .isEqualTo("verified"));
+          .allSatisfy(address ->
+              assertThat(Callers.request(cluster, "app", "tls " + address)).isEqualTo("verified"));
       if (failovers == 0) {
         var move =
             cluster

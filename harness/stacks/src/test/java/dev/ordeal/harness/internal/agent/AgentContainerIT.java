@@ -33,9 +33,8 @@ class AgentContainerIT {
       throws IOException {
     var backend =
         ContainerBackend.of(1, TestNodes.IMAGE)
-            .command(
-                place ->
-                    List.of(AgentNode.class.getName(), place.data(), place.listen().toString()))
+            .command(place ->
+                List.of(AgentNode.class.getName(), place.data(), place.listen().toString()))
             .readyWhenLogged(AgentNode.READY);
 
     try (var on = new AgentCluster(backend, folder)) {

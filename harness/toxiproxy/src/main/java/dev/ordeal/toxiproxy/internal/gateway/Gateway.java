@@ -69,10 +69,9 @@ public final class Gateway implements AutoCloseable {
 
   private void admit(Carrier client) {
     unauthenticated.acquireUninterruptibly();
-    sockets.run(
-        () ->
-            authenticate(client)
-                .ifPresentOrElse(target -> serve(client, target), () -> sockets.release(client)));
+    sockets.run(() ->
+        authenticate(client)
+            .ifPresentOrElse(target -> serve(client, target), () -> sockets.release(client)));
   }
 
   /** Only digests are compared, so the time that the comparison takes reveals nothing secret. */

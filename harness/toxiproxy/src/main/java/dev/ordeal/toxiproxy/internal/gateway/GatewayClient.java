@@ -91,12 +91,11 @@ public final class GatewayClient implements AutoCloseable {
    */
   public void forwardBack(int port, Supplier<InetSocketAddress> destination) throws IOException {
     var first = awaitingAt(port);
-    sockets.run(
-        () -> {
-          for (var framed = Optional.of(first); !isClosed(); framed = tryAwaitingAt(port)) {
-            framed.ifPresent(waiting -> relayBack(waiting, destination));
-          }
-        });
+    sockets.run(() -> {
+      for (var framed = Optional.of(first); !isClosed(); framed = tryAwaitingAt(port)) {
+        framed.ifPresent(waiting -> relayBack(waiting, destination));
+      }
+    });
   }
 
   private synchronized boolean isClosed() {
@@ -132,19 +131,18 @@ public final class GatewayClient implements AutoCloseable {
       sockets.release(framed);
       return;
     }
-    sockets.run(
-        () -> {
-          var plain = sockets.add(new Socket());
-          try {
-            plain.connect(destination.get(), (int) CONNECT.toMillis());
-            UpstreamPorts.add(plain);
-          } catch (IOException | RuntimeException unreachable) {
-            sockets.release(plain);
-            sockets.release(framed);
-            return;
-          }
-          new Tunnel(sockets, plain, framed).run();
-        });
+    sockets.run(() -> {
+      var plain = sockets.add(new Socket());
+      try {
+        plain.connect(destination.get(), (int) CONNECT.toMillis());
+        UpstreamPorts.add(plain);
+      } catch (IOException | RuntimeException unreachable) {
+        sockets.release(plain);
+        sockets.release(framed);
+        return;
+      }
+      new Tunnel(sockets, plain, framed).run();
+    });
   }
 
   private void relay(Socket plain, Target target) {

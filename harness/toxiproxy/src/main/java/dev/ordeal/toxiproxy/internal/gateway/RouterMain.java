@@ -111,15 +111,14 @@ public final class RouterMain {
     var found = new CompletableFuture<String>();
     var pending = new AtomicInteger(names.size());
     for (String name : names) {
-      sockets.run(
-          () -> {
-            if (has(name, address)) {
-              lastSeen.put(address, name);
-              found.complete(name);
-            } else if (pending.decrementAndGet() == 0) {
-              found.complete("");
-            }
-          });
+      sockets.run(() -> {
+        if (has(name, address)) {
+          lastSeen.put(address, name);
+          found.complete(name);
+        } else if (pending.decrementAndGet() == 0) {
+          found.complete("");
+        }
+      });
     }
     return found.join();
   }

@@ -247,11 +247,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
    */
   Stream<Procedure> outages() {
     return roles()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    Stream.of(isolated(one), outage("pause", one, Fault.pause(one.targets()))),
-                    ifKeepingWrites(Stream.of(outage("kill", one, Fault.kill(one.targets()))))));
+        .flatMap(one ->
+            Stream.concat(
+                Stream.of(isolated(one), outage("pause", one, Fault.pause(one.targets()))),
+                ifKeepingWrites(Stream.of(outage("kill", one, Fault.kill(one.targets()))))));
   }
 
   /**
@@ -507,11 +506,9 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   /** Returns the other crashes, and the faults of latency, clocks and membership. */
   Stream<Procedure> others() {
     var all = new ArrayList<Procedure>();
-    ofEach(
-            one ->
-                outlasted(
-                    begin("slow down " + one.name).inject(slowPeers(one.node)).lasting(MOMENT),
-                    one))
+    ofEach(one ->
+            outlasted(
+                begin("slow down " + one.name).inject(slowPeers(one.node)).lasting(MOMENT), one))
         .forEach(all::add);
     if (nodes().size() > 2) {
       all.add(slowLinks());
@@ -571,52 +568,47 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
               .then(new AwaitClients(Need.ATTEMPT, ATTEMPTS)));
     }
     // A node must also stay down until the others have noticed. The leader does so in any case.
-    ofEach(
-            one ->
-                begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
-                    .inject(Fault.kill(one.targets()))
-                    .outlastingReaction(MEDIUM)
-                    .surviving())
+    ofEach(one ->
+            begin("kill " + one.name + " for " + TimeText.of(MEDIUM))
+                .inject(Fault.kill(one.targets()))
+                .outlastingReaction(MEDIUM)
+                .surviving())
         .skip(service.hasRoles() ? 1 : 0)
         .forEach(all::add);
     if (hasDisks()) {
-      ofEach(
-              one ->
-                  begin("cut the power of " + one.name)
-                      .support(service.slowSync())
-                      .underLoad(MOMENT, Procedure.FEW)
-                      .inject(Fault.powerLoss(one.targets())))
+      ofEach(one ->
+              begin("cut the power of " + one.name)
+                  .support(service.slowSync())
+                  .underLoad(MOMENT, Procedure.FEW)
+                  .inject(Fault.powerLoss(one.targets())))
           .forEach(all::add);
     }
     if (service.hasOneLeader()) {
       all.add(turnover("kill", node -> crash(List.of(node)), false));
     }
-    ofEach(
-            one ->
-                served(
-                    begin("advance the clock of " + one.name)
-                        .inject(advance(one.targets()))
-                        .lasting(MOMENT)))
+    ofEach(one ->
+            served(
+                begin("advance the clock of " + one.name)
+                    .inject(advance(one.targets()))
+                    .lasting(MOMENT)))
         .forEach(all::add);
     roles()
-        .forEach(
-            one -> {
-              // Messages that were sent before the crash arrive after it.
-              all.add(
-                  begin("restart " + one.name)
-                      .support(slowPeers(one.node))
-                      .lasting(LATENCY)
-                      .inject(Fault.kill(one.targets()))
-                      .heal(Fault.kill(one.targets())));
-              all.add(
-                  begin("stop %s gracefully".formatted(one.name))
-                      .inject(Fault.deploy(one.targets())));
-              all.add(
-                  begin("strobe the clock of " + one.name)
-                      .inject(ServiceExperiments.strobe(one.targets()))
-                      .lasting(ServiceExperiments.STROBE));
-              all.add(served(begin("remove " + one.name).inject(Fault.leave(one.targets()))));
-            });
+        .forEach(one -> {
+          // Messages that were sent before the crash arrive after it.
+          all.add(
+              begin("restart " + one.name)
+                  .support(slowPeers(one.node))
+                  .lasting(LATENCY)
+                  .inject(Fault.kill(one.targets()))
+                  .heal(Fault.kill(one.targets())));
+          all.add(
+              begin("stop %s gracefully".formatted(one.name)).inject(Fault.deploy(one.targets())));
+          all.add(
+              begin("strobe the clock of " + one.name)
+                  .inject(ServiceExperiments.strobe(one.targets()))
+                  .lasting(ServiceExperiments.STROBE));
+          all.add(served(begin("remove " + one.name).inject(Fault.leave(one.targets()))));
+        });
     return all.stream();
   }
 }

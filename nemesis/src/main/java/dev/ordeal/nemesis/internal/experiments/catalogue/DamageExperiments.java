@@ -73,10 +73,9 @@ record DamageExperiments(ClusterExperiments peers, Cluster cluster, boolean hasS
             ? obstacle()
             : Optional.of("declare .toleratesFileDamage() if it must survive that on a minority")
                 .filter(any -> mayDeclare());
-    return why.map(
-        reason ->
-            "Damage to the files of %s was left out: %s."
-                .formatted(service().service().name(), reason));
+    return why.map(reason ->
+        "Damage to the files of %s was left out: %s."
+            .formatted(service().service().name(), reason));
   }
 
   Stream<Procedure> all() {

@@ -38,10 +38,9 @@ public record FileKind(String glob, boolean hasData) {
   public static List<FileKind> of(Collection<Map.Entry<String, Long>> files) {
     for (UnaryOperator<String> grouping : GROUPINGS) {
       var kinds = new TreeMap<String, Boolean>();
-      files.forEach(
-          file ->
-              kinds.merge(
-                  grouping.apply(glob(file.getKey())), file.getValue() > 0, Boolean::logicalOr));
+      files.forEach(file ->
+          kinds.merge(
+              grouping.apply(glob(file.getKey())), file.getValue() > 0, Boolean::logicalOr));
       if (!kinds.isEmpty() && kinds.size() <= MOST) {
         return kinds.entrySet().stream()
             .map(kind -> new FileKind(kind.getKey(), kind.getValue()))

@@ -112,10 +112,9 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
     return Stream.concat(
         work()
             .filter(one -> one.isDurable() || !one.hasResponse())
-            .map(
-                one ->
-                    repeated("reset connections before", one, Fault.disconnect(link()))
-                        .quickIf(!one.hasResponse())),
+            .map(one ->
+                repeated("reset connections before", one, Fault.disconnect(link()))
+                    .quickIf(!one.hasResponse())),
         Stream.of(flapping()));
   }
 
@@ -149,21 +148,13 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
     return Stream.concat(
         work()
             .filter(one -> one.role() != Role.OPAQUE)
-            .flatMap(
-                one ->
-                    Stream.of(
-                        once(
-                                "return 503 after processing",
-                                one,
-                                Fault.httpErrorAfter(link(), 503, 1))
-                            .quickIf(one.isDurable()),
-                        once(
-                            "return 500 after processing",
-                            one,
-                            Fault.httpErrorAfter(link(), 500, 1)),
-                        once("return 429 to", one, Fault.httpErrorBefore(link(), 429, 1)),
-                        repeated(
-                            "return 503 to each", one, Fault.httpErrorBefore(link(), 503, 1)))),
+            .flatMap(one ->
+                Stream.of(
+                    once("return 503 after processing", one, Fault.httpErrorAfter(link(), 503, 1))
+                        .quickIf(one.isDurable()),
+                    once("return 500 after processing", one, Fault.httpErrorAfter(link(), 500, 1)),
+                    once("return 429 to", one, Fault.httpErrorBefore(link(), 429, 1)),
+                    repeated("return 503 to each", one, Fault.httpErrorBefore(link(), 503, 1)))),
         Stream.of(mixed.underLoad(ofSeconds(2), 4 * Procedure.FEW)));
   }
 
@@ -183,13 +174,12 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
   Stream<Procedure> races() {
     return work()
         .filter(one -> one.role() != Role.READ)
-        .map(
-            one ->
-                once("delay and then burst", one, Fault.holdRequests(link()))
-                    .lasting(ofSeconds(1))
-                    .inject(one.hold())
-                    .heal(one.hold().atMost(1))
-                    .lasting(ofSeconds(1)));
+        .map(one ->
+            once("delay and then burst", one, Fault.holdRequests(link()))
+                .lasting(ofSeconds(1))
+                .inject(one.hold())
+                .heal(one.hold().atMost(1))
+                .lasting(ofSeconds(1)));
   }
 
   /**
@@ -264,17 +254,16 @@ record LinkExperiments(Member from, Member to, Discoveries seen) {
     Fault outage = Fault.partition(link(), cut);
     return work()
         .findFirst()
-        .map(
-            one -> {
-              Fault hold = one.hold().atMost(1);
-              return begun
-                  .support(hold)
-                  .then(
-                      new Instruction.Count(hold, 1),
-                      new Instruction.Await(one.timeout(), Procedure.FEW, false))
-                  .inject(outage)
-                  .heal(hold);
-            })
+        .map(one -> {
+          Fault hold = one.hold().atMost(1);
+          return begun
+              .support(hold)
+              .then(
+                  new Instruction.Count(hold, 1),
+                  new Instruction.Await(one.timeout(), Procedure.FEW, false))
+              .inject(outage)
+              .heal(hold);
+        })
         .orElse(begun.inject(outage))
         .lasting(length);
   }

@@ -31,10 +31,9 @@ record PointExperiments(ServiceExperiments application) {
         !sent.isEmpty() && sent.stream().noneMatch(one -> one.role() == Role.OPAQUE);
     return application.seen().points().stream()
         .filter(one -> application.nodes().contains(one.point().node().name()))
-        .filter(
-            one ->
-                one.isLocal()
-                    || !(areRequestsNamed || one.point().isAtStart() || application.isCluster()))
+        .filter(one ->
+            one.isLocal()
+                || !(areRequestsNamed || one.point().isAtStart() || application.isCluster()))
         .map(this::at);
   }
 

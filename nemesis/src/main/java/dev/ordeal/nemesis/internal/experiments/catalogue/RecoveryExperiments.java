@@ -200,19 +200,17 @@ record RecoveryExperiments(ClusterExperiments cluster) {
 
   /** A system need not call fsync. */
   private Stream<Procedure> stalledDisk() {
-    return cluster.ofLeader(
-        one ->
-            cluster.impairment(
-                "stall the disk of %s",
-                one, Fault.slowSync(one.targets(), CatchUpCondition.STALL), Mode.AVOIDABLE));
+    return cluster.ofLeader(one ->
+        cluster.impairment(
+            "stall the disk of %s",
+            one, Fault.slowSync(one.targets(), CatchUpCondition.STALL), Mode.AVOIDABLE));
   }
 
   /** A system that allocates its files in advance may need no space. */
   private Stream<Procedure> fullDisk() {
-    return cluster.ofLeader(
-        one ->
-            cluster.impairment(
-                "fill the disk of %s", one, Fault.fullDisk(one.targets()), Mode.AVOIDABLE));
+    return cluster.ofLeader(one ->
+        cluster.impairment(
+            "fill the disk of %s", one, Fault.fullDisk(one.targets()), Mode.AVOIDABLE));
   }
 
   private Stream<Procedure> partitionsOfMembers() {

@@ -248,15 +248,14 @@ record ServiceExperiments(
   Stream<Procedure> disturbedRestart(List<Shape> links) {
     return victims(Fault::kill).stream()
         .limit(keepsWrites() && !links.isEmpty() ? 1 : 0)
-        .map(
-            node -> {
-              Procedure down =
-                  loaded("restart and lose the first responses").inject(Fault.kill(one(node)));
-              for (Shape link : links) {
-                down = down.support(Fault.loseResponses(link, 1).atMost(1));
-              }
-              return down;
-            });
+        .map(node -> {
+          Procedure down =
+              loaded("restart and lose the first responses").inject(Fault.kill(one(node)));
+          for (Shape link : links) {
+            down = down.support(Fault.loseResponses(link, 1).atMost(1));
+          }
+          return down;
+        });
   }
 
   /**
@@ -327,11 +326,10 @@ record ServiceExperiments(
                 ? visiting(
                     node -> loaded(on("pause", node)).inject(Fault.pause(one(node))).lasting(PAUSE))
                 : changes.stream()
-                    .map(
-                        one ->
-                            holding("pause before", one, one.hold().atMost(1))
-                                .inject(Fault.pause(all()), Mode.AT_EVENT)
-                                .lasting(PAUSE));
+                    .map(one ->
+                        holding("pause before", one, one.hold().atMost(1))
+                            .inject(Fault.pause(all()), Mode.AT_EVENT)
+                            .lasting(PAUSE));
     return hasRoles() ? brief : Stream.concat(brief, pause(LinkExperiments.LONG).stream());
   }
 
@@ -344,12 +342,11 @@ record ServiceExperiments(
             .map(one -> one.hold().atMost(1));
     return victims(Fault::pause).stream()
         .findFirst()
-        .map(
-            node ->
-                hold.map(held -> begun.support(held).upTo(held, 1))
-                    .orElse(begun)
-                    .inject(Fault.pause(one(node)), Mode.AT_EVENT)
-                    .lasting(length));
+        .map(node ->
+            hold.map(held -> begun.support(held).upTo(held, 1))
+                .orElse(begun)
+                .inject(Fault.pause(one(node)), Mode.AT_EVENT)
+                .lasting(length));
   }
 
   /** The server keeps running, and so loses nothing. */
@@ -377,11 +374,10 @@ record ServiceExperiments(
   }
 
   Stream<Procedure> clockJumps() {
-    return visiting(
-        node ->
-            loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
-                .inject(strobe(one(node)))
-                .lasting(STROBE));
+    return visiting(node ->
+        loaded(nodes.size() == 1 ? "strobe the clock" : "strobe the clock of " + node)
+            .inject(strobe(one(node)))
+            .lasting(STROBE));
   }
 
   static Fault strobe(Targets nodes) {
@@ -401,24 +397,22 @@ record ServiceExperiments(
     Fault cut = Fault.partition(Shape.pair(nodes.get(0), String.join("+", services)));
     return Stream.of(this)
         .filter(any -> nodes.size() > 1 && !isCluster() && leaders() == 1 && treatsNodesAlike())
-        .map(
-            any ->
-                loaded("isolate the leader")
-                    .untilLeader(nodes)
-                    .inject(cut)
-                    .upToSuccessor(nodes, nodes.get(1), Leader.SUCCESSOR)
-                    .underLoad(MOMENT, Procedure.FEW)
-                    .reaching(Goal.POSSIBLE_SUCCESSOR));
+        .map(any ->
+            loaded("isolate the leader")
+                .untilLeader(nodes)
+                .inject(cut)
+                .upToSuccessor(nodes, nodes.get(1), Leader.SUCCESSOR)
+                .underLoad(MOMENT, Procedure.FEW)
+                .reaching(Goal.POSSIBLE_SUCCESSOR));
   }
 
   /** Cuts each replica off from some services in turn. */
   Stream<Procedure> isolations(Duration length, List<String> services) {
     return nodes.stream()
         .filter(any -> nodes.size() > 1 && !isCluster())
-        .map(
-            alone ->
-                loaded("isolate " + alone + " for " + TimeText.of(length))
-                    .inject(Fault.partition(Shape.pair(alone, String.join("+", services))))
-                    .lasting(length));
+        .map(alone ->
+            loaded("isolate " + alone + " for " + TimeText.of(length))
+                .inject(Fault.partition(Shape.pair(alone, String.join("+", services))))
+                .lasting(length));
   }
 }

@@ -229,10 +229,9 @@ final class StackCatalogue {
     return serviceOf(task)
         .filter(one -> !one.keepsWrites())
         .findAny()
-        .map(
-            any ->
-                "Crashes during '%s' were left out: %s may lose writes."
-                    .formatted(task.name(), service));
+        .map(any ->
+            "Crashes during '%s' were left out: %s may lose writes."
+                .formatted(task.name(), service));
   }
 
   private Stream<LinkExperiments> linksOf(ServiceExperiments application) {
@@ -289,10 +288,8 @@ final class StackCatalogue {
     var tolerant = ClusterNames.toleratingDamage(cluster);
     return services.stream()
         .filter(one -> one.isCluster() || tolerant.containsAll(one.nodes()))
-        .map(
-            one ->
-                new DamageExperiments(
-                    new ClusterExperiments(one, List.of()), cluster, hasSessions));
+        .map(one ->
+            new DamageExperiments(new ClusterExperiments(one, List.of()), cluster, hasSessions));
   }
 
   /** Only the links of its clients can be disturbed if a lone service runs elsewhere. */
@@ -336,10 +333,8 @@ final class StackCatalogue {
   /** Returns the dependencies that could fail over, but are not declared to. */
   List<String> withoutFailover() {
     return dependencies.stream()
-        .filter(
-            one ->
-                !one.service().failsOver()
-                    && fit.offers(Fault.failover(one.all(), Failover.READ_ONLY)))
+        .filter(one ->
+            !one.service().failsOver() && fit.offers(Fault.failover(one.all(), Failover.READ_ONLY)))
         .map(one -> one.service().name())
         .toList();
   }
@@ -390,15 +385,11 @@ final class StackCatalogue {
   private <T> List<Procedure> all(List<T> subjects, Function<T, Stream<Procedure>> experiments) {
     return subjects.stream()
         .flatMap(experiments)
-        .flatMap(
-            one ->
-                one
-                    .keeping(
-                        fault ->
-                            one.mainFaults().contains(fault)
-                                ? fit.allows(fault)
-                                : fit.offers(fault))
-                    .stream())
+        .flatMap(one ->
+            one
+                .keeping(fault ->
+                    one.mainFaults().contains(fault) ? fit.allows(fault) : fit.offers(fault))
+                .stream())
         .toList();
   }
 }

@@ -128,11 +128,9 @@ public record StackExperiments(
   /** Returns the services that are clusters by their declarations alone. */
   private static Stream<Services.Member> replicated(Cluster cluster) {
     return ClusterNames.asStack(cluster).all().stream()
-        .filter(
-            one ->
-                Discoveries.isCluster(one, Set.of())
-                    || (one.nodes().size() > 1
-                        && Leaders.of(cluster).among(one.nodes()).isPresent()));
+        .filter(one ->
+            Discoveries.isCluster(one, Set.of())
+                || (one.nodes().size() > 1 && Leaders.of(cluster).among(one.nodes()).isPresent()));
   }
 
   /**

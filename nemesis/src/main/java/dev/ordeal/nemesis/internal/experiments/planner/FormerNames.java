@@ -44,10 +44,9 @@ public record FormerNames(Map<String, List<String>> byName) {
                 one -> current(one.experiments()).map(names -> new Exclusion(names, one.reason())))
             .toList(),
         given.acceptances().stream()
-            .flatMap(
-                one ->
-                    current(one.experiments())
-                        .map(names -> new Acceptance(names, one.symptom(), one.reason())))
+            .flatMap(one ->
+                current(one.experiments())
+                    .map(names -> new Acceptance(names, one.symptom(), one.reason())))
             .toList(),
         given.cap(),
         given.failsFast(),

@@ -58,16 +58,14 @@ public record Planner(SelectedList list, Progress progress) {
         .findFirst()
         .map(some -> some.stream().map(one -> Group.of(one, List.of())).toList())
         .map(groups -> Session.of(number, Purpose.REPETITION, isCopy, groups))
-        .or(
-            () ->
-                first(backlog, backlog.due(any -> false), isCopy, false)
-                    .map(
-                        one ->
-                            Session.of(
-                                number,
-                                runsAlone(one) ? Purpose.ALONE : Purpose.LIST,
-                                isCopy,
-                                List.of(groupOf(one)))));
+        .or(() ->
+            first(backlog, backlog.due(any -> false), isCopy, false)
+                .map(one ->
+                    Session.of(
+                        number,
+                        runsAlone(one) ? Purpose.ALONE : Purpose.LIST,
+                        isCopy,
+                        List.of(groupOf(one)))));
   }
 
   /**
@@ -90,11 +88,10 @@ public record Planner(SelectedList list, Progress progress) {
         (mayHide ? backlog.dueAfter(reached, this::runsAlone) : backlog.due(this::runsAlone))
             .stream()
                 .filter(one -> !runsAlone(one))
-                .filter(
-                    one ->
-                        earlier.isEmpty()
-                            || !progress.hasFreshStacks()
-                            || list.accepted(one).equals(list.accepted(earlier.get(0))))
+                .filter(one ->
+                    earlier.isEmpty()
+                        || !progress.hasFreshStacks()
+                        || list.accepted(one).equals(list.accepted(earlier.get(0))))
                 .sorted(Comparator.comparing(one -> list.accepted(one).size()))
                 .toList();
     if (progress.hasFreshStacks() && overhead.justifiesFreshStack(due.size())) {
@@ -149,10 +146,9 @@ public record Planner(SelectedList list, Progress progress) {
     return progress.hasFreshStacks()
         && list.accepted(one).isEmpty()
         && one.sharing()
-            .filter(
-                what ->
-                    what.isOfFault()
-                        || (list.selection().isQuick() && !runsAlone(one) && !hasEndedChain(one)))
+            .filter(what ->
+                what.isOfFault()
+                    || (list.selection().isQuick() && !runsAlone(one) && !hasEndedChain(one)))
             .isPresent();
   }
 
@@ -198,14 +194,13 @@ public record Planner(SelectedList list, Progress progress) {
   public boolean awaitsLateDamage(List<Experiment> some) {
     Selection selection = list.selection();
     return some.stream()
-        .anyMatch(
-            one ->
-                !list.accepted(one).isEmpty()
-                    || (one.has(Trait.DAMAGES_LATE)
-                        && (one.has(Trait.RANDOM) || !runsAlone(one))
-                        && selection.cap().isEmpty()
-                        && !selection.isQuick()
-                        && !selection.names(one.name())));
+        .anyMatch(one ->
+            !list.accepted(one).isEmpty()
+                || (one.has(Trait.DAMAGES_LATE)
+                    && (one.has(Trait.RANDOM) || !runsAlone(one))
+                    && selection.cap().isEmpty()
+                    && !selection.isQuick()
+                    && !selection.names(one.name())));
   }
 
   /** Returns the selected experiments that no session has taken. */

@@ -42,12 +42,11 @@ record Repetitions(Progress progress) {
     var repeated = all().flatMap(one -> one.hosts().stream()).toList();
     return progress
         .begun()
-        .map(
-            group ->
-                group.members().stream()
-                    .filter(one -> !one.has(Trait.NEEDS_OWN_STACK))
-                    .filter(one -> repeated.stream().noneMatch(one::is))
-                    .toList())
+        .map(group ->
+            group.members().stream()
+                .filter(one -> !one.has(Trait.NEEDS_OWN_STACK))
+                .filter(one -> repeated.stream().noneMatch(one::is))
+                .toList())
         .filter(rest -> rest.size() > 1 && rest.stream().anyMatch(suspect::is))
         .findFirst()
         .orElse(List.of());

@@ -62,11 +62,10 @@ public final class SelectedList {
         .filter(one -> one.has(Trait.MEASURES_REACTION) && one.target().equals(target))
         .filter(one -> selection.exclusion(one).isEmpty())
         .findFirst()
-        .ifPresent(
-            one -> {
-              measurements.put(target, one);
-              omissions.remove(one.name());
-            });
+        .ifPresent(one -> {
+          measurements.put(target, one);
+          omissions.remove(one.name());
+        });
   }
 
   /** Returns what the user wants. */

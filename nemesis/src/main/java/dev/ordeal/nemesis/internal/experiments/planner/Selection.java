@@ -97,9 +97,8 @@ public record Selection(
    */
   public List<String> waivers(List<Experiment> some) {
     return some.stream()
-        .filter(
-            one ->
-                accepted(one).stream().map(Symptom::anomaly).anyMatch(HangRule.HUNG_CALL::equals))
+        .filter(one ->
+            accepted(one).stream().map(Symptom::anomaly).anyMatch(HangRule.HUNG_CALL::equals))
         .map(one -> Gap.of(Gap.Cause.SILENCE_UNDETECTABLE, one.target(), "").code())
         .distinct()
         .toList();
@@ -122,10 +121,9 @@ public record Selection(
     }
     return exclusion(one)
         .map(why -> new Omission(Reason.EXCLUDED, "excluded: " + why.reason()))
-        .or(
-            () ->
-                shard
-                    .filter(own -> key.isPresent() && !own.has(key.getAsInt()))
-                    .map(own -> new Omission(Reason.OTHER_SHARD, "in another shard")));
+        .or(() ->
+            shard
+                .filter(own -> key.isPresent() && !own.has(key.getAsInt()))
+                .map(own -> new Omission(Reason.OTHER_SHARD, "in another shard")));
   }
 }

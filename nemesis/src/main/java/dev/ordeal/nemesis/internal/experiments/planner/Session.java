@@ -79,9 +79,8 @@ public record Session(
   /** Returns a copy that runs what the planner has chosen. */
   public Session running(Optional<Group> next) {
     var rest = planned.stream().skip(1).toList();
-    return next.map(
-            group ->
-                new Session(number, purpose, isCopy, State.BUSY, and(begun, group), rest, times))
+    return next.map(group ->
+            new Session(number, purpose, isCopy, State.BUSY, and(begun, group), rest, times))
         .orElse(in(State.TRAILING));
   }
 

@@ -41,13 +41,12 @@ record Estimate(
   private static List<Experiment> withSharedFaults(List<Experiment> due) {
     var faults = new HashSet<Experiment.Sharing>();
     return due.stream()
-        .filter(
-            one ->
-                one.has(Experiment.Trait.NEEDS_OWN_STACK)
-                    || one.sharing()
-                        .filter(Experiment.Sharing::isOfFault)
-                        .map(faults::add)
-                        .orElse(true))
+        .filter(one ->
+            one.has(Experiment.Trait.NEEDS_OWN_STACK)
+                || one.sharing()
+                    .filter(Experiment.Sharing::isOfFault)
+                    .map(faults::add)
+                    .orElse(true))
         .toList();
   }
 

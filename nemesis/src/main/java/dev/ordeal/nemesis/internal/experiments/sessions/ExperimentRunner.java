@@ -175,11 +175,10 @@ public final class ExperimentRunner implements ListRun {
     options
         .reaction()
         .tolerance()
-        .ifPresent(
-            declared ->
-                dispatcher.planner().list().mustShowSurvival().stream()
-                    .filter(one -> !waivers.cover(Goals.untestedLoss(one, declared.nodes())))
-                    .forEach(one -> losses.put(one, declared.nodes())));
+        .ifPresent(declared ->
+            dispatcher.planner().list().mustShowSurvival().stream()
+                .filter(one -> !waivers.cover(Goals.untestedLoss(one, declared.nodes())))
+                .forEach(one -> losses.put(one, declared.nodes())));
     return losses;
   }
 
@@ -370,12 +369,11 @@ public final class ExperimentRunner implements ListRun {
     sessions.add(session);
     session
         .error()
-        .or(
-            () ->
-                session
-                    .result()
-                    .flatMap(one -> one.execution().error())
-                    .map(one -> new HarnessFailure("the trial was aborted: " + one, one)))
+        .or(() ->
+            session
+                .result()
+                .flatMap(one -> one.execution().error())
+                .map(one -> new HarnessFailure("the trial was aborted: " + one, one)))
         .ifPresent(error -> failed(session, error));
     ExperimentJudge judge = board.judge();
     boolean hasFailedBaseline = session.hasFailedBaseline();

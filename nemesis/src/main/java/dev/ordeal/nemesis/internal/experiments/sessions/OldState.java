@@ -45,10 +45,9 @@ record OldState(Stacks stacks, Control control) {
   private static boolean works(Verdict verdict) {
     return verdict.anomalies().isEmpty()
         && verdict.evidence().causes().stream()
-            .noneMatch(
-                gap ->
-                    gap.isOfRecovery()
-                        || gap.cause() == Gap.Cause.NO_SUCCESS
-                        || gap.cause().obligation() == Obligation.Kind.OBSERVER);
+            .noneMatch(gap ->
+                gap.isOfRecovery()
+                    || gap.cause() == Gap.Cause.NO_SUCCESS
+                    || gap.cause().obligation() == Obligation.Kind.OBSERVER);
   }
 }

@@ -97,11 +97,10 @@ final class Scoreboard {
       boolean hasEnded =
           row.status() != Status.NOT_RUN
               || row.attempt()
-                  .filter(
-                      one ->
-                          one.ending() == ExperimentLog.Ending.SKIPPED
-                              || (one.ending() == ExperimentLog.Ending.CHECKED
-                                  && one.goals().missed().isPresent()))
+                  .filter(one ->
+                      one.ending() == ExperimentLog.Ending.SKIPPED
+                          || (one.ending() == ExperimentLog.Ending.CHECKED
+                              && one.goals().missed().isPresent()))
                   .isPresent();
       if (hasEnded
           && !open.contains(row.name())

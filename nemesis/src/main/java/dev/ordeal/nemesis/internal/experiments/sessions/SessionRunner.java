@@ -127,10 +127,9 @@ final class SessionRunner implements ListSession, TrialRun.Opener {
   void forgetCluster() {
     list = Optional.empty();
     result =
-        result.map(
-            one ->
-                new TrialRun.Result(
-                    shared.settings.faults(), one.execution(), one.verdict(), one.report()));
+        result.map(one ->
+            new TrialRun.Result(
+                shared.settings.faults(), one.execution(), one.verdict(), one.report()));
   }
 
   private Session state() {

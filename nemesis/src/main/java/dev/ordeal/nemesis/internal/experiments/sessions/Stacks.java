@@ -125,10 +125,8 @@ final class Stacks {
     FirstStart start =
         survey
             .map(StartSurvey::start)
-            .orElseGet(
-                () ->
-                    FirstStart.plain(
-                        backend.open(site.get().with(FirstStartHook.class, UNDER_LOAD))));
+            .orElseGet(() ->
+                FirstStart.plain(backend.open(site.get().with(FirstStartHook.class, UNDER_LOAD))));
     try {
       inspect(start.cluster());
     } catch (RuntimeException unsuitable) {
@@ -156,14 +154,13 @@ final class Stacks {
         survey.stream()
             .flatMap(one -> one.distinctChanges().entrySet().stream())
             .filter(one -> !settings.expectsFailedRestart(one.getValue(), cluster))
-            .map(
-                one ->
-                    new FirstStartCrash(
-                        services
-                            .flatMap(all -> all.of(one.getValue()))
-                            .map(Services.Member::name)
-                            .orElse(one.getValue()),
-                        one.getKey()))
+            .map(one ->
+                new FirstStartCrash(
+                    services
+                        .flatMap(all -> all.of(one.getValue()))
+                        .map(Services.Member::name)
+                        .orElse(one.getValue()),
+                    one.getKey()))
             .toList();
   }
 

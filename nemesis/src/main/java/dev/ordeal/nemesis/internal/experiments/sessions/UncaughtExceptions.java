@@ -34,14 +34,13 @@ final class UncaughtExceptions {
    */
   List<String> drain() {
     var notes = new LinkedHashMap<String, String>();
-    logs.forEach(
-        (node, log) ->
-            unread(node, log)
-                .lines()
-                .filter(line -> line.contains("xception in thread") || line.contains("ncaught"))
-                .flatMap(line -> REPORT.matcher(Secrets.redact(line)).results().limit(1))
-                .map(found -> "A thread of " + node + " died: " + found.group())
-                .forEach(note -> notes.putIfAbsent(note.replaceAll("\\d", ""), note)));
+    logs.forEach((node, log) ->
+        unread(node, log)
+            .lines()
+            .filter(line -> line.contains("xception in thread") || line.contains("ncaught"))
+            .flatMap(line -> REPORT.matcher(Secrets.redact(line)).results().limit(1))
+            .map(found -> "A thread of " + node + " died: " + found.group())
+            .forEach(note -> notes.putIfAbsent(note.replaceAll("\\d", ""), note)));
     return notes.values().stream().limit(MOST_NOTES).toList();
   }
 

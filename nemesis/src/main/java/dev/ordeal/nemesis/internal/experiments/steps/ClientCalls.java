@@ -149,10 +149,9 @@ final class ClientCalls {
         calls.stream().filter(Call::isOk).map(one -> Interval.of(one, one, end(one)));
     Stream<Interval> partial =
         series().stream()
-            .map(
-                one ->
-                    Interval.of(
-                        calls.get(one.first), calls.get(one.last), calls.get(one.last).began()));
+            .map(one ->
+                Interval.of(
+                    calls.get(one.first), calls.get(one.last), calls.get(one.last).began()));
     return Stream.concat(partial, late).reduce(complete(), Interval::orLonger);
   }
 

@@ -147,9 +147,8 @@ final class Discovery {
   private Map<SeenRequest, Long> counts() {
     var counts = new LinkedHashMap<SeenRequest, Long>();
     byService()
-        .forEach(
-            (key, alike) ->
-                counts.put(key, alike.stream().mapToLong(LinkRequests.Request::count).sum()));
+        .forEach((key, alike) ->
+            counts.put(key, alike.stream().mapToLong(LinkRequests.Request::count).sum()));
     return counts;
   }
 
@@ -157,22 +156,21 @@ final class Discovery {
   private List<SeenRequest> requests(int least, long now) {
     var found = new ArrayList<SeenRequest>();
     counts()
-        .forEach(
-            (one, total) -> {
-              long count = total - before.getOrDefault(one, 0L);
-              if (one.role() == Role.HANDSHAKE) {
-                found.add(one);
-              } else if (count >= least) {
-                found.add(
-                    new SeenRequest(
-                        one.from(),
-                        one.to(),
-                        one.name(),
-                        one.role(),
-                        one.hasResponse(),
-                        Duration.ofNanos((now - start) / count)));
-              }
-            });
+        .forEach((one, total) -> {
+          long count = total - before.getOrDefault(one, 0L);
+          if (one.role() == Role.HANDSHAKE) {
+            found.add(one);
+          } else if (count >= least) {
+            found.add(
+                new SeenRequest(
+                    one.from(),
+                    one.to(),
+                    one.name(),
+                    one.role(),
+                    one.hasResponse(),
+                    Duration.ofNanos((now - start) / count)));
+          }
+        });
     found.sort(Comparator.comparing(one -> ORDER.indexOf(one.role())));
     return found;
   }
@@ -288,10 +286,9 @@ final class Discovery {
   Discoveries soFar(long now) {
     var points =
         plan.events().points().stream()
-            .filter(
-                one ->
-                    earlyPoints.contains(one.point().name())
-                        || (one.isLocal() && plan.testsLatePointsOf(one.point().node())))
+            .filter(one ->
+                earlyPoints.contains(one.point().name())
+                    || (one.isLocal() && plan.testsLatePointsOf(one.point().node())))
             .toList();
     int connections =
         cluster
@@ -334,16 +331,14 @@ final class Discovery {
     var idle = new HashSet<String>();
     cluster
         .capability(Traffic.class)
-        .ifPresent(
-            traffic -> {
-              stack
-                  .all()
-                  .forEach(
-                      one -> one.dependencies().forEach(to -> idle.add(linkName(one.name(), to))));
-              traffic
-                  .ever()
-                  .forEach(link -> idle.remove(linkName(service(link.from()), service(link.to()))));
-            });
+        .ifPresent(traffic -> {
+          stack
+              .all()
+              .forEach(one -> one.dependencies().forEach(to -> idle.add(linkName(one.name(), to))));
+          traffic
+              .ever()
+              .forEach(link -> idle.remove(linkName(service(link.from()), service(link.to()))));
+        });
     return idle;
   }
 

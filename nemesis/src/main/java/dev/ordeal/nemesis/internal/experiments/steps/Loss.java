@@ -47,12 +47,11 @@ final class Loss {
     }
     return ends(open.get(0))
         .filter(end -> chosen.size() < size && nodes.contains(end))
-        .flatMap(
-            end -> {
-              var more = new HashSet<>(chosen);
-              more.add(end);
-              return covers(more, open, nodes, size);
-            });
+        .flatMap(end -> {
+          var more = new HashSet<>(chosen);
+          more.add(end);
+          return covers(more, open, nodes, size);
+        });
   }
 
   private static Stream<String> ends(Link link) {

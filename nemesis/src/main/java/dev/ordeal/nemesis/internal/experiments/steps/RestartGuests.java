@@ -196,11 +196,10 @@ final class RestartGuests implements Guests {
 
   private boolean isHeld(Admit own, List<LinkRequests.Held> held) {
     return held.stream()
-        .anyMatch(
-            one ->
-                one.link().from().equals(node)
-                    && one.name().equals(own.request().name())
-                    && one.isResponse() == own.isResponse());
+        .anyMatch(one ->
+            one.link().from().equals(node)
+                && one.name().equals(own.request().name())
+                && one.isResponse() == own.isResponse());
   }
 
   /**
@@ -223,11 +222,8 @@ final class RestartGuests implements Guests {
     boolean isHostHeld = isHeld(own, held);
     var lost =
         admitted.stream()
-            .filter(
-                one ->
-                    !isHostHeld
-                        || !isHeld(one.own, held)
-                        || !operations.isAnyWaiting(one.operations))
+            .filter(one ->
+                !isHostHeld || !isHeld(one.own, held) || !operations.isAnyWaiting(one.operations))
             .toList();
     admitted.removeAll(lost);
     var steps = new ArrayList<>(lost.stream().map(this::dismiss).toList());

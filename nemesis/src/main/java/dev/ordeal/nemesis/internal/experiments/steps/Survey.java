@@ -59,16 +59,14 @@ final class Survey {
     var before = byName(atStart);
     var baseline = byName(atBaseline.orElse(now));
     byName(now)
-        .forEach(
-            (key, alike) -> {
-              long early = count(before.getOrDefault(key, List.of()));
-              var underLoad = baseline.getOrDefault(key, List.of());
-              long count = count(underLoad) - early;
-              if (alike.stream().anyMatch(one -> one.role().compareTo(Role.WRITE) >= 0)) {
-                all.addAll(
-                    items(alike, sent(alike, early, count), count > 0 ? underLoad : List.of()));
-              }
-            });
+        .forEach((key, alike) -> {
+          long early = count(before.getOrDefault(key, List.of()));
+          var underLoad = baseline.getOrDefault(key, List.of());
+          long count = count(underLoad) - early;
+          if (alike.stream().anyMatch(one -> one.role().compareTo(Role.WRITE) >= 0)) {
+            all.addAll(items(alike, sent(alike, early, count), count > 0 ? underLoad : List.of()));
+          }
+        });
     var byKind = new TreeMap<String, List<String>>();
     for (Procedure one : listed.values()) {
       one.kinds()

@@ -18,11 +18,10 @@ class FileKindTest {
     for (var file : files) {
       assertThat(kinds)
           .as(file.getKey())
-          .anyMatch(
-              kind ->
-                  FileSystems.getDefault()
-                      .getPathMatcher("glob:" + kind.glob())
-                      .matches(Path.of(file.getKey())));
+          .anyMatch(kind ->
+              FileSystems.getDefault()
+                  .getPathMatcher("glob:" + kind.glob())
+                  .matches(Path.of(file.getKey())));
     }
     return kinds.stream().map(FileKind::name).toList();
   }

@@ -79,79 +79,73 @@ class PlannerPropertiesTest {
 
   @Test
   void each_selected_experiment_of_a_correct_system_runs_once_and_passes() {
-    forEachSeed(
-        random -> {
-          Wishes wishes = wishes(random);
-          SelectedList list =
-              (random.nextBoolean() ? wishes.cap(10_000) : wishes).of(catalogue(random));
-          FakeRun run = run(list, Set.of(), random);
+    forEachSeed(random -> {
+      Wishes wishes = wishes(random);
+      SelectedList list =
+          (random.nextBoolean() ? wishes.cap(10_000) : wishes).of(catalogue(random));
+      FakeRun run = run(list, Set.of(), random);
 
-          assertThat(ran(run)).containsExactlyInAnyOrderElementsOf(names(list.selected()));
-          assertThat(with(Status.PASSED, run)).isEqualTo(names(list.selected()));
-        });
+      assertThat(ran(run)).containsExactlyInAnyOrderElementsOf(names(list.selected()));
+      assertThat(with(Status.PASSED, run)).isEqualTo(names(list.selected()));
+    });
   }
 
   @Test
   void planted_failures_are_blamed_on_their_causes_and_all_others_pass() {
-    forEachSeed(
-        random -> {
-          SelectedList list = wishes(random).of(catalogue(random));
-          Set<String> culprits = some(list, 1 + random.nextInt(3), random);
-          FakeRun run = run(list, culprits, random);
+    forEachSeed(random -> {
+      SelectedList list = wishes(random).of(catalogue(random));
+      Set<String> culprits = some(list, 1 + random.nextInt(3), random);
+      FakeRun run = run(list, culprits, random);
 
-          assertThat(with(Status.FAILED, run)).containsExactlyInAnyOrderElementsOf(culprits);
-          assertThat(with(Status.PASSED, run)).hasSize(list.selected().size() - culprits.size());
-        });
+      assertThat(with(Status.FAILED, run)).containsExactlyInAnyOrderElementsOf(culprits);
+      assertThat(with(Status.PASSED, run)).hasSize(list.selected().size() - culprits.size());
+    });
   }
 
   @Test
   void no_invalid_session_is_dropped_even_without_time_to_find_its_cause() {
-    forEachSeed(
-        random -> {
-          SelectedList list = wishes(random).cap(1 + random.nextInt(100)).of(catalogue(random));
-          FakeRun run = run(list, some(list, 4, random), random);
+    forEachSeed(random -> {
+      SelectedList list = wishes(random).cap(1 + random.nextInt(100)).of(catalogue(random));
+      FakeRun run = run(list, some(list, 4, random), random);
 
-          var invalid = new HashSet<>(run.verdicts().keySet());
-          invalid.removeIf(number -> run.verdicts().get(number).anomalies().isEmpty());
-          assertThat(run.judge().blames().stream().map(one -> one.session().number()).distinct())
-              .containsExactlyInAnyOrderElementsOf(invalid);
-          assertThat(with(Status.FAILED, run).isEmpty()).isEqualTo(invalid.isEmpty());
-        });
+      var invalid = new HashSet<>(run.verdicts().keySet());
+      invalid.removeIf(number -> run.verdicts().get(number).anomalies().isEmpty());
+      assertThat(run.judge().blames().stream().map(one -> one.session().number()).distinct())
+          .containsExactlyInAnyOrderElementsOf(invalid);
+      assertThat(with(Status.FAILED, run).isEmpty()).isEqualTo(invalid.isEmpty());
+    });
   }
 
   @Test
   void the_shards_add_up_to_the_whole_and_overlap_only_in_measurements() {
-    forEachSeed(
-        random -> {
-          var catalogue = catalogue(random);
-          Wishes wishes = wishes(random);
-          var whole = wishes.of(catalogue).selected();
-          var all = new ArrayList<String>();
-          int count = 2 + random.nextInt(3);
-          for (int index = 1; index <= count; index++) {
-            all.addAll(ran(run(wishes.shard(index, count).of(catalogue), Set.of(), random)));
-          }
+    forEachSeed(random -> {
+      var catalogue = catalogue(random);
+      Wishes wishes = wishes(random);
+      var whole = wishes.of(catalogue).selected();
+      var all = new ArrayList<String>();
+      int count = 2 + random.nextInt(3);
+      for (int index = 1; index <= count; index++) {
+        all.addAll(ran(run(wishes.shard(index, count).of(catalogue), Set.of(), random)));
+      }
 
-          assertThat(all).hasSameElementsAs(names(whole));
-          assertThat(whole)
-              .filteredOn(one -> Collections.frequency(all, one.name()) > 1)
-              .allMatch(one -> one.has(Trait.MEASURES_REACTION));
-        });
+      assertThat(all).hasSameElementsAs(names(whole));
+      assertThat(whole)
+          .filteredOn(one -> Collections.frequency(all, one.name()) > 1)
+          .allMatch(one -> one.has(Trait.MEASURES_REACTION));
+    });
   }
 
   @Test
   void a_stack_is_shared_only_by_experiments_that_may_and_that_accept_the_same() {
-    forEachSeed(
-        random -> {
-          SelectedList list = wishes(random).of(catalogue(random));
+    forEachSeed(random -> {
+      SelectedList list = wishes(random).of(catalogue(random));
 
-          for (Session session : run(list, Set.of(), random).planner().progress().sessions()) {
-            assertThat(session.hosts().stream().map(list::accepted).distinct()).hasSizeLessThan(2);
-            assertThat(session.hosts())
-                .filteredOn(any -> session.hosts().size() > 1)
-                .noneMatch(
-                    one -> one.has(Trait.NEEDS_OWN_STACK) || one.has(Trait.PREFERS_OWN_STACK));
-          }
-        });
+      for (Session session : run(list, Set.of(), random).planner().progress().sessions()) {
+        assertThat(session.hosts().stream().map(list::accepted).distinct()).hasSizeLessThan(2);
+        assertThat(session.hosts())
+            .filteredOn(any -> session.hosts().size() > 1)
+            .noneMatch(one -> one.has(Trait.NEEDS_OWN_STACK) || one.has(Trait.PREFERS_OWN_STACK));
+      }
+    });
   }
 }

@@ -57,10 +57,9 @@ class SurveyTest {
     send("app-1", "INSERT errors", Role.COMMIT, 9, "errors");
 
     assertThat(survey.items())
-        .extracting(
-            one ->
-                "%s %s %s %s %s"
-                    .formatted(one.kind(), one.link(), one.name(), one.sent(), one.experiments()))
+        .extracting(one ->
+            "%s %s %s %s %s"
+                .formatted(one.kind(), one.link(), one.name(), one.sent(), one.experiments()))
         .containsExactly(
             "REQUEST app->db INSERT versions AT_START []",
             "REQUEST app->db INSERT orders REGULARLY [app: kill before INSERT orders to db]",

@@ -30,14 +30,13 @@ final class ObservedValues {
     invocations.stream()
         .filter(at -> history.outcome(at) == Type.OK)
         .sorted(Comparator.comparing(history::partner))
-        .forEach(
-            at -> {
-              int end = history.partner(at);
-              List<String> texts = values.after(read.at(end));
-              if (!texts.isEmpty()) {
-                held.put(at, new Held(history.time(end), end, texts, true));
-              }
-            });
+        .forEach(at -> {
+          int end = history.partner(at);
+          List<String> texts = values.after(read.at(end));
+          if (!texts.isEmpty()) {
+            held.put(at, new Held(history.time(end), end, texts, true));
+          }
+        });
     return held;
   }
 

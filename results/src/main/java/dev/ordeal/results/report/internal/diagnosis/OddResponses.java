@@ -95,10 +95,8 @@ public final class OddResponses {
   private Optional<Odd> odd(Op acknowledgement) {
     return censuses
         .computeIfAbsent(acknowledgement.f(), this::census)
-        .map(
-            all ->
-                new Odd(
-                    acknowledgement.f(), ResponseShape.of(acknowledgement).orElse(all.first), all))
+        .map(all ->
+            new Odd(acknowledgement.f(), ResponseShape.of(acknowledgement).orElse(all.first), all))
         .filter(one -> !one.shape.equals(one.census.usual));
   }
 

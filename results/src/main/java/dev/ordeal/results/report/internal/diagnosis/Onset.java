@@ -78,10 +78,9 @@ public record Onset(History history, Anomaly anomaly, List<Episode> episodes) {
     long worked =
         Requests.in(history).involving(nodes).where(at -> at < injected).lastSuccessBegan();
     return indexes()
-        .filter(
-            i ->
-                episodes.get(i).faults().stream()
-                    .anyMatch(one -> one.equals(last.get()) || isCrash(one, nodes, worked)))
+        .filter(i ->
+            episodes.get(i).faults().stream()
+                .anyMatch(one -> one.equals(last.get()) || isCrash(one, nodes, worked)))
         .findFirst();
   }
 

@@ -98,12 +98,10 @@ public final class WitnessCycle {
     return saw(a, b)
         .or(() -> missed(a, b))
         .or(() -> overwrote(a, b))
-        .or(
-            () ->
-                a.end() < b.begin()
-                    ? a.before(
-                        Reason.ENDED_BEFORE, a.who() + " completed before " + b.who() + " began")
-                    : Optional.empty());
+        .or(() ->
+            a.end() < b.begin()
+                ? a.before(Reason.ENDED_BEFORE, a.who() + " completed before " + b.who() + " began")
+                : Optional.empty());
   }
 
   private static Optional<Step> saw(WitnessTransaction a, WitnessTransaction b) {
@@ -117,10 +115,8 @@ public final class WitnessCycle {
     return b.writes().stream()
         .filter(write -> a.reads().stream().anyMatch(read -> isBefore(read, write, b)))
         .findFirst()
-        .flatMap(
-            write ->
-                a.before(
-                    Reason.MISSED, a.who() + " did not see " + b.who() + "'s " + write.text()));
+        .flatMap(write ->
+            a.before(Reason.MISSED, a.who() + " did not see " + b.who() + "'s " + write.text()));
   }
 
   /** Returns whether a read saw a key as it was before a write. Lists grow; values are replaced. */

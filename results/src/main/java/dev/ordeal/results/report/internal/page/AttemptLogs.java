@@ -45,12 +45,11 @@ final class AttemptLogs {
         session.directory(),
         session.info().cluster().nodes(),
         session.info().began(),
-        ThreadDumps.without(
-            (node, line) -> {
-              if (!line.text().startsWith("\t") && !line.text().isBlank()) {
-                all.forEach(one -> one.offer(node, line));
-              }
-            }));
+        ThreadDumps.without((node, line) -> {
+          if (!line.text().startsWith("\t") && !line.text().isBlank()) {
+            all.forEach(one -> one.offer(node, line));
+          }
+        }));
     return all;
   }
 

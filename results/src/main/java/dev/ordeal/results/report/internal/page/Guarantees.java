@@ -71,12 +71,11 @@ final class Guarantees {
         .filter(checker::startsWith)
         .map(begin -> ofLevel(begin, checker.substring(begin.length())))
         .findFirst()
-        .or(
-            () ->
-                ALL.entrySet().stream()
-                    .filter(one -> checker.startsWith(one.getKey()))
-                    .map(Map.Entry::getValue)
-                    .findFirst())
+        .or(() ->
+            ALL.entrySet().stream()
+                .filter(one -> checker.startsWith(one.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst())
         .orElse("");
   }
 }

@@ -194,15 +194,14 @@ public final class PageData {
   List<List<String>> obligations() {
     return verdict().map(Verdict::evidence).orElse(Evidence.none()).obligations().stream()
         .sorted(Comparator.comparing(Obligation::status))
-        .map(
-            one ->
-                List.of(
-                    ValueText.escape(one.name(), WORDS),
-                    one.status() == Obligation.Status.NOT_APPLICABLE
-                        ? "not tested"
-                        : one.status().name().toLowerCase(Locale.ROOT),
-                    ValueText.escape(String.join(", ", one.codes()), WORDS),
-                    ValueText.message(one.detail(), WORDS)))
+        .map(one ->
+            List.of(
+                ValueText.escape(one.name(), WORDS),
+                one.status() == Obligation.Status.NOT_APPLICABLE
+                    ? "not tested"
+                    : one.status().name().toLowerCase(Locale.ROOT),
+                ValueText.escape(String.join(", ", one.codes()), WORDS),
+                ValueText.message(one.detail(), WORDS)))
         .toList();
   }
 

@@ -26,10 +26,8 @@ final class PageDiagram {
       var diagram = Diagram.read(file);
       boolean isCurrent =
           anomalies.stream()
-              .anyMatch(
-                  one ->
-                      one.name().equals(diagram.anomaly())
-                          && one.breaks().index() == diagram.breaks());
+              .anyMatch(one ->
+                  one.name().equals(diagram.anomaly()) && one.breaks().index() == diagram.breaks());
       return isCurrent ? diagram.plain() : null;
     } catch (CorruptRunException damaged) {
       var why = List.of("all messages, because of a damaged file: " + damaged.getMessage());

@@ -24,14 +24,13 @@ final class PageLanes {
   private PageLanes(History history) {
     history
         .invocations()
-        .forEach(
-            at -> {
-              began.putIfAbsent(history.process(at), at);
-              int end = history.partner(at);
-              if (end >= 0 && history.type(end) == Type.INFO) {
-                crashed.put(history.process(at), end);
-              }
-            });
+        .forEach(at -> {
+          began.putIfAbsent(history.process(at), at);
+          int end = history.partner(at);
+          if (end >= 0 && history.type(end) == Type.INFO) {
+            crashed.put(history.process(at), end);
+          }
+        });
   }
 
   static int of(RunInfo info, History history) {

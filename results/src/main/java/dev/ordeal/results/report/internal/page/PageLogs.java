@@ -41,17 +41,16 @@ final class PageLogs {
           run,
           List.of(node),
           began,
-          ThreadDumps.without(
-              (any, line) -> {
-                roles.readLogLine(node, line.nanos(), line.text());
-                for (int i = 0; i < nearest.size(); i++) {
-                  PriorityQueue<Line> lines = nearest.get(i);
-                  lines.add(line);
-                  if (lines.size() > (i == 0 ? MOST : MOST_ELSEWHERE)) {
-                    lines.remove();
-                  }
-                }
-              }));
+          ThreadDumps.without((any, line) -> {
+            roles.readLogLine(node, line.nanos(), line.text());
+            for (int i = 0; i < nearest.size(); i++) {
+              PriorityQueue<Line> lines = nearest.get(i);
+              lines.add(line);
+              if (lines.size() > (i == 0 ? MOST : MOST_ELSEWHERE)) {
+                lines.remove();
+              }
+            }
+          }));
       List<Line> kept = nearest.stream().flatMap(lines -> lines.stream()).distinct().toList();
       if (!kept.isEmpty()) {
         data.put(node, plain(kept));
@@ -70,10 +69,8 @@ final class PageLogs {
     var sorted = new ArrayList<>(lines);
     sorted.sort(Comparator.comparing(Line::nanos).thenComparing(Line::number));
     return sorted.stream()
-        .map(
-            line ->
-                List.<Object>of(
-                    PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))
+        .map(line ->
+            List.<Object>of(PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))
         .toList();
   }
 }

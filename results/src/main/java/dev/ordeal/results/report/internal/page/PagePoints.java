@@ -30,21 +30,19 @@ final class PagePoints {
     Function<AppliedFault, String> blame =
         fault -> suspect.filter(one -> one.faults().contains(fault)).map(Suspect::label).orElse("");
     return PointTable.of(timeline)
-        .map(
-            table ->
-                Map.of(
-                    "summary",
-                    table.summary(),
-                    "brokenHooks",
-                    table.brokenHooks().stream().map(PagePoints::text).toList(),
-                    "rows",
-                    table.rows().stream()
-                        .sorted(
-                            Comparator.comparing(
-                                (Row row) ->
-                                    row.faults().stream().map(blame).allMatch(String::isEmpty)))
-                        .map(row -> row(row, timeline.faults(), blame))
-                        .toList()));
+        .map(table ->
+            Map.of(
+                "summary",
+                table.summary(),
+                "brokenHooks",
+                table.brokenHooks().stream().map(PagePoints::text).toList(),
+                "rows",
+                table.rows().stream()
+                    .sorted(
+                        Comparator.comparing((Row row) ->
+                            row.faults().stream().map(blame).allMatch(String::isEmpty)))
+                    .map(row -> row(row, timeline.faults(), blame))
+                    .toList()));
   }
 
   private static Map<String, Object> row(
@@ -59,15 +57,14 @@ final class PagePoints {
         found.isAtStart(),
         "faults",
         row.faults().stream()
-            .map(
-                fault ->
-                    Map.of(
-                        "at",
-                        all.indexOf(fault),
-                        "name",
-                        text(PointText.noun(fault)),
-                        "blame",
-                        blame.apply(fault)))
+            .map(fault ->
+                Map.of(
+                    "at",
+                    all.indexOf(fault),
+                    "name",
+                    text(PointText.noun(fault)),
+                    "blame",
+                    blame.apply(fault)))
             .toList(),
         "stack",
         // The agent records an unknown line as -1.
@@ -83,13 +80,12 @@ final class PagePoints {
     String place = at < 0 ? "" : "(" + point.substring(at + AT.length());
     String method = point.substring(point.indexOf(' ') + 1) + "(";
     return IntStream.range(0, found.stack().size())
-        .filter(
-            i -> {
-              String frame = found.stack().get(i);
-              return at < 0
-                  ? frame.startsWith(method)
-                  : frame.endsWith(place + ")") || frame.contains(place + ":");
-            })
+        .filter(i -> {
+          String frame = found.stack().get(i);
+          return at < 0
+              ? frame.startsWith(method)
+              : frame.endsWith(place + ")") || frame.contains(place + ":");
+        })
         .findFirst()
         .orElse(-1);
   }

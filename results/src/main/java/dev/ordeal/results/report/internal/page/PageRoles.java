@@ -80,12 +80,11 @@ final class PageRoles {
       lines
           .map(line -> List.of(line.split(" ")))
           .filter(words -> words.get(0).matches("\\d{1,18}"))
-          .forEach(
-              words -> {
-                var leaders = words.subList(1, words.size());
-                long nanos = Long.parseLong(words.get(0));
-                others.forEach(node -> put(node, nanos, leaders.contains(node) ? LEADER : ""));
-              });
+          .forEach(words -> {
+            var leaders = words.subList(1, words.size());
+            long nanos = Long.parseLong(words.get(0));
+            others.forEach(node -> put(node, nanos, leaders.contains(node) ? LEADER : ""));
+          });
     } catch (IOException | UncheckedIOException absent) {
       // Most runs have no such file.
     }
@@ -107,18 +106,17 @@ final class PageRoles {
   /** Returns the role changes of each node as pairs of time and new role. */
   Map<String, List<List<Object>>> plain() {
     var data = new LinkedHashMap<String, List<List<Object>>>();
-    known.forEach(
-        (node, roles) -> {
-          var changes = new ArrayList<List<Object>>();
-          String last = "";
-          for (var one : roles.entrySet()) {
-            if (!one.getValue().equals(last)) {
-              last = one.getValue();
-              changes.add(List.of(PageOps.micros(one.getKey()), last));
-            }
-          }
-          data.put(node, changes);
-        });
+    known.forEach((node, roles) -> {
+      var changes = new ArrayList<List<Object>>();
+      String last = "";
+      for (var one : roles.entrySet()) {
+        if (!one.getValue().equals(last)) {
+          last = one.getValue();
+          changes.add(List.of(PageOps.micros(one.getKey()), last));
+        }
+      }
+      data.put(node, changes);
+    });
     return data;
   }
 }

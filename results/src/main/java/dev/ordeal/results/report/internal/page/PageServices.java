@@ -77,10 +77,9 @@ final class PageServices {
   private static Predicate<AppliedFault> between(List<String> some, List<String> others) {
     return fault ->
         fault.targets().links().stream()
-            .anyMatch(
-                link ->
-                    (some.contains(link.from()) && others.contains(link.to()))
-                        || (some.contains(link.to()) && others.contains(link.from())));
+            .anyMatch(link ->
+                (some.contains(link.from()) && others.contains(link.to()))
+                    || (some.contains(link.to()) && others.contains(link.from())));
   }
 
   private static Map<String, Object> row(

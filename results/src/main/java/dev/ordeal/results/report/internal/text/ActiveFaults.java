@@ -70,11 +70,8 @@ public final class ActiveFaults {
   private Stream<Op> beginning(AppliedFault fault) {
     int began = fault.began().position();
     return witness.stream()
-            .anyMatch(
-                op ->
-                    !op.isNemesis()
-                        && began < op.index()
-                        && op.index() < fault.applied().position())
+            .anyMatch(op ->
+                !op.isNemesis() && began < op.index() && op.index() < fault.applied().position())
         ? Stream.of(history.get(began), fault.injection())
         : Stream.of(fault.injection());
   }
@@ -205,11 +202,10 @@ public final class ActiveFaults {
       between.stream()
           .filter(AppliedFault::isCrash)
           .findFirst()
-          .ifPresent(
-              first -> {
-                most.remove(first);
-                most.add(first);
-              });
+          .ifPresent(first -> {
+            most.remove(first);
+            most.add(first);
+          });
     }
     most.removeAll(suspects.faults());
     most.addAll(suspects.faults());

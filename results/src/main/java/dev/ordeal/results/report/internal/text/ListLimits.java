@@ -25,11 +25,10 @@ public final class ListLimits {
     var groups = byReason(rows, Status.INCONCLUSIVE);
     groups.entrySet().stream()
         .limit(most)
-        .forEach(
-            group ->
-                screen
-                    .lines("undecided:   ", RowText.names(group.getValue(), most))
-                    .cause("because:     ", group.getKey()));
+        .forEach(group ->
+            screen
+                .lines("undecided:   ", RowText.names(group.getValue(), most))
+                .cause("because:     ", group.getKey()));
     var others =
         findings.stream()
             .map(Gap::text)
@@ -65,11 +64,10 @@ public final class ListLimits {
   public static void addWholeList(Screen screen, ExperimentLog log, int most) {
     var forms =
         log.entries().stream()
-            .flatMap(
-                one ->
-                    one.omission().stream()
-                        .filter(why -> why.reason() == ExperimentLog.Reason.NOT_QUICK)
-                        .map(why -> form(one.name(), why.text())))
+            .flatMap(one ->
+                one.omission().stream()
+                    .filter(why -> why.reason() == ExperimentLog.Reason.NOT_QUICK)
+                    .map(why -> form(one.name(), why.text())))
             .collect(Collectors.groupingBy(form -> form, LinkedHashMap::new, Collectors.counting()))
             .entrySet()
             .stream()
@@ -88,18 +86,14 @@ public final class ListLimits {
     var notes = new LinkedHashMap<String, List<String>>();
     rows.stream()
         .filter(row -> row.status() != Status.FAILED)
-        .forEach(
-            row ->
-                row.notes()
-                    .forEach(
-                        note ->
-                            notes.computeIfAbsent(note, any -> new ArrayList<>()).add(row.name())));
+        .forEach(row ->
+            row.notes()
+                .forEach(
+                    note -> notes.computeIfAbsent(note, any -> new ArrayList<>()).add(row.name())));
     notes.entrySet().stream()
         .limit(most)
-        .forEach(
-            one ->
-                screen.cause(
-                    "note:        ", RowText.names(one.getValue(), 1) + ": " + one.getKey()));
+        .forEach(one ->
+            screen.cause("note:        ", RowText.names(one.getValue(), 1) + ": " + one.getKey()));
     addRest(screen, notes.size() - most);
   }
 

@@ -81,9 +81,8 @@ public final class NemesisOpText {
   /** Returns the two sides of a grudge that is a complete two-way partition, or else none. */
   private static List<String> sides(Map<String, List<String>> grudge) {
     var receivers = new LinkedHashMap<Set<String>, Set<String>>();
-    grudge.forEach(
-        (node, from) ->
-            receivers.computeIfAbsent(Set.copyOf(from), any -> new LinkedHashSet<>()).add(node));
+    grudge.forEach((node, from) ->
+        receivers.computeIfAbsent(Set.copyOf(from), any -> new LinkedHashSet<>()).add(node));
     List<Set<String>> sides = List.copyOf(receivers.values());
     boolean areTwo =
         sides.size() == 2

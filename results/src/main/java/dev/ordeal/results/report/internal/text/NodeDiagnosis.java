@@ -125,11 +125,10 @@ public final class NodeDiagnosis {
     logged.uncaught().forEach(thread -> ended.add(new Clue(0, node + " " + thread, List.of())));
     logged
         .firstNew()
-        .ifPresent(
-            line -> {
-              String text = node + " at " + OpLines.seconds(line.nanos()) + ": " + line.text();
-              exceptions.add(new Clue(line.nanos(), text, List.of()));
-            });
+        .ifPresent(line -> {
+          String text = node + " at " + OpLines.seconds(line.nanos()) + ": " + line.text();
+          exceptions.add(new Clue(line.nanos(), text, List.of()));
+        });
   }
 
   private void addEnded(String node, List<?> names, LoggedExceptions logged) {
@@ -174,9 +173,8 @@ public final class NodeDiagnosis {
     kinds.put("thread gone", ended);
     kinds.put("threads", waiting);
     kinds.values().removeIf(List::isEmpty);
-    kinds.replaceAll(
-        (label, clues) ->
-            clues.stream().sorted(Comparator.comparingLong(Clue::rank)).limit(MOST_CLUES).toList());
+    kinds.replaceAll((label, clues) ->
+        clues.stream().sorted(Comparator.comparingLong(Clue::rank)).limit(MOST_CLUES).toList());
     return kinds;
   }
 

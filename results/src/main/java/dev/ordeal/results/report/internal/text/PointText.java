@@ -26,15 +26,12 @@ public final class PointText {
   /** Returns how many points a sweep exercised, and lists the others. */
   public static String coverage(FaultTimeline timeline) {
     return PointTable.of(timeline)
-        .map(
-            table -> {
-              var others =
-                  table.unexercised().stream()
-                      .map(point -> ValueText.escape(point, WIDTH))
-                      .toList();
-              return table.summary()
-                  + (others.isEmpty() ? "" : "; not exercised: " + String.join(", ", others));
-            })
+        .map(table -> {
+          var others =
+              table.unexercised().stream().map(point -> ValueText.escape(point, WIDTH)).toList();
+          return table.summary()
+              + (others.isEmpty() ? "" : "; not exercised: " + String.join(", ", others));
+        })
         .orElse("");
   }
 

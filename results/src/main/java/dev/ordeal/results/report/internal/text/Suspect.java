@@ -89,18 +89,17 @@ public record Suspect(
   private static Optional<Suspect> of(FirstStartReport report) {
     return report
         .last()
-        .map(
-            crash ->
-                new Suspect(
-                    ValueText.escape(
-                        "crash %s, on %s after change %d of its first start"
-                            .formatted(crash.point(), crash.node(), crash.change()),
-                        EpisodeText.WIDTH),
-                    report.crashes().size() == 1,
-                    Optional.of(
-                        "%s %s after change %d"
-                            .formatted(FirstStartReport.FAULT, crash.node(), crash.change())),
-                    List.of()));
+        .map(crash ->
+            new Suspect(
+                ValueText.escape(
+                    "crash %s, on %s after change %d of its first start"
+                        .formatted(crash.point(), crash.node(), crash.change()),
+                    EpisodeText.WIDTH),
+                report.crashes().size() == 1,
+                Optional.of(
+                    "%s %s after change %d"
+                        .formatted(FirstStartReport.FAULT, crash.node(), crash.change())),
+                List.of()));
   }
 
   private Suspect unlikely() {
@@ -126,11 +125,10 @@ public record Suspect(
         .map(ServiceInfo::name)
         .filter(name -> services.stream().anyMatch(one -> one.dependencies().contains(name)))
         .findFirst()
-        .map(
-            name ->
-                ("if %s may lose recent writes in production, declare mayLoseWrites(...); if it"
-                        + " keeps nothing on disk, exemptFromFaults()")
-                    .formatted(ValueText.escape(name, EpisodeText.WIDTH)))
+        .map(name ->
+            ("if %s may lose recent writes in production, declare mayLoseWrites(...); if it"
+                    + " keeps nothing on disk, exemptFromFaults()")
+                .formatted(ValueText.escape(name, EpisodeText.WIDTH)))
         .orElse("");
   }
 

@@ -206,21 +206,18 @@ public final class Advice {
 
   private void data() {
     var inputs = new LinkedHashMap<String, String>();
-    calls.forEach(
-        (f, some) -> {
-          Role role = signatures.role(f);
-          var fields = new ArrayList<>(filled(role == Role.READ ? List.of() : side(some, true)));
-          fields.removeIf(name -> Words.has(name, OUTPUT) && !Words.has(name, INPUT));
-          String from = only(fields, "from|old|expected|expect|exp|prev|compare|cmp");
-          fields.remove(from);
-          String to = only(fields, "new|to", VALUE, INPUT + "|" + VALUE);
-          inputs.put(
-              f, role == Role.WRITE || from.isEmpty() || to.isEmpty() ? to : from + "," + to);
-          var present =
-              proposal.free().stream().filter(name -> !values(some, name).isEmpty()).toList();
-          String flag = only(present, "ok|succe\\w+|swapped|applied|affected|acquired|granted");
-          proposal.set(f + ".output", role.isConditional() ? flag : "");
-        });
+    calls.forEach((f, some) -> {
+      Role role = signatures.role(f);
+      var fields = new ArrayList<>(filled(role == Role.READ ? List.of() : side(some, true)));
+      fields.removeIf(name -> Words.has(name, OUTPUT) && !Words.has(name, INPUT));
+      String from = only(fields, "from|old|expected|expect|exp|prev|compare|cmp");
+      fields.remove(from);
+      String to = only(fields, "new|to", VALUE, INPUT + "|" + VALUE);
+      inputs.put(f, role == Role.WRITE || from.isEmpty() || to.isEmpty() ? to : from + "," + to);
+      var present = proposal.free().stream().filter(name -> !values(some, name).isEmpty()).toList();
+      String flag = only(present, "ok|succe\\w+|swapped|applied|affected|acquired|granted");
+      proposal.set(f + ".output", role.isConditional() ? flag : "");
+    });
     String output = only(filled(responses(Role.READ::equals)), OUTPUT + "|" + VALUE, VALUE);
     String input =
         inputs.values().stream().filter(proposal.free()::contains).findFirst().orElse("");

@@ -54,9 +54,8 @@ public final class PollRows {
     }
     var byKey = new LinkedHashMap<Object, List<Object>>();
     for (Map<?, ?> row : poll.rows) {
-      row.forEach(
-          (key, records) ->
-              byKey.computeIfAbsent(key, any -> new ArrayList<>()).addAll((List<?>) records));
+      row.forEach((key, records) ->
+          byKey.computeIfAbsent(key, any -> new ArrayList<>()).addAll((List<?>) records));
     }
     ops.setValue(poll.completion, ops.values().size());
     ops.values().write(List.of(List.of("poll", byKey)));

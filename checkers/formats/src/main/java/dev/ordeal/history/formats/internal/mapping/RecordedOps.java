@@ -106,10 +106,9 @@ public final class RecordedOps {
   boolean hasClientInSeveralFiles() {
     var last = new ByProcess(0);
     return IntStream.range(0, size())
-        .anyMatch(
-            at ->
-                Clients.isClient(process(at))
-                    && lines.isInEarlierFile((int) last.put(process(at), line(at)), line(at)));
+        .anyMatch(at ->
+            Clients.isClient(process(at))
+                && lines.isInEarlierFile((int) last.put(process(at), line(at)), line(at)));
   }
 
   void setProcess(int at, int process) {

@@ -169,10 +169,9 @@ public final class UnusedFields {
   public Stream<String> unusedReasons() {
     return profiles.values().stream()
         .filter(one -> one.isOfFailures && one.isScalar && !mapping.has(Meaning.ERROR))
-        .map(
-            one ->
-                "The reasons of failures were not checked: see "
-                    + FieldMapping.option(Meaning.ERROR, one.name))
+        .map(one ->
+            "The reasons of failures were not checked: see "
+                + FieldMapping.option(Meaning.ERROR, one.name))
         .limit(1);
   }
 

@@ -76,11 +76,10 @@ public record FormatGuess(String head, ImportOptions options) {
         .filter(one -> one.hasMeaning(options))
         .findFirst()
         .or(() -> headers().findFirst())
-        .orElseThrow(
-            () ->
-                new MalformedHistoryException(
-                    "the table has no header: begin it with a row of column names, such as"
-                        + " process,type,f,value"));
+        .orElseThrow(() ->
+            new MalformedHistoryException(
+                "the table has no header: begin it with a row of column names, such as"
+                    + " process,type,f,value"));
   }
 
   private Stream<TableHeader> headers() {

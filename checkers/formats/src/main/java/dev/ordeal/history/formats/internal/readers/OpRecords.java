@@ -158,10 +158,9 @@ public final class OpRecords {
     return IntStream.range(value, tape.next(value))
         .filter(at -> tape.kind(at) == Tape.STRING)
         .mapToObj(tape::text)
-        .anyMatch(
-            text ->
-                mapping.signatures().role(text) != Role.OTHER
-                    || mapping.signatures().of(text).isPresent());
+        .anyMatch(text ->
+            mapping.signatures().role(text) != Role.OTHER
+                || mapping.signatures().of(text).isPresent());
   }
 
   private void addFlat(int line, int map, @Nullable Number logged) {

@@ -66,12 +66,11 @@ public final class EdnPrinter {
    */
   private static boolean isTransaction(List<?> items) {
     return items.stream()
-        .allMatch(
-            item ->
-                item instanceof List<?> triple
-                    && triple.size() == 3
-                    && triple.get(0) instanceof String f
-                    && KEYWORD.matcher(f).matches());
+        .allMatch(item ->
+            item instanceof List<?> triple
+                && triple.size() == 3
+                && triple.get(0) instanceof String f
+                && KEYWORD.matcher(f).matches());
   }
 
   private static void microOp(StringBuilder out, List<?> triple) {

@@ -217,10 +217,9 @@ final class ReadOrder<S> {
   private Cut<S> unreserved(Cut<S> cut) {
     return reserved.isEmpty()
         ? cut
-        : cut.without(
-            one ->
-                order.isOptional(one)
-                    && order.precedes(cut.read, reserved.getOrDefault(one, cut.read)));
+        : cut.without(one ->
+            order.isOptional(one)
+                && order.precedes(cut.read, reserved.getOrDefault(one, cut.read)));
   }
 
   private List<Prefix<S>> step(List<Prefix<S>> beam, int width) {
@@ -234,10 +233,9 @@ final class ReadOrder<S> {
     }
     found.sort(Comparator.<Prefix<S>>comparingInt(Prefix::assumed).thenComparingInt(Prefix::size));
     var distinct = new HashSet<List<?>>();
-    found.removeIf(
-        one ->
-            width > 1
-                && !distinct.add(List.of(one.next, one.pending, one.sums, fingerprint(one.spare))));
+    found.removeIf(one ->
+        width > 1
+            && !distinct.add(List.of(one.next, one.pending, one.sums, fingerprint(one.spare))));
     return found.subList(0, Math.min(width, found.size()));
   }
 

@@ -60,17 +60,15 @@ public record SubsetSums(Deadline deadline, long budgetSteps) implements Algorit
   private Decision search(Problem problem, Intervals order, Model<?> model, Amounts amounts) {
     long work = Math.max(LEAST_WORK, Math.min(MOST_WORK, budgetSteps));
     return wrongTotal(problem, order, amounts)
-        .or(
-            () ->
-                new ReadOrder<>(problem, order, model, amounts, deadline)
-                    .find(work)
-                    .map(found -> new Ordered(found, problem.size())))
-        .orElseGet(
-            () ->
-                new Undecided(
-                    "the subset-sums algorithm cannot decide: it found no subset of the pending"
-                        + " operations that adds up to the result of a read",
-                    problem.size()));
+        .or(() ->
+            new ReadOrder<>(problem, order, model, amounts, deadline)
+                .find(work)
+                .map(found -> new Ordered(found, problem.size())))
+        .orElseGet(() ->
+            new Undecided(
+                "the subset-sums algorithm cannot decide: it found no subset of the pending"
+                    + " operations that adds up to the result of a read",
+                problem.size()));
   }
 
   /** Refutes a read with a wrong total, if all updates are transfers. */

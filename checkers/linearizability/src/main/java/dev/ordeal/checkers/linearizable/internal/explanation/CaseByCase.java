@@ -90,11 +90,10 @@ final class CaseByCase<S> {
       lines.add(indent + deadEnd(next, placed, place));
     } else if (next.legal().size() == 1) {
       next.legal()
-          .forEach(
-              (one, after) -> {
-                lines.add(indent + only(one, next, placed, place));
-                refute(placed | 1L << one, after, indent);
-              });
+          .forEach((one, after) -> {
+            lines.add(indent + only(one, next, placed, place));
+            refute(placed | 1L << one, after, indent);
+          });
     } else {
       branch(next, placed, place, indent);
     }
@@ -135,10 +134,9 @@ final class CaseByCase<S> {
 
   private String cannot(Next<S> next, String place) {
     return next.illegal().entrySet().stream()
-        .map(
-            one ->
-                "%s cannot come %s, because %s"
-                    .formatted(names.name(one.getKey()), place, one.getValue().because()))
+        .map(one ->
+            "%s cannot come %s, because %s"
+                .formatted(names.name(one.getKey()), place, one.getValue().because()))
         .collect(Collectors.joining("; "));
   }
 

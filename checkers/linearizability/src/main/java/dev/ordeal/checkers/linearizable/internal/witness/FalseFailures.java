@@ -67,11 +67,10 @@ record FalseFailures<S>(Problem problem, Model<S> model, Oracle<S> oracle, int[]
     if (model.role(call(failed)) instanceof Role.CompareAndSet cas) {
       return IntStream.of(witness)
           .mapToObj(one -> model.role(problem.call(one)))
-          .anyMatch(
-              role ->
-                  role.equals(new Role.Read(cas.to()))
-                      || role instanceof Role.CompareAndSet next
-                          && Objects.equals(next.from(), cas.to()));
+          .anyMatch(role ->
+              role.equals(new Role.Read(cas.to()))
+                  || role instanceof Role.CompareAndSet next
+                      && Objects.equals(next.from(), cas.to()));
     }
     var begun = IntStream.of(witness).filter(one -> problem.invocation(one) < completion);
     return BreakingPoint.search(withSuccess(begun, failed), model) instanceof Ordered;

@@ -44,9 +44,8 @@ public record IllegalSource(Problem problem, Refuted witness) {
     Problem rest =
         problem.only(
             IntStream.range(0, problem.size())
-                .filter(
-                    read ->
-                        IntStream.of(sources).noneMatch(one -> observes(problem, model, read, one)))
+                .filter(read ->
+                    IntStream.of(sources).noneMatch(one -> observes(problem, model, read, one)))
                 .toArray());
     if (WitnessBudgets.ofSearches(problem, model, found, deadline).decide(rest)
             instanceof Refuted other

@@ -16,12 +16,11 @@ class RankingTest {
   /** Computes the ranks by their definition: the number of strictly smaller values. */
   private static int[] counted(Object[] values, Comparator<Object> comparator) {
     return IntStream.range(0, values.length)
-        .map(
-            i ->
-                (int)
-                    Arrays.stream(values)
-                        .filter(other -> comparator.compare(other, values[i]) < 0)
-                        .count())
+        .map(i ->
+            (int)
+                Arrays.stream(values)
+                    .filter(other -> comparator.compare(other, values[i]) < 0)
+                    .count())
         .toArray();
   }
 

@@ -166,13 +166,12 @@ public final class BankDurability {
     }
     if (ledger.opening().isEmpty() && ledger.total().equals(Optional.of(wrong.total()))) {
       return lostInCrashes(wrong)
-          .orElseGet(
-              () ->
-                  Verdict.unknown(
-                      Gap.Cause.CHECK_UNDECIDED,
-                      "cannot decide %s: the transfers do not explain the final balances, but an"
-                              .formatted(QUESTION)
-                          + " indeterminate open may have reset them"));
+          .orElseGet(() ->
+              Verdict.unknown(
+                  Gap.Cause.CHECK_UNDECIDED,
+                  "cannot decide %s: the transfers do not explain the final balances, but an"
+                          .formatted(QUESTION)
+                      + " indeterminate open may have reset them"));
     }
     return lostInCrashes(wrong).orElseGet(() -> withOtherCause(wrong));
   }

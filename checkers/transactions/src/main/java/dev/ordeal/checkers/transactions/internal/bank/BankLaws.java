@@ -164,11 +164,10 @@ public final class BankLaws {
     String because =
         wrong
             .shown()
-            .map(
-                shown ->
-                    ("%s was acknowledged before %s began, but p%d read balances that include only"
-                            + " the later one")
-                        .formatted(words(missing), words(shown), reader))
+            .map(shown ->
+                ("%s was acknowledged before %s began, but p%d read balances that include only"
+                        + " the later one")
+                    .formatted(words(missing), words(shown), reader))
             .orElseGet(() -> missed(missing, read));
     Transfer later = wrong.shown().orElse(missing);
     add("stale-read", because, missing.operation(), later.operation(), read.operation());

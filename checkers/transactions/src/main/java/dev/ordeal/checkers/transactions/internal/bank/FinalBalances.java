@@ -30,12 +30,11 @@ public final class FinalBalances {
     List<Transfer> all = ledger.transfers();
     return ledger
         .repeatedOpening()
-        .map(
-            opening ->
-                new FinalBalances(
-                    opening,
-                    all.stream().filter(Transfer::isOk).toList(),
-                    all.stream().filter(Transfer::isOpen).toList()));
+        .map(opening ->
+            new FinalBalances(
+                opening,
+                all.stream().filter(Transfer::isOk).toList(),
+                all.stream().filter(Transfer::isOpen).toList()));
   }
 
   /** Returns whether the result of a read of all accounts is proven possible. */

@@ -73,10 +73,9 @@ final class IndeterminateTransfers {
     }
     return changes.values().stream().mapToLong(Long::longValue).sum() == 0
         && changes.entrySet().stream()
-            .allMatch(
-                change ->
-                    least.getOrDefault(change.getKey(), 0L) <= change.getValue()
-                        && change.getValue() <= most.getOrDefault(change.getKey(), 0L));
+            .allMatch(change ->
+                least.getOrDefault(change.getKey(), 0L) <= change.getValue()
+                    && change.getValue() <= most.getOrDefault(change.getKey(), 0L));
   }
 
   /** Removes from the changes what moving this amount along a transfer accounts for. */

@@ -165,9 +165,8 @@ public final class Ledger {
       return Optional.empty();
     }
     var balances = new LinkedHashMap<String, Long>();
-    map.forEach(
-        (account, balance) ->
-            balances.put((String) account, balance instanceof Long number ? number : 0L));
+    map.forEach((account, balance) ->
+        balances.put((String) account, balance instanceof Long number ? number : 0L));
     return Optional.of(balances);
   }
 

@@ -189,13 +189,12 @@ public final class Reconciliation {
   private List<Deviation> halves() {
     List<List<Option>> items =
         unknown.stream()
-            .map(
-                transfer ->
-                    List.of(
-                        new Option(0, 0),
-                        new Option(BalanceSums.of(transfer), 0),
-                        new Option(BalanceSums.debit(transfer), 1),
-                        new Option(BalanceSums.credit(transfer), 1)))
+            .map(transfer ->
+                List.of(
+                    new Option(0, 0),
+                    new Option(BalanceSums.of(transfer), 0),
+                    new Option(BalanceSums.debit(transfer), 1),
+                    new Option(BalanceSums.credit(transfer), 1)))
             .toList();
     if (!CheapestChoice.isFeasible(items)) {
       return List.of();

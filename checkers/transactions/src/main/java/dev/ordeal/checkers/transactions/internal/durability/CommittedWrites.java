@@ -165,10 +165,9 @@ public final class CommittedWrites {
       // The value was aborted or never written, so only the updates that read it are newer.
       newer =
           all.stream()
-              .filter(
-                  write ->
-                      KeyRead.of(history, write.txn)
-                          .contains(new KeyRead(write.txn, read.key(), read.value(), true)));
+              .filter(write ->
+                  KeyRead.of(history, write.txn)
+                      .contains(new KeyRead(write.txn, read.key(), read.value(), true)));
     }
     return newer.filter(write -> write.txn != read.txn()).toList();
   }

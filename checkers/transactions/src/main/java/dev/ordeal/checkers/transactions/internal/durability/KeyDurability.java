@@ -40,13 +40,12 @@ public final class KeyDurability {
   public Verdict verdict() {
     if (EndPhase.begin(history).isEmpty()) {
       return missing()
-          .map(
-              missing ->
-                  Verdict.unknown(
-                      Gap.Cause.FINAL_STATE_UNKNOWN,
-                      "cannot decide whether writes are lost or late,"
-                          + " because the history has no final heal: "
-                          + missing))
+          .map(missing ->
+              Verdict.unknown(
+                  Gap.Cause.FINAL_STATE_UNKNOWN,
+                  "cannot decide whether writes are lost or late,"
+                      + " because the history has no final heal: "
+                      + missing))
           .orElseGet(Verdict::valid);
     }
     var crashes = new Crashes(history);
@@ -74,11 +73,10 @@ public final class KeyDurability {
   /** Returns a note on acknowledged writes that the last reads miss, for a check without them. */
   public Optional<String> note() {
     return missing()
-        .map(
-            missing ->
-                "Possible data loss: "
-                    + missing
-                    + ". Isolation alone allows such stale reads; durability was not checked.");
+        .map(missing ->
+            "Possible data loss: "
+                + missing
+                + ". Isolation alone allows such stale reads; durability was not checked.");
   }
 
   private Optional<String> missing() {
@@ -91,14 +89,13 @@ public final class KeyDurability {
                 .toList();
     return lost.stream()
         .findFirst()
-        .map(
-            first ->
-                "%d committed %s missing from the last reads, first %s of key %s"
-                    .formatted(
-                        lost.size(),
-                        lost.size() == 1 ? "write is" : "writes are",
-                        first.value(),
-                        first.key()));
+        .map(first ->
+            "%d committed %s missing from the last reads, first %s of key %s"
+                .formatted(
+                    lost.size(),
+                    lost.size() == 1 ? "write is" : "writes are",
+                    first.value(),
+                    first.key()));
   }
 
   /** Returns the deciding reads of every key that was read at the end or has a committed write. */

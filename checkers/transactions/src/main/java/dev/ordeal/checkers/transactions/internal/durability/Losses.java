@@ -42,26 +42,25 @@ final class Losses {
         misses.computeIfAbsent(write, any -> new ArrayList<>()).add(read);
       }
     }
-    misses.forEach(
-        (write, missedBy) -> {
+    misses.forEach((write, missedBy) -> {
 
-          // A register may hold a later value, which neither shows nor misses the write.
-          Predicate<KeyRead> lacks = missedBy::contains;
-          var shortfall =
-              Shortfall.in(
-                      reads,
-                      lacks,
-                      committed.isList(write.key())
-                          ? read -> committed.shows(read, write)
-                          : lacks.negate())
-                  .orElseThrow();
-          KeyRead last = shortfall.missing();
-          if (shortfall.holding().isPresent()) {
-            onSomeNodes.add(new Loss(write, last));
-          } else {
-            everywhere.put(write, last);
-          }
-        });
+      // A register may hold a later value, which neither shows nor misses the write.
+      Predicate<KeyRead> lacks = missedBy::contains;
+      var shortfall =
+          Shortfall.in(
+                  reads,
+                  lacks,
+                  committed.isList(write.key())
+                      ? read -> committed.shows(read, write)
+                      : lacks.negate())
+              .orElseThrow();
+      KeyRead last = shortfall.missing();
+      if (shortfall.holding().isPresent()) {
+        onSomeNodes.add(new Loss(write, last));
+      } else {
+        everywhere.put(write, last);
+      }
+    });
   }
 
   /**
@@ -76,15 +75,14 @@ final class Losses {
     var updates = new ArrayList<KeyRead>();
     KeyRead.after(history, -1)
         .filter(read -> !committed.isList(read.key()))
-        .forEach(
-            read -> {
-              if (read.value() != null) {
-                lastReaders.put(List.of(read.key(), read.value()), read.txn());
-              }
-              if (read.isUpdate()) {
-                updates.add(read);
-              }
-            });
+        .forEach(read -> {
+          if (read.value() != null) {
+            lastReaders.put(List.of(read.key(), read.value()), read.txn());
+          }
+          if (read.isUpdate()) {
+            updates.add(read);
+          }
+        });
     for (KeyRead update : firstAfterEach(crashes, updates)) {
       for (Write write : committed.missing(update)) {
         int lastRead = lastReaders.getOrDefault(Arrays.asList(write.key(), write.value()), -1);

@@ -30,12 +30,10 @@ final class ReadIndex {
     this.history = history;
     committed = new CommittedWrites(history, Rule.SERIAL);
     KeyRead.transactions(history)
-        .forEach(
-            txn ->
-                readsOf(txn)
-                    .forEach(
-                        read ->
-                            byKey.computeIfAbsent(read.key(), any -> new ArrayList<>()).add(read)));
+        .forEach(txn ->
+            readsOf(txn)
+                .forEach(
+                    read -> byKey.computeIfAbsent(read.key(), any -> new ArrayList<>()).add(read)));
   }
 
   /** Returns the reads of a transaction. Lists are given without its own earlier appends. */

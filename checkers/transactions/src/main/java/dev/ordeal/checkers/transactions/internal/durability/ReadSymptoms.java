@@ -25,11 +25,10 @@ final class ReadSymptoms {
     this.names = names;
     committed = index.committed;
     KeyRead.transactions(index.history)
-        .forEach(
-            txn ->
-                committed
-                    .writesOf(txn)
-                    .forEach(write -> attempted.add(Arrays.asList(write.key(), write.value()))));
+        .forEach(txn ->
+            committed
+                .writesOf(txn)
+                .forEach(write -> attempted.add(Arrays.asList(write.key(), write.value()))));
   }
 
   Set<String> collect() {

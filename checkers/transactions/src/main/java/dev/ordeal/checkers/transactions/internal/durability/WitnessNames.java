@@ -105,11 +105,10 @@ public final class WitnessNames {
         : fractured
             .or(() -> first(writes, this::lost))
             .or(() -> first(reads, read -> first(writes, write -> future(found, read, write))))
-            .or(
-                () ->
-                    found.name().equals(STALE)
-                        ? Optional.empty()
-                        : first(reads, read -> stale(found, read, txns)));
+            .or(() ->
+                found.name().equals(STALE)
+                    ? Optional.empty()
+                    : first(reads, read -> stale(found, read, txns)));
   }
 
   private static <T> Optional<Anomaly> first(List<T> all, Function<T, Optional<Anomaly>> cause) {
@@ -142,42 +141,39 @@ public final class WitnessNames {
         // A read during the transaction does not show that the write stays away.
         .filter(seen -> seen != last.txn() || end >= 0 && end < last.txn())
         // The whole transaction may have been lost after it was read.
-        .filter(
-            seen ->
-                !index.isAbsent(kept)
-                    && crashes.between(showing.get(showing.size() - 1).txn(), last.txn()).isEmpty())
-        .map(
-            seen ->
-                anomaly(
-                    "fractured-commit",
-                    because.formatted(
-                        who(write.txn()),
-                        verb,
-                        kept.value(),
-                        kept.key(),
-                        write.value(),
-                        write.key(),
-                        who(seen)),
-                    write.txn(),
-                    seen,
-                    last.txn()));
+        .filter(seen ->
+            !index.isAbsent(kept)
+                && crashes.between(showing.get(showing.size() - 1).txn(), last.txn()).isEmpty())
+        .map(seen ->
+            anomaly(
+                "fractured-commit",
+                because.formatted(
+                    who(write.txn()),
+                    verb,
+                    kept.value(),
+                    kept.key(),
+                    write.value(),
+                    write.key(),
+                    who(seen)),
+                write.txn(),
+                seen,
+                last.txn()));
   }
 
   private Optional<Anomaly> lost(Write write) {
     String because = "%s was appended to %s and %s, but is missing from the last read";
     return index
         .proofOfLoss(write)
-        .map(
-            proof ->
-                anomaly(
-                    index.nameOfLoss(write),
-                    because.formatted(
-                        write.value(),
-                        write.key(),
-                        proof == write.txn() ? "acknowledged" : "read by " + who(proof)),
-                    write.txn(),
-                    proof,
-                    index.last(write.key()).txn()));
+        .map(proof ->
+            anomaly(
+                index.nameOfLoss(write),
+                because.formatted(
+                    write.value(),
+                    write.key(),
+                    proof == write.txn() ? "acknowledged" : "read by " + who(proof)),
+                write.txn(),
+                proof,
+                index.last(write.key()).txn()));
   }
 
   private Optional<Anomaly> duplicate(KeyRead read) {
@@ -225,21 +221,18 @@ public final class WitnessNames {
   private Optional<Anomaly> stale(Anomaly found, KeyRead read, List<Integer> txns) {
     String because = "%s wrote %s to key %s, but %s, which began after that, read an older value";
     return committed.unseen(read).stream()
-        .filter(
-            write ->
-                txns.contains(write.txn())
-                    && committed.isAcknowledged(write.txn())
-                    && index.precedes(write.txn(), read.txn()))
+        .filter(write ->
+            txns.contains(write.txn())
+                && committed.isAcknowledged(write.txn())
+                && index.precedes(write.txn(), read.txn()))
         .findFirst()
-        .map(
-            write ->
-                new Anomaly(
-                    STALE,
-                    because.formatted(
-                        who(write.txn()), write.value(), write.key(), who(read.txn())),
-                    found.witness(),
-                    List.of(),
-                    found.breaks()));
+        .map(write ->
+            new Anomaly(
+                STALE,
+                because.formatted(who(write.txn()), write.value(), write.key(), who(read.txn())),
+                found.witness(),
+                List.of(),
+                found.breaks()));
   }
 
   private Anomaly anomaly(String name, String because, int... txns) {

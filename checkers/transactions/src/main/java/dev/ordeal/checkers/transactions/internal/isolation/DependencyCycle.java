@@ -38,11 +38,10 @@ record DependencyCycle(List<Step> steps) {
    */
   IntStream proof(int[] writers) {
     return steps.stream()
-        .flatMapToInt(
-            step ->
-                step.earlier() >= 0
-                    ? IntStream.of(step.from(), writers[step.earlier()])
-                    : IntStream.of(step.from()))
+        .flatMapToInt(step ->
+            step.earlier() >= 0
+                ? IntStream.of(step.from(), writers[step.earlier()])
+                : IntStream.of(step.from()))
         .distinct();
   }
 

@@ -114,10 +114,9 @@ final class Explanation {
     String assumed =
         cycle.steps().stream()
             .filter(step -> step.earlier() >= 0 && step.later() >= 0)
-            .map(
-                step ->
-                    "%s on key %s came before %s"
-                        .formatted(value(step.earlier()), key(step.key()), value(step.later())))
+            .map(step ->
+                "%s on key %s came before %s"
+                    .formatted(value(step.earlier()), key(step.key()), value(step.later())))
             .distinct()
             .collect(Collectors.joining(" and "));
     return assumed.isEmpty() ? "nothing more is assumed" : assumed;
@@ -181,10 +180,9 @@ final class Explanation {
     var cycle = finding.cycles().get(0);
     return new Cycle(
         cycle.steps().stream()
-            .map(
-                step ->
-                    new Cycle.Step(
-                        txns.places()[step.from()], reason(step.dependency()), sentence(step)))
+            .map(step ->
+                new Cycle.Step(
+                    txns.places()[step.from()], reason(step.dependency()), sentence(step)))
             .toList());
   }
 

@@ -161,10 +161,9 @@ final class Search {
     for (Conflict conflict : conflicts) {
       alone.require(
           IntStream.of(conflict.literals())
-              .map(
-                  literal ->
-                      2 * renumbered.computeIfAbsent(literal >> 1, any -> alone.add(0))
-                          + (literal & 1 ^ 1))
+              .map(literal ->
+                  2 * renumbered.computeIfAbsent(literal >> 1, any -> alone.add(0))
+                      + (literal & 1 ^ 1))
               .toArray());
     }
     return alone.solve(Long.MAX_VALUE) == Result.UNSAT;

@@ -62,12 +62,11 @@ final class StableSort {
    */
   private int[] findCircle() {
     Map<Integer, Integer> before = new HashMap<>();
-    after.forEach(
-        (version, later) ->
-            later.stream()
-                .filter(one -> waits.getOrDefault(one, 0) > 0)
-                .filter(one -> waits.getOrDefault(version, 0) > 0)
-                .forEach(one -> before.put(one, version)));
+    after.forEach((version, later) ->
+        later.stream()
+            .filter(one -> waits.getOrDefault(one, 0) > 0)
+            .filter(one -> waits.getOrDefault(version, 0) > 0)
+            .forEach(one -> before.put(one, version)));
     int at = before.keySet().iterator().next();
     Map<Integer, Integer> steps = new HashMap<>();
     while (steps.putIfAbsent(at, steps.size()) == null) {

@@ -118,11 +118,10 @@ final class LevelledStore {
       writesAt.add(writeKeys.size());
       int[] own = new int[KEYS];
       wrote.get(txn).stream()
-          .forEach(
-              key -> {
-                own[key] = writeKeys.size();
-                writeKeys.add(key);
-              });
+          .forEach(key -> {
+            own[key] = writeKeys.size();
+            writeKeys.add(key);
+          });
       versions.add(own);
     }
     writesAt.add(writeKeys.size());

@@ -53,10 +53,9 @@ class SatSolverTest {
 
   private static boolean holds(List<int[]> clauses, int made) {
     return clauses.stream()
-        .allMatch(
-            clause ->
-                IntStream.of(clause)
-                    .anyMatch(literal -> (made >> (literal >> 1) & 1) == 1 - (literal & 1)));
+        .allMatch(clause ->
+            IntStream.of(clause)
+                .anyMatch(literal -> (made >> (literal >> 1) & 1) == 1 - (literal & 1)));
   }
 
   @Test

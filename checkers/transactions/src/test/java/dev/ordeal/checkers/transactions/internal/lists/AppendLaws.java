@@ -170,11 +170,8 @@ public final class AppendLaws {
     return lists
         .writer(read.key(), element)
         .filter(writer -> !writer.isOk() && !writer.isFailed())
-        .map(
-            writer ->
-                ", by "
-                    + writer.who()
-                    + "; that append is indeterminate, so it was probably retried")
+        .map(writer ->
+            ", by " + writer.who() + "; that append is indeterminate, so it was probably retried")
         .orElse("");
   }
 

@@ -75,12 +75,11 @@ public final class RegisterLaws {
   private void torn(Txn txn, Version there, Map<Object, Version> left) {
     registers
         .firstRead(there)
-        .ifPresent(
-            seen ->
-                left.values().stream()
-                    .filter(other -> !other.equals(there))
-                    .filter(other -> mayBeTorn(txn, seen.txn(), other.key()))
-                    .forEach(other -> torn(txn, seen, other)));
+        .ifPresent(seen ->
+            left.values().stream()
+                .filter(other -> !other.equals(there))
+                .filter(other -> mayBeTorn(txn, seen.txn(), other.key()))
+                .forEach(other -> torn(txn, seen, other)));
   }
 
   private boolean mayBeTorn(Txn txn, Txn seen, Object key) {
@@ -228,20 +227,19 @@ public final class RegisterLaws {
   private void stale(Object key, List<Read> reads) {
     registers
         .firstSigns(key)
-        .forEach(
-            (newer, sign) -> {
-              Txn writer = registers.writer(newer).orElse(null);
-              if (writer != null
-                  && !writer.isFailed()
-                  && !isFound(STALE_READ)
-                  && registers.mayBeStaleAfter(sign, key, writer)) {
-                reads.stream()
-                    .filter(read -> sign.precedes(read.txn()))
-                    .filter(read -> registers.isOverwritten(read.version(), writer))
-                    .findFirst()
-                    .ifPresent(read -> stale(read, newer, writer, sign));
-              }
-            });
+        .forEach((newer, sign) -> {
+          Txn writer = registers.writer(newer).orElse(null);
+          if (writer != null
+              && !writer.isFailed()
+              && !isFound(STALE_READ)
+              && registers.mayBeStaleAfter(sign, key, writer)) {
+            reads.stream()
+                .filter(read -> sign.precedes(read.txn()))
+                .filter(read -> registers.isOverwritten(read.version(), writer))
+                .findFirst()
+                .ifPresent(read -> stale(read, newer, writer, sign));
+          }
+        });
   }
 
   private void stale(Read read, Version newer, Txn writer, Txn sign) {

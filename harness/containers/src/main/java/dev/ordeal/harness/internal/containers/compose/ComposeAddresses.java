@@ -35,13 +35,11 @@ final class ComposeAddresses {
     return Stream.concat(published, service.get("expose").texts().stream())
         .map(TCP_PORTS::matcher)
         .filter(Matcher::matches)
-        .flatMap(
-            range ->
-                IntStream.rangeClosed(
-                        Integer.parseInt(range.group(1)),
-                        Integer.parseInt(
-                            Objects.requireNonNullElse(range.group(2), range.group(1))))
-                    .boxed())
+        .flatMap(range ->
+            IntStream.rangeClosed(
+                    Integer.parseInt(range.group(1)),
+                    Integer.parseInt(Objects.requireNonNullElse(range.group(2), range.group(1))))
+                .boxed())
         .distinct();
   }
 

@@ -34,13 +34,12 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
   /** Returns a variable as the files see it, which includes those of a {@code .env} file. */
   Optional<String> variable(String name) {
     return Optional.ofNullable(environment.getOrDefault(name, System.getenv(name)))
-        .or(
-            () ->
-                run(QUICK, "config", "--environment")
-                    .lines()
-                    .filter(line -> line.startsWith(name + "="))
-                    .map(line -> line.substring(name.length() + 1))
-                    .findFirst());
+        .or(() ->
+            run(QUICK, "config", "--environment")
+                .lines()
+                .filter(line -> line.startsWith(name + "="))
+                .map(line -> line.substring(name.length() + 1))
+                .findFirst());
   }
 
   /** Returns the folder to which the paths in the files are relative. */

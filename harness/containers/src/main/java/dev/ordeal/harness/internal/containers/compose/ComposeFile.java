@@ -32,15 +32,13 @@ record ComposeFile(boolean isSecret, Setting use, Setting definition) {
   /** Returns the secrets and configs of a service. */
   static List<ComposeFile> of(Setting project, Setting service) {
     return Stream.of("secrets", "configs")
-        .flatMap(
-            kind ->
-                service.get(kind).items().stream()
-                    .map(
-                        use ->
-                            new ComposeFile(
-                                kind.equals("secrets"),
-                                use,
-                                project.get(kind).get(use.get("source").required()))))
+        .flatMap(kind ->
+            service.get(kind).items().stream()
+                .map(use ->
+                    new ComposeFile(
+                        kind.equals("secrets"),
+                        use,
+                        project.get(kind).get(use.get("source").required()))))
         .toList();
   }
 
@@ -82,11 +80,10 @@ record ComposeFile(boolean isSecret, Setting use, Setting definition) {
       return definition.get("content").text().orElse("");
     }
     return cli.variable(variable.get())
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "%s needs the variable %s, which is not set: pass it to Compose.environment"
-                        .formatted(definition.path(), variable.get())));
+        .orElseThrow(() ->
+            new SetupFailure(
+                "%s needs the variable %s, which is not set: pass it to Compose.environment"
+                    .formatted(definition.path(), variable.get())));
   }
 
   /** Testcontainers' own implementations cannot set the owner of a file. */

@@ -126,12 +126,11 @@ record ComposeHealth(Setting check, List<Setting> waits) {
     return check
         .get(key)
         .text()
-        .map(
-            text ->
-                TIME.matcher(text)
-                    .results()
-                    .mapToLong(part -> nanos(part.group(1), part.group(2)))
-                    .sum())
+        .map(text ->
+            TIME.matcher(text)
+                .results()
+                .mapToLong(part -> nanos(part.group(1), part.group(2)))
+                .sum())
         .filter(nanos -> nanos > 0)
         .or(() -> positive(inheritedNanos))
         .map(Duration::ofNanos);

@@ -103,11 +103,10 @@ final class ComposeKeys {
     ComposeFile.of(project, service).stream()
         .map(file -> file.definition().get("external"))
         .filter(external -> external.is("true"))
-        .forEach(
-            external ->
-                reject(
-                    external,
-                    "only a swarm has its content; define it with file, environment or content"));
+        .forEach(external ->
+            reject(
+                external,
+                "only a swarm has its content; define it with file, environment or content"));
     var names = project.get("services").values().stream().flatMap(ComposeAddresses::names).toList();
     if (HostSettings.extraHosts(service.get("extra_hosts")).stream()
         .anyMatch(entry -> names.contains(entry.substring(0, entry.indexOf(':'))))) {

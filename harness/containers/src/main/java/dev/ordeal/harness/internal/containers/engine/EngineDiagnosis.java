@@ -146,12 +146,11 @@ public record EngineDiagnosis(
     return settings
         .host()
         .map(host -> explain(host.words(), host.value(), words))
-        .or(
-            () ->
-                defaults.stream()
-                    .filter(Files::exists)
-                    .findFirst()
-                    .map(socket -> explain("The socket " + socket, address(socket), words)))
+        .or(() ->
+            defaults.stream()
+                .filter(Files::exists)
+                .findFirst()
+                .map(socket -> explain("The socket " + socket, address(socket), words)))
         .orElseGet(this::nowhere);
   }
 
@@ -180,12 +179,8 @@ public record EngineDiagnosis(
         settings
             .host()
             .map(Setting::value)
-            .or(
-                () ->
-                    defaults.stream()
-                        .filter(Files::exists)
-                        .findFirst()
-                        .map(EngineDiagnosis::address));
+            .or(() ->
+                defaults.stream().filter(Files::exists).findFirst().map(EngineDiagnosis::address));
     try {
       return engine.isEmpty()
           ? Optional.empty()

@@ -163,10 +163,9 @@ public final class Images {
     var built = Architecture.named(String.valueOf(image.getArch()));
     return platform.equals(image.getOs())
         || Stream.of(platform.split("/"))
-            .anyMatch(
-                part ->
-                    part.equals(image.getArch())
-                        || (built != Architecture.OTHER && Architecture.named(part) == built));
+            .anyMatch(part ->
+                part.equals(image.getArch())
+                    || (built != Architecture.OTHER && Architecture.named(part) == built));
   }
 
   /** Pulls an image by its exact name if the engine does not have it. */
@@ -206,13 +205,12 @@ public final class Images {
   /** Returns a callback that fails the transfer if the engine sends an error message. */
   private static <T extends ResponseItem> ResultCallback.Adapter<T> messages(
       Transfer transfer, Predicate<T> isProgress) {
-    return transfer.callback(
-        message -> {
-          if (message.isErrorIndicated()) {
-            transfer.fail(new IOException(error(message)));
-          }
-          return isProgress.test(message);
-        });
+    return transfer.callback(message -> {
+      if (message.isErrorIndicated()) {
+        transfer.fail(new IOException(error(message)));
+      }
+      return isProgress.test(message);
+    });
   }
 
   @SuppressWarnings("deprecation") // Some engines send only the older field.

@@ -314,12 +314,11 @@ public final class ContainerNetwork implements LinkServer, NameServer {
                 .filter(router -> !router.container().isRunning())
                 .map(router -> "for host names ended"))
         .findFirst()
-        .map(
-            how ->
-                "the proxy container "
-                    + how
-                    + " during the run, although Ordeal did not stop it. Check whether the"
-                    + " container engine was stopped, and run the trial again")
+        .map(how ->
+            "the proxy container "
+                + how
+                + " during the run, although Ordeal did not stop it. Check whether the"
+                + " container engine was stopped, and run the trial again")
         .or(discovery::failure);
   }
 

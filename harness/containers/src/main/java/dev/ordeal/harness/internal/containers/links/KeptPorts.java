@@ -99,27 +99,24 @@ public final class KeptPorts {
   public synchronized void keep() {
     isDown = false;
     listenOnFreed()
-        .forEach(
-            (old, taken) -> {
-              throw new IllegalStateException(
-                  "the mapped port %d was taken during the restart: %s".formatted(old, taken),
-                  taken);
-            });
+        .forEach((old, taken) -> {
+          throw new IllegalStateException(
+              "the mapped port %d was taken during the restart: %s".formatted(old, taken), taken);
+        });
   }
 
   /** Returns the failure of each mapped port that is not free. */
   private Map<Integer, IOException> listenOnFreed() {
     var failures = new HashMap<Integer, IOException>();
     freed()
-        .forEach(
-            (port, old) -> {
-              try {
-                var address = new InetSocketAddress(LoopbackPorts.HOST, old);
-                routers.put(port, new Router(address, client -> next(client, port)));
-              } catch (IOException taken) {
-                failures.put(old, taken);
-              }
-            });
+        .forEach((port, old) -> {
+          try {
+            var address = new InetSocketAddress(LoopbackPorts.HOST, old);
+            routers.put(port, new Router(address, client -> next(client, port)));
+          } catch (IOException taken) {
+            failures.put(old, taken);
+          }
+        });
     return failures;
   }
 
@@ -154,10 +151,9 @@ public final class KeptPorts {
     return Optional.ofNullable(routes.get(port))
         .flatMap(route -> route.apply(client))
         .map(to -> new Hop(to.host(), to.port(), true))
-        .or(
-            () ->
-                (isDown ? Optional.<InspectContainerResponse>empty() : inspect())
-                    .flatMap(now -> mapped(now, port))
-                    .map(current -> new Hop(container.getHost(), current, false)));
+        .or(() ->
+            (isDown ? Optional.<InspectContainerResponse>empty() : inspect())
+                .flatMap(now -> mapped(now, port))
+                .map(current -> new Hop(container.getHost(), current, false)));
   }
 }

@@ -160,12 +160,11 @@ final class ProxyContainer {
 
   private SetupFailure notStarted(Optional<String> ended) {
     var why =
-        ended.orElseGet(
-            () ->
-                "did not respond at %s within %d s: check that this JVM can reach the ports of that"
-                        .formatted(published(), START.toSeconds())
-                    + " machine, or set TESTCONTAINERS_HOST_OVERRIDE to an address that it can"
-                    + " reach");
+        ended.orElseGet(() ->
+            "did not respond at %s within %d s: check that this JVM can reach the ports of that"
+                    .formatted(published(), START.toSeconds())
+                + " machine, or set TESTCONTAINERS_HOST_OVERRIDE to an address that it can"
+                + " reach");
     var log = all().map(GenericContainer::getLogs).collect(Collectors.joining()).strip();
     return new SetupFailure("the proxy container " + why + "; its log ends with: " + log);
   }

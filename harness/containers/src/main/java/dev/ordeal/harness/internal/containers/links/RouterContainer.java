@@ -59,10 +59,9 @@ final class RouterContainer {
     this.container =
         Images.container(ProxyContainer.image(engine))
             .withCommand(command.toArray(String[]::new))
-            .withCreateContainerCmdModifier(
-                created ->
-                    ProxyContainer.limitLookups(
-                        Objects.requireNonNull(created.withStdinOpen(true).getHostConfig())))
+            .withCreateContainerCmdModifier(created ->
+                ProxyContainer.limitLookups(
+                    Objects.requireNonNull(created.withStdinOpen(true).getHostConfig())))
             .waitingFor(Wait.forLogMessage(RouterMain.READY + "\\s*", 1));
   }
 

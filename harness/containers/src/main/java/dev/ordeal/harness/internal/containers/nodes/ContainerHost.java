@@ -191,10 +191,9 @@ final class ContainerHost extends StartingHost {
 
   /** Not every image of a server declares its signal. One that the user has set stays. */
   private static void stopWith(GenericContainer<?> container, String signal) {
-    container.withCreateContainerCmdModifier(
-        command ->
-            command.withStopSignal(
-                Objects.requireNonNullElse(command.getStopSignal(), "SIG" + signal)));
+    container.withCreateContainerCmdModifier(command ->
+        command.withStopSignal(
+            Objects.requireNonNullElse(command.getStopSignal(), "SIG" + signal)));
   }
 
   private static void addAgent(GenericContainer<?> container, Path folder) {

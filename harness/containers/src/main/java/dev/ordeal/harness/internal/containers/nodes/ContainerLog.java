@@ -78,15 +78,12 @@ final class ContainerLog implements AutoCloseable {
     frames = recent;
     var transfer = new Transfer();
     ResultCallback.Adapter<Frame> callback =
-        transfer.callback(
-            frame -> {
-              byte[] bytes = frame.getPayload();
-              write(
-                  frame.getStreamType() == StreamType.RAW
-                      ? recent.takeRaw(bytes)
-                      : recent.take(bytes));
-              return true;
-            });
+        transfer.callback(frame -> {
+          byte[] bytes = frame.getPayload();
+          write(
+              frame.getStreamType() == StreamType.RAW ? recent.takeRaw(bytes) : recent.take(bytes));
+          return true;
+        });
     following = new Following(transfer, callback);
     client
         .logContainerCmd(container)

@@ -33,15 +33,14 @@ final class ContainerPressure implements Pressure {
       return Optional.empty();
     }
     return ProcessLimits.obstacle()
-        .or(
-            () ->
-                containers.apply(node).localPids().isEmpty()
-                    ? Optional.of(
-                        "the processes of container "
-                            + node.name()
-                            + " are not visible on this machine: this requires a local engine and"
-                            + " root. Use starveCpu or starveMemory, or run the nodes as processes")
-                    : Optional.empty());
+        .or(() ->
+            containers.apply(node).localPids().isEmpty()
+                ? Optional.of(
+                    "the processes of container "
+                        + node.name()
+                        + " are not visible on this machine: this requires a local engine and"
+                        + " root. Use starveCpu or starveMemory, or run the nodes as processes")
+                : Optional.empty());
   }
 
   @Override

@@ -62,10 +62,9 @@ public final class ContainerSockets {
       return container
           .activePid()
           .flatMap(pid -> read(proc, container, pid))
-          .map(
-              tables ->
-                  NodeSockets.inNamespace(
-                      tables, inspected.map(ContainerSockets::mounts).orElse(Map.of())))
+          .map(tables ->
+              NodeSockets.inNamespace(
+                  tables, inspected.map(ContainerSockets::mounts).orElse(Map.of())))
           .orElseGet(() -> container.activePid().isEmpty() ? none : hidden)
           .at(
               inspected

@@ -41,16 +41,15 @@ final class InitialFiles {
     data.withhold(place, files);
     String folder = place.data().replaceFirst("/*$", "/");
     var mounted = new HashMap<String, String>();
-    files.forEach(
-        (name, text) -> {
-          String path = name.startsWith("/") ? name : folder + name;
-          boolean isData = path.startsWith(folder);
-          if (isData && spec.nodes().has(Option.DISKS)) {
-            mounted.put(path.substring(folder.length()), text);
-          } else if (!isData || !inheriting.contains(place.name())) {
-            container.withCopyToContainer(Transferable.of(text, WRITABLE_FILE), path);
-          }
-        });
+    files.forEach((name, text) -> {
+      String path = name.startsWith("/") ? name : folder + name;
+      boolean isData = path.startsWith(folder);
+      if (isData && spec.nodes().has(Option.DISKS)) {
+        mounted.put(path.substring(folder.length()), text);
+      } else if (!isData || !inheriting.contains(place.name())) {
+        container.withCopyToContainer(Transferable.of(text, WRITABLE_FILE), path);
+      }
+    });
     onDisks.put(place.name(), mounted);
   }
 
@@ -58,11 +57,10 @@ final class InitialFiles {
   void starting(String node) {
     onDisks
         .getOrDefault(node, Map.of())
-        .forEach(
-            (name, text) -> {
-              if (data.given(node).writeOnce(name, text)) {
-                data.folder(node).resolve(name).toFile().setWritable(true, false);
-              }
-            });
+        .forEach((name, text) -> {
+          if (data.given(node).writeOnce(name, text)) {
+            data.folder(node).resolve(name).toFile().setWritable(true, false);
+          }
+        });
   }
 }

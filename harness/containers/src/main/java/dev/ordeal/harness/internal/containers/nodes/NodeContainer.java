@@ -236,13 +236,12 @@ final class NodeContainer {
   private void noteDeath() {
     if (wasReady) {
       end()
-          .ifPresent(
-              how -> {
-                wasReady = false;
-                log.finish();
-                unexpectedDeaths.add(
-                    new Death(name, finishedAt(), how, log.tail(LastWords.TAIL_LINES)));
-              });
+          .ifPresent(how -> {
+            wasReady = false;
+            log.finish();
+            unexpectedDeaths.add(
+                new Death(name, finishedAt(), how, log.tail(LastWords.TAIL_LINES)));
+          });
     }
   }
 

@@ -31,13 +31,12 @@ record SharedFolder(Mount mount) {
 
   /** Adds this mount to a container that is not yet created. */
   void into(GenericContainer<?> container) {
-    container.withCreateContainerCmdModifier(
-        command -> {
-          var host = Objects.requireNonNull(command.getHostConfig());
-          var mounts = new ArrayList<>(Objects.requireNonNullElse(host.getMounts(), List.of()));
-          mounts.add(mount);
-          host.withMounts(mounts);
-        });
+    container.withCreateContainerCmdModifier(command -> {
+      var host = Objects.requireNonNull(command.getHostConfig());
+      var mounts = new ArrayList<>(Objects.requireNonNullElse(host.getMounts(), List.of()));
+      mounts.add(mount);
+      host.withMounts(mounts);
+    });
   }
 
   /** Returns an explanation if an engine's error says that a mount's source does not exist. */

@@ -119,10 +119,9 @@ public final class ContainerCleanup implements Cleanup {
             .flatMap(Function.identity());
     var orphans = new TreeSet<String>();
     labels
-        .filter(
-            label ->
-                KEPT.contains(label.getOrDefault(Labels.CLUSTER, ""))
-                    || Ownership.parse(label.getOrDefault(Labels.OWNER, "")).ownerIsGone())
+        .filter(label ->
+            KEPT.contains(label.getOrDefault(Labels.CLUSTER, ""))
+                || Ownership.parse(label.getOrDefault(Labels.OWNER, "")).ownerIsGone())
         .forEach(label -> orphans.add(label.getOrDefault(Labels.CLUSTER, "")));
     orphans.remove("");
     return orphans;
@@ -195,14 +194,13 @@ public final class ContainerCleanup implements Cleanup {
           Daemons.thread(
               "ordeal-remove",
               () ->
-                  quietly(
-                      () ->
-                          engine
-                              .client()
-                              .removeContainerCmd(id)
-                              .withForce(true)
-                              .withRemoveVolumes(true)
-                              .exec()));
+                  quietly(() ->
+                      engine
+                          .client()
+                          .removeContainerCmd(id)
+                          .withForce(true)
+                          .withRemoveVolumes(true)
+                          .exec()));
       thread.start();
       threads.add(thread);
     }

@@ -40,13 +40,12 @@ record EngineAccess(String words, URI host, Optional<Path> certificates) {
     }
     return DockerContext.named(words, environment, home)
         .map(found -> new EngineAccess(words, uri(found.host()), found.certificates()))
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "Docker has no context "
-                        + words
-                        + ": see docker context ls, or specify an address such as"
-                        + " ssh://user@host"));
+        .orElseThrow(() ->
+            new SetupFailure(
+                "Docker has no context "
+                    + words
+                    + ": see docker context ls, or specify an address such as"
+                    + " ssh://user@host"));
   }
 
   private static URI uri(String host) {

@@ -111,9 +111,8 @@ public final class Fleet implements Machines, AutoCloseable {
   @Override
   public SortedMap<String, Set<String>> nodes() {
     var nodes = new TreeMap<String, Set<String>>();
-    places.forEach(
-        (node, machine) ->
-            nodes.computeIfAbsent(machine.name(), name -> new TreeSet<>()).add(node));
+    places.forEach((node, machine) ->
+        nodes.computeIfAbsent(machine.name(), name -> new TreeSet<>()).add(node));
     return nodes;
   }
 
@@ -148,14 +147,13 @@ public final class Fleet implements Machines, AutoCloseable {
   @Override
   public String words() {
     return nodes().entrySet().stream()
-        .map(
-            machine ->
-                machine.getKey()
-                    + ": "
-                    + String.join(" ", machine.getValue())
-                    + Optional.ofNullable(distances.get(machine.getKey()))
-                        .map(away -> " (%.1f ms away)".formatted(away.toNanos() / 1e6))
-                        .orElse(""))
+        .map(machine ->
+            machine.getKey()
+                + ": "
+                + String.join(" ", machine.getValue())
+                + Optional.ofNullable(distances.get(machine.getKey()))
+                    .map(away -> " (%.1f ms away)".formatted(away.toNanos() / 1e6))
+                    .orElse(""))
         .collect(Collectors.joining(", ", "", missing()));
   }
 

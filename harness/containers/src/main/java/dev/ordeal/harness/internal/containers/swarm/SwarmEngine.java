@@ -61,19 +61,17 @@ record SwarmEngine(EngineAccess access, Engine engine, Info info, Optional<SshTu
     attributes.put("DOCKER_HOST", address.toString());
     access
         .certificates()
-        .ifPresent(
-            folder -> {
-              attributes.put("DOCKER_TLS_VERIFY", "1");
-              attributes.put("DOCKER_CERT_PATH", folder.toString());
-            });
+        .ifPresent(folder -> {
+          attributes.put("DOCKER_TLS_VERIFY", "1");
+          attributes.put("DOCKER_CERT_PATH", folder.toString());
+        });
     var settings = new EngineSettings(Map.copyOf(attributes), Map.of(), () -> tls);
     var diagnosis = new EngineDiagnosis(settings, List.of(), Optional.empty());
     diagnosis
         .wrong(new Setting("the engine of " + access.words(), address.toString()))
-        .ifPresent(
-            wrong -> {
-              throw new SetupFailure(wrong);
-            });
+        .ifPresent(wrong -> {
+          throw new SetupFailure(wrong);
+        });
     ApiVersion.settle(diagnosis.newestApi());
   }
 

@@ -119,13 +119,12 @@ public final class SwarmEngines implements AutoCloseable {
   private static SwarmInfo swarm(SwarmEngine engine) {
     return Optional.ofNullable(engine.info().getSwarm())
         .filter(swarm -> swarm.getLocalNodeState() == LocalNodeState.ACTIVE)
-        .orElseThrow(
-            () ->
-                new SetupFailure(
-                    "the engine of "
-                        + engine.access().words()
-                        + " is not in a swarm: create one with docker swarm init, and join it with"
-                        + " the command that is printed"));
+        .orElseThrow(() ->
+            new SetupFailure(
+                "the engine of "
+                    + engine.access().words()
+                    + " is not in a swarm: create one with docker swarm init, and join it with"
+                    + " the command that is printed"));
   }
 
   private static SwarmNode found(

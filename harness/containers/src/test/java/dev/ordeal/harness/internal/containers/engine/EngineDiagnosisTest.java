@@ -38,17 +38,16 @@ public class EngineDiagnosisTest {
   public static String engine(String response) throws IOException {
     var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     var thread =
-        new Thread(
-            () -> {
-              while (true) {
-                try (var socket = server.accept()) {
-                  socket.getInputStream().read(new byte[1024]);
-                  socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
-                } catch (IOException closed) {
-                  return;
-                }
-              }
-            });
+        new Thread(() -> {
+          while (true) {
+            try (var socket = server.accept()) {
+              socket.getInputStream().read(new byte[1024]);
+              socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException closed) {
+              return;
+            }
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return "tcp://127.0.0.1:" + server.getLocalPort();
@@ -127,10 +126,9 @@ public class EngineDiagnosisTest {
     var file = Map.of("docker.host", "tcp://127.0.0.1:1");
     var settings = new EngineSettings(Map.of(), file, () -> null);
     assertThat(new EngineDiagnosis(settings, List.of(), Optional.empty()).wrongChoice())
-        .hasValueSatisfying(
-            text ->
-                assertThat(text)
-                    .startsWith("docker.host=tcp://127.0.0.1:1 in ~/.testcontainers.properties"));
+        .hasValueSatisfying(text ->
+            assertThat(text)
+                .startsWith("docker.host=tcp://127.0.0.1:1 in ~/.testcontainers.properties"));
   }
 
   @Test

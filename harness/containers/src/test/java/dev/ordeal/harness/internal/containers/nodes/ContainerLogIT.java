@@ -57,9 +57,8 @@ class ContainerLogIT {
     String asUser = "perl -e '($(, $)) = (7, 7); ($<, $>) = (7, 7); exec @ARGV' perl -e \"$0\" $1";
     var backend =
         ContainerBackend.of(1, image("perl-sh", "/usr/bin/perl", "/bin/sh"))
-            .command(
-                place ->
-                    List.of("sh", "-c", asUser + redirection, SERVER, "" + place.listen().port()));
+            .command(place ->
+                List.of("sh", "-c", asUser + redirection, SERVER, "" + place.listen().port()));
     try (var cluster = backend.open(searched())) {
       var logs = (WholeLogs) cluster.capability(Logs.class).orElseThrow();
       var found = logs.read(cluster.nodes().get(0), true, line -> {}).finish();

@@ -12,10 +12,8 @@ class SharedFolderTest {
         "Status 400: {\"message\":\"invalid mount config for type \\\"bind\\\": bind source path"
             + " does not exist: /tmp/data/n1\"}";
     assertThat(SharedFolder.unseen(refusal))
-        .hasValueSatisfying(
-            why ->
-                assertThat(why)
-                    .contains("/tmp/data/n1", "an engine on this machine", ".withDisks()"));
+        .hasValueSatisfying(why ->
+            assertThat(why).contains("/tmp/data/n1", "an engine on this machine", ".withDisks()"));
     assertThat(SharedFolder.unseen("no space left on device")).isEmpty();
   }
 }

@@ -33,10 +33,9 @@ public interface Leaders {
   static Leaders of(Cluster cluster) {
     return cluster
         .capability(Leaders.class)
-        .orElse(
-            nodes ->
-                cluster
-                    .capability(Leadership.class)
-                    .map(declared -> () -> declared.leader().stream().toList()));
+        .orElse(nodes ->
+            cluster
+                .capability(Leadership.class)
+                .map(declared -> () -> declared.leader().stream().toList()));
   }
 }

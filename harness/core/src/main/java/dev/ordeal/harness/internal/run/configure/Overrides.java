@@ -20,10 +20,9 @@ public final class Overrides {
             setting,
             "([1-9]\\d{0,5}) ?(ms|s|m|min|h)",
             "a positive whole number with a unit, such as 90s or 5min")
-        .map(
-            found ->
-                Duration.ofMillis(
-                    Long.parseLong(found.group(1)) * MILLIS.getOrDefault(found.group(2), 0L)));
+        .map(found ->
+            Duration.ofMillis(
+                Long.parseLong(found.group(1)) * MILLIS.getOrDefault(found.group(2), 0L)));
   }
 
   static Optional<Integer> count(Setting setting) {
@@ -39,14 +38,13 @@ public final class Overrides {
   private static Optional<Matcher> find(Setting setting, String regex, String expected) {
     return setting
         .find()
-        .map(
-            text -> {
-              Matcher found = Pattern.compile(regex).matcher(text);
-              if (!found.matches()) {
-                throw new IllegalArgumentException(
-                    "-D%s=%s is not valid: use %s".formatted(setting.property(), text, expected));
-              }
-              return found;
-            });
+        .map(text -> {
+          Matcher found = Pattern.compile(regex).matcher(text);
+          if (!found.matches()) {
+            throw new IllegalArgumentException(
+                "-D%s=%s is not valid: use %s".formatted(setting.property(), text, expected));
+          }
+          return found;
+        });
   }
 }

@@ -232,10 +232,9 @@ public record TrialSettings(
   /** Returns whether the trial declares that a node of a cluster may fail to start again. */
   public boolean expectsFailedRestart(String node, Cluster open) {
     return fragileNodes()
-        .filter(
-            all ->
-                all.isEmpty()
-                    || all.stream().anyMatch(one -> Services.nodesNamed(open, one).contains(node)))
+        .filter(all ->
+            all.isEmpty()
+                || all.stream().anyMatch(one -> Services.nodesNamed(open, one).contains(node)))
         .isPresent();
   }
 

@@ -92,16 +92,15 @@ final class Cut {
         () -> {
           var tallies = work.since(start);
           tallies.keySet().removeAll(tried);
-          tallies.forEach(
-              (name, tally) -> {
-                Rounds last = rounds.getOrDefault(name, new Rounds(0, start));
-                if (last.count < Thresholds.STEADY_ROUNDS && isDone(name, last.since)) {
-                  rounds.put(name, new Rounds(last.count + 1, work.now()));
-                } else if (last.count == Thresholds.STEADY_ROUNDS
-                    && tally.done() >= Thresholds.STEADY_COUNT) {
-                  steady.add(name);
-                }
-              });
+          tallies.forEach((name, tally) -> {
+            Rounds last = rounds.getOrDefault(name, new Rounds(0, start));
+            if (last.count < Thresholds.STEADY_ROUNDS && isDone(name, last.since)) {
+              rounds.put(name, new Rounds(last.count + 1, work.now()));
+            } else if (last.count == Thresholds.STEADY_ROUNDS
+                && tally.done() >= Thresholds.STEADY_COUNT) {
+              steady.add(name);
+            }
+          });
           return !steady.isEmpty();
         });
     return steady;
@@ -141,11 +140,10 @@ final class Cut {
   private String whyUndecided() {
     return continued.entrySet().stream()
         .findFirst()
-        .map(
-            one ->
-                ("%s continued during a cut (%d of %d), and no other work stopped. That is a"
-                        + " bypass, a cache or a fallback")
-                    .formatted(one.getKey(), one.getValue().done(), one.getValue().requested()))
+        .map(one ->
+            ("%s continued during a cut (%d of %d), and no other work stopped. That is a"
+                    + " bypass, a cache or a fallback")
+                .formatted(one.getKey(), one.getValue().done(), one.getValue().requested()))
         .orElse("too few operations succeeded after the run to test it with a cut");
   }
 

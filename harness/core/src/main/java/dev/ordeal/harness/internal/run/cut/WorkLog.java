@@ -106,15 +106,14 @@ final class WorkLog {
 
   private void addEffects(int moment, Map<String, Tally> tallies) {
     var entities = new Entities(flows, results.keySet(), attempts, Map.of(), results);
-    results.forEach(
-        (effect, result) -> {
-          var seen = entities.counts(effect, result).keySet();
-          int until = resultSince.getOrDefault(effect, 0);
-          entities.all().stream()
-              .flatMap(entity -> Stream.ofNullable(entity.actions().get(effect.subject())))
-              .filter(action -> action.invocation().index() >= moment)
-              .map(action -> new Tally(1, seen.contains(action.id()) ? 1 : 0, until))
-              .forEach(one -> tallies.merge("the effect " + effect.name(), one, Tally::plus));
-        });
+    results.forEach((effect, result) -> {
+      var seen = entities.counts(effect, result).keySet();
+      int until = resultSince.getOrDefault(effect, 0);
+      entities.all().stream()
+          .flatMap(entity -> Stream.ofNullable(entity.actions().get(effect.subject())))
+          .filter(action -> action.invocation().index() >= moment)
+          .map(action -> new Tally(1, seen.contains(action.id()) ? 1 : 0, until))
+          .forEach(one -> tallies.merge("the effect " + effect.name(), one, Tally::plus));
+    });
   }
 }

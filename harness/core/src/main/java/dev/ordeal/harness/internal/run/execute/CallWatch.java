@@ -63,11 +63,10 @@ final class CallWatch {
     boolean isLikelyHung() {
       return calls.stream()
           .map(Pending::call)
-          .anyMatch(
-              call ->
-                  call.waiting() == SilencedCall.Wait.EXCLUSIVE
-                      ? mayBeHung(call)
-                      : threads(call).flatMap(known -> known.reader(call)).isPresent());
+          .anyMatch(call ->
+              call.waiting() == SilencedCall.Wait.EXCLUSIVE
+                  ? mayBeHung(call)
+                  : threads(call).flatMap(known -> known.reader(call)).isPresent());
     }
 
     Optional<BlockedThreads> threads(SilencedCall call) {

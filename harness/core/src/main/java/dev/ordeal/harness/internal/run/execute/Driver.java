@@ -395,14 +395,13 @@ final class Driver {
     }
     try {
       var reported = new AtomicReference<@Nullable Object>();
-      return unguarded(
-          () -> {
-            Bounded.undisturbed(
-                "healing the faults",
-                settings.stepTimeout(),
-                () -> reported.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
-            return reported.get();
-          });
+      return unguarded(() -> {
+        Bounded.undisturbed(
+            "healing the faults",
+            settings.stepTimeout(),
+            () -> reported.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
+        return reported.get();
+      });
     } catch (Bounded.Hang hangs) {
       hang = hangs;
       throw hangs;
@@ -428,10 +427,9 @@ final class Driver {
     cluster
         .capability(Deaths.class)
         .flatMap(Deaths::broken)
-        .ifPresent(
-            what -> {
-              throw new IllegalStateException(what);
-            });
+        .ifPresent(what -> {
+          throw new IllegalStateException(what);
+        });
   }
 
   /**

@@ -63,11 +63,10 @@ public final class Executor {
       facts =
           new RecordedFacts(declared, settings.waivers(), omissions, Map.of(), Optional.empty());
       var session = settings.session();
-      driver.drive(
-          event -> {
-            links.record(event);
-            session.ifPresent(one -> one.record(event));
-          });
+      driver.drive(event -> {
+        links.record(event);
+        session.ifPresent(one -> one.record(event));
+      });
       facts = measured(facts, links, driver.history());
       if (session.isPresent()) {
         facts = session.get().addedTo(driver.withQueries(facts));

@@ -28,11 +28,8 @@ record FinalPhases(Interpreter interpreter, StepChecks checks, Releases releases
     var standbys =
         settings
             .standbys()
-            .map(
-                all ->
-                    all.stream()
-                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
-                        .toList());
+            .map(all ->
+                all.stream().flatMap(name -> Services.nodesNamed(cluster, name).stream()).toList());
     if (!names.containsAll(standbys.orElse(List.of()))) {
       throw new SetupFailure(
           "standbys must be among the nodes that serve clients, %s, but were %s"

@@ -228,13 +228,12 @@ final class LinkAudit implements AutoCloseable {
     var proofs = new ArrayList<LinkProof>();
     links
         .callers()
-        .forEach(
-            (subject, uses) ->
-                uses.stream()
-                    .filter(use -> !use.isMeasured())
-                    .map(this::method)
-                    .max(Comparator.naturalOrder())
-                    .ifPresent(method -> proofs.add(proof(subject, method, uses))));
+        .forEach((subject, uses) ->
+            uses.stream()
+                .filter(use -> !use.isMeasured())
+                .map(this::method)
+                .max(Comparator.naturalOrder())
+                .ifPresent(method -> proofs.add(proof(subject, method, uses))));
     return proofs;
   }
 
@@ -265,15 +264,14 @@ final class LinkAudit implements AutoCloseable {
     var silenced = new ArrayList<LinkFacts.Silenced>();
     traffic
         .unanswered()
-        .forEach(
-            (link, ages) -> {
-              if (!link.from().equals(Network.CLIENTS)) {
-                long overdue = ages.stream().filter(age -> age.compareTo(limit) >= 0).count();
-                silenced.add(
-                    new LinkFacts.Silenced(
-                        link.from(), link.to(), ages.size(), overdue, Collections.max(ages)));
-              }
-            });
+        .forEach((link, ages) -> {
+          if (!link.from().equals(Network.CLIENTS)) {
+            long overdue = ages.stream().filter(age -> age.compareTo(limit) >= 0).count();
+            silenced.add(
+                new LinkFacts.Silenced(
+                    link.from(), link.to(), ages.size(), overdue, Collections.max(ages)));
+          }
+        });
     return silenced;
   }
 

@@ -166,15 +166,10 @@ final class LogWatch implements AutoCloseable {
     synchronized List<LogReport.Match> take() {
       var matches = new ArrayList<LogReport.Match>();
       long now = clock.getAsLong();
-      found.forEach(
-          (pattern, one) ->
-              matches.add(
-                  new LogReport.Match(
-                      node.name(),
-                      pattern,
-                      one.line,
-                      Duration.ofNanos(now - one.time),
-                      one.count)));
+      found.forEach((pattern, one) ->
+          matches.add(
+              new LogReport.Match(
+                  node.name(), pattern, one.line, Duration.ofNanos(now - one.time), one.count)));
       found.clear();
       return matches;
     }

@@ -54,11 +54,8 @@ final class NodeWatch implements AutoCloseable {
     this.fragile =
         settings
             .fragileNodes()
-            .map(
-                all ->
-                    all.stream()
-                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
-                        .toList());
+            .map(all ->
+                all.stream().flatMap(name -> Services.nodesNamed(cluster, name).stream()).toList());
     this.isExpected = node -> settings.expectsFailedRestart(node, cluster);
     this.heals = settings.faults().kinds();
     this.supervision = cluster.capability(Supervision.class);
@@ -138,12 +135,9 @@ final class NodeWatch implements AutoCloseable {
 
   /** Gives restarts more time if the machine turns out to be busy. */
   void allowForLoad() {
-    supervision.ifPresent(
-        nodes ->
-            nodes.stretchRecovery(
-                recovery ->
-                    Collections.min(
-                        List.of(CpuShare.stretched(recovery), Thresholds.DEFAULT_CAP))));
+    supervision.ifPresent(nodes ->
+        nodes.stretchRecovery(recovery ->
+            Collections.min(List.of(CpuShare.stretched(recovery), Thresholds.DEFAULT_CAP))));
   }
 
   /** Discards crashes from before this run, in case several runs share the cluster. */

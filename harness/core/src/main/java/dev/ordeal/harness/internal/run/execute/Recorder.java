@@ -50,11 +50,10 @@ final class Recorder implements OpLog {
     if (isUnderstood) {
       listener
           .hear(op)
-          .ifPresent(
-              misunderstanding -> {
-                isUnderstood = false;
-                throw new CannotDecide(Gap.Cause.UNREADABLE_HISTORY, misunderstanding.text());
-              });
+          .ifPresent(misunderstanding -> {
+            isUnderstood = false;
+            throw new CannotDecide(Gap.Cause.UNREADABLE_HISTORY, misunderstanding.text());
+          });
     }
   }
 

@@ -119,10 +119,9 @@ final class Releases {
     }
     var found = checks.anomalies(window, serving());
     if (found.stream()
-        .noneMatch(
-            one ->
-                HangRule.isStall(one.name())
-                    && settings.accepted().stream().anyMatch(any -> any.covers(one)))) {
+        .noneMatch(one ->
+            HangRule.isStall(one.name())
+                && settings.accepted().stream().anyMatch(any -> any.covers(one)))) {
       return Optional.empty();
     }
     List<Node> nodes = checks.pausesLoad() ? applications() : List.of();
@@ -139,13 +138,12 @@ final class Releases {
     var symptoms = new HashSet<Symptom>();
     return anomalies.stream()
         .filter(one -> which.test(one) && symptoms.add(Symptom.of(one)))
-        .map(
-            one ->
-                new Stall(
-                    one.name(),
-                    one.because(),
-                    one.witness().stream().map(Op::index).toList(),
-                    one.breaks().index()))
+        .map(one ->
+            new Stall(
+                one.name(),
+                one.because(),
+                one.witness().stream().map(Op::index).toList(),
+                one.breaks().index()))
         .toList();
   }
 
@@ -157,18 +155,14 @@ final class Releases {
     var processes = cluster.capability(Processes.class);
     var services = cluster.capability(Services.class).orElse(new Services(List.of()));
     return cluster.nodes().stream()
-        .filter(
-            node ->
-                services
-                    .of(node.name())
-                    .filter(one -> !one.isJob() && !one.isExempt())
-                    .filter(one -> !one.dependencies().isEmpty() || serving().contains(node.name()))
-                    .isPresent())
-        .filter(
-            node ->
-                processes
-                    .filter(all -> all.objection(Processes.Deed.STOP, node).isEmpty())
-                    .isPresent())
+        .filter(node ->
+            services
+                .of(node.name())
+                .filter(one -> !one.isJob() && !one.isExempt())
+                .filter(one -> !one.dependencies().isEmpty() || serving().contains(node.name()))
+                .isPresent())
+        .filter(node ->
+            processes.filter(all -> all.objection(Processes.Deed.STOP, node).isEmpty()).isPresent())
         .toList();
   }
 

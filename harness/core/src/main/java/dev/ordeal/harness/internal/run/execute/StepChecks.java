@@ -150,9 +150,8 @@ final class StepChecks {
     long recovery = heal.recovery().toNanos();
     return timeline().faults().stream()
         .filter(one -> one.isHealed() && !one.isCrash())
-        .mapToLong(
-            one ->
-                one.healed().time() + Math.min(recovery, one.healed().time() - one.began().time()))
+        .mapToLong(one ->
+            one.healed().time() + Math.min(recovery, one.healed().time() - one.began().time()))
         .reduce(now, Math::max);
   }
 

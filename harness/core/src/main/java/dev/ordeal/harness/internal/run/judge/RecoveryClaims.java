@@ -49,9 +49,8 @@ public record RecoveryClaims(History history, Recovery recovery, String text) {
       Wait wait = worst.get().getValue();
       String end =
           wait.end()
-              .map(
-                  at ->
-                      "it took " + RecoveryText.words(wait.length()) + ":\n    " + history.get(at))
+              .map(at ->
+                  "it took " + RecoveryText.words(wait.length()) + ":\n    " + history.get(at))
               .orElse("it was still failing after " + RecoveryText.words(wait.length()));
       throw broken(
           describeRecovery(wait)
@@ -158,9 +157,8 @@ public record RecoveryClaims(History history, Recovery recovery, String text) {
   private void nodesUnavailableAtMost(Duration limit) {
     var worst =
         recovery.nodes().entrySet().stream()
-            .flatMap(
-                node ->
-                    node.getValue().longest().map(one -> Map.entry(node.getKey(), one)).stream())
+            .flatMap(node ->
+                node.getValue().longest().map(one -> Map.entry(node.getKey(), one)).stream())
             .max(Comparator.comparing(node -> node.getValue().length()))
             .filter(node -> node.getValue().length().compareTo(limit) > 0);
     if (worst.isPresent()) {
@@ -198,12 +196,8 @@ public record RecoveryClaims(History history, Recovery recovery, String text) {
           recovery.kinds().entrySet().stream()
               .filter(kind -> kind.getValue().storm().share().isPresent())
               .min(Comparator.comparing(kind -> kind.getValue().storm().share().getAsDouble()))
-              .map(
-                  kind ->
-                      "; the worst fault was "
-                          + kind.getKey()
-                          + ": "
-                          + share(kind.getValue().storm()))
+              .map(kind ->
+                  "; the worst fault was " + kind.getKey() + ": " + share(kind.getValue().storm()))
               .orElse("");
       throw broken(
           "the fault tolerance rate is %.3f (with faults %s, baseline %s); expected at least %s%s"

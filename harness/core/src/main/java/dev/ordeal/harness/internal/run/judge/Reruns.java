@@ -46,9 +46,8 @@ public final class Reruns {
     Attempt attempt = CURRENT.get();
     if (attempt != null && attempt.test.equals(test)) {
       failure
-          .filter(
-              one ->
-                  attempt.isFinal || one instanceof ViolationError || one instanceof RecoveryError)
+          .filter(one ->
+              attempt.isFinal || one instanceof ViolationError || one instanceof RecoveryError)
           .ifPresent(one -> attempt.failures.putIfAbsent(test, String.valueOf(one.getMessage())));
       attempt.hasEnded = true;
       CURRENT.set(attempt.outer);

@@ -195,13 +195,12 @@ public final class StoredOutput implements RunOutput {
     stoppedBefore
         .map(RunClock.stopped()::minus)
         .filter(time -> time.toSeconds() > 0)
-        .ifPresent(
-            time ->
-                problems.add(
-                    ("a debugger stopped the run for %d s, which the history omits. The system's"
-                         + " own timeouts and leases kept running, so confirm the result without a"
-                         + " debugger")
-                        .formatted(time.toSeconds())));
+        .ifPresent(time ->
+            problems.add(
+                ("a debugger stopped the run for %d s, which the history omits. The system's"
+                        + " own timeouts and leases kept running, so confirm the result without a"
+                        + " debugger")
+                    .formatted(time.toSeconds())));
     Report report = conclude(conclusion, history);
     Report reported =
         tryNotify(() -> observer.accept(report)) ? report : conclude(conclusion, history);
@@ -264,9 +263,8 @@ public final class StoredOutput implements RunOutput {
     }
     conclusion
         .verdict()
-        .ifPresent(
-            verdict ->
-                RecheckAudit.stored(folder.directory(), verdict, settings.workload().checker()));
+        .ifPresent(verdict ->
+            RecheckAudit.stored(folder.directory(), verdict, settings.workload().checker()));
     return text;
   }
 

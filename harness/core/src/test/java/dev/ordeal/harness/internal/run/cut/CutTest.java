@@ -99,11 +99,12 @@ class CutTest {
   void work_that_never_succeeds_or_is_not_requested_shows_nothing() throws Exception {
     assertThat(cut(shop -> shop.order(false)).holds()).isFalse();
     assertThat(
-            cut(shop -> {
-                  if (!shop.isCut) {
-                    shop.order(true);
-                  }
-                })
+            cut(
+                    shop -> {
+                      if (!shop.isCut) {
+                        shop.order(true);
+                      }
+                    })
                 .holds())
         .isFalse();
   }
@@ -126,12 +127,11 @@ class CutTest {
       int offset = random.nextInt(period);
       boolean bypasses = seed % 2 == 0;
       var proof =
-          cut(
-              shop -> {
-                shop.order(true);
-                shop.deliver(shop.tick % period == offset && (bypasses || !shop.isCut));
-                shop.observe(shop.tick % 5 == 0);
-              });
+          cut(shop -> {
+            shop.order(true);
+            shop.deliver(shop.tick % period == offset && (bypasses || !shop.isCut));
+            shop.observe(shop.tick % 5 == 0);
+          });
 
       assertThat(proof.holds()).as("seed %d: %s", seed, proof).isEqualTo(!bypasses);
     }
@@ -140,12 +140,11 @@ class CutTest {
   @Test
   void an_observer_that_fails_during_the_cut_shows_nothing() throws Exception {
     var proof =
-        cut(
-            shop -> {
-              shop.order(true);
-              shop.deliver(true);
-              shop.observe(!shop.isCut);
-            });
+        cut(shop -> {
+          shop.order(true);
+          shop.deliver(true);
+          shop.observe(!shop.isCut);
+        });
 
     assertThat(proof.holds()).isFalse();
   }

@@ -24,11 +24,10 @@ class HealingTest {
     var setup =
         Setup.of(node -> op -> op.ok(), FakeNode.several(1), 1, 7, ops::add)
             .withStragglers(Duration.ofMillis(1))
-            .withNemesis(
-                op -> {
-                  TimeUnit.MILLISECONDS.sleep(100);
-                  return "healed";
-                });
+            .withNemesis(op -> {
+              TimeUnit.MILLISECONDS.sleep(100);
+              return "healed";
+            });
     try (var interpreter = Interpreter.inRealTime(setup)) {
       interpreter.run(Healing.awaited(new HealAll(Optional.empty())));
     }

@@ -28,13 +28,12 @@ final class BitRot {
     PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
     volume
         .files()
-        .forEach(
-            (path, file) -> {
-              if (file.durable().size() > 0 && matcher.matches(Path.of(readable(path)))) {
-                files.add(file);
-                durableBytes += file.durable().size();
-              }
-            });
+        .forEach((path, file) -> {
+          if (file.durable().size() > 0 && matcher.matches(Path.of(readable(path)))) {
+            files.add(file);
+            durableBytes += file.durable().size();
+          }
+        });
   }
 
   /** Decodes a name, which is stored with one character per byte, as UTF-8 for matching. */

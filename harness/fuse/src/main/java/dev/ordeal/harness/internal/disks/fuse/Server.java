@@ -22,12 +22,11 @@ final class Server {
   private final Operations operations;
   private final Syncs syncs;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            var thread = new Thread(task, "delayed replies");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(task -> {
+        var thread = new Thread(task, "delayed replies");
+        thread.setDaemon(true);
+        return thread;
+      });
   private final Consumer<Boolean> mounted;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(FuseDevice.WRITE_MAX + Content.PAGE);
 

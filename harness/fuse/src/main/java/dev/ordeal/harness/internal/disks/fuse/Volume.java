@@ -320,13 +320,12 @@ final class Volume {
   private static void collect(String path, Folder folder, TreeMap<String, RegularFile> found) {
     folder
         .seen()
-        .forEach(
-            (name, inode) -> {
-              if (inode instanceof Folder below) {
-                collect(path + name + "/", below, found);
-              } else if (inode instanceof RegularFile file) {
-                found.put(path + name, file);
-              }
-            });
+        .forEach((name, inode) -> {
+          if (inode instanceof Folder below) {
+            collect(path + name + "/", below, found);
+          } else if (inode instanceof RegularFile file) {
+            found.put(path + name, file);
+          }
+        });
   }
 }

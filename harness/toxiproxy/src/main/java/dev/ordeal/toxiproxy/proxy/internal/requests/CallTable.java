@@ -227,12 +227,11 @@ public final class CallTable {
       if (segments > (at == subject ? MOST_FIRST_SEGMENTS : MOST_SEGMENTS)) {
         var before = new LinkedHashMap<>(rows);
         rows.clear();
-        before.forEach(
-            (one, row) ->
-                rows.merge(
-                    one.startsWith(prefix) && !isOfStart(one) ? prefix + Call.REST : one,
-                    row,
-                    Row::plus));
+        before.forEach((one, row) ->
+            rows.merge(
+                one.startsWith(prefix) && !isOfStart(one) ? prefix + Call.REST : one,
+                row,
+                Row::plus));
         return;
       }
     }

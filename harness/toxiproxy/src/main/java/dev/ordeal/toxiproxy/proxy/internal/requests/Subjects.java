@@ -58,12 +58,9 @@ final class Subjects {
     identifier
         .chars()
         .limit(LONGEST)
-        .forEach(
-            one ->
-                name.append(
-                    one < 128 && (Character.isLetterOrDigit(one) || one == '.')
-                        ? (char) one
-                        : '_'));
+        .forEach(one ->
+            name.append(
+                one < 128 && (Character.isLetterOrDigit(one) || one == '.') ? (char) one : '_'));
     return name.isEmpty() || name.charAt(0) == '.' ? "_" : SUFFIX.matcher(name).replaceFirst(ID);
   }
 

@@ -174,11 +174,10 @@ final class Postgresql implements Protocol {
   /** Pools detect a demoted primary with this function. */
   private static String inRecovery(String sql) {
     return ROLE.matcher(sql)
-        .replaceAll(
-            call ->
-                call.group(1) == null
-                    ? "(SELECT true AS pg_is_in_recovery)"
-                    : "FROM bool(1) AS pg_is_in_recovery");
+        .replaceAll(call ->
+            call.group(1) == null
+                ? "(SELECT true AS pg_is_in_recovery)"
+                : "FROM bool(1) AS pg_is_in_recovery");
   }
 
   @Override
