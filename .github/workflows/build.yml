@@ -24,6 +24,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: mvn -B -q -Pdemo
       - run: mvn -B -ntp verify
       - if: failure()
@@ -42,6 +45,9 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
   release:
@@ -54,6 +60,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: .ci/check-release.sh
 
   site:
@@ -66,6 +75,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
       - run: .ci/site
       - uses: actions/upload-artifact@v4
