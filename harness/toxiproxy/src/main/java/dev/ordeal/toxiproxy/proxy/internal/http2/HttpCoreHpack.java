@@ -20,8 +20,10 @@ public final class HttpCoreHpack implements Hpack {
   // With this charset, HttpCore maps each byte to one character, including those above 127.
   private final HPackDecoder decoder =
       new HPackDecoder(INITIAL_TABLE_BYTES, StandardCharsets.US_ASCII);
+
+  // The encoder would instead replace the control characters, some of which are bytes of UTF-8.
   private final HPackEncoder encoder =
-      new HPackEncoder(INITIAL_TABLE_BYTES, StandardCharsets.US_ASCII);
+      new HPackEncoder(INITIAL_TABLE_BYTES, StandardCharsets.ISO_8859_1);
 
   public HttpCoreHpack() {
     decoder.setMaxTableSize(MAX_BYTES);
