@@ -41,6 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(60)
 class ServerLifecycleTest {
+  private static final int FIRST_FIXED_PORT = 9_700;
+  private static final int LAST_FIXED_PORT = 9_799;
+
   private static List<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(Thread::isAlive)
@@ -72,10 +75,25 @@ class ServerLifecycleTest {
   @EnabledOnOs(OS.LINUX)
   void a_disabled_proxy_frees_its_port_although_processes_start_meanwhile() throws Throwable {
     try (Rig rig = Rig.echo()) {
+      listenBelowEphemeralPorts(rig);
       ProcessStarts.repeatMeanwhile(() -> {
         rig.proxy.disable();
         assertThatNoException().isThrownBy(rig.proxy::enable);
       });
+    }
+  }
+
+  /** While the proxy is disabled, the kernel may give an ephemeral port to any other test. */
+  private static void listenBelowEphemeralPorts(Rig rig) throws IOException {
+    for (int port = FIRST_FIXED_PORT; ; port++) {
+      try {
+        rig.proxy.setListen("127.0.0.1:" + port);
+        return;
+      } catch (IOException taken) {
+        if (port == LAST_FIXED_PORT) {
+          throw taken;
+        }
+      }
     }
   }
 

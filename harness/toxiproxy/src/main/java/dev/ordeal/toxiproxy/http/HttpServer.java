@@ -19,8 +19,8 @@ import org.apiguardian.api.API;
 
 /**
  * A small HTTP/1.1 server with one daemon thread per connection, which is enough for a control API.
- * The JDK's server is not used because it takes 44 ms to respond to a POST unless a system property
- * is set before its classes load, and a library should not set system properties.
+ * The JDK's server is not used because it delays the response to a POST unless a system property is
+ * set before its classes load, and a library should not set system properties.
  *
  * @hidden
  */
