@@ -210,6 +210,7 @@
                   <longClasspath>true</longClasspath>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>--enable-native-access=ALL-UNNAMED</argument>
                     <argument>-Dordeal.results=${ordeal.results}</argument>
                     <argument>-Dordeal.seed=${ordeal.seed}</argument>
                     <argument>-classpath</argument>
