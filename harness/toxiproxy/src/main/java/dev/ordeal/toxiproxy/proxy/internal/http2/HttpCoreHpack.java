@@ -21,7 +21,7 @@ public final class HttpCoreHpack implements Hpack {
   private final HPackDecoder decoder =
       new HPackDecoder(INITIAL_TABLE_BYTES, StandardCharsets.US_ASCII);
 
-  // The encoder would instead replace the control characters, some of which are bytes of UTF-8.
+  // With US-ASCII, the encoder replaces control characters, including bytes of UTF-8 text, by '?'.
   private final HPackEncoder encoder =
       new HPackEncoder(INITIAL_TABLE_BYTES, StandardCharsets.ISO_8859_1);
 
