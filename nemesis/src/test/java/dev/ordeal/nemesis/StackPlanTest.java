@@ -120,7 +120,8 @@ class StackPlanTest {
             Set.of(),
             Map.of(),
             1,
-            Optional.empty());
+            Optional.empty(),
+            false);
     var list = new ArrayList<Procedure>();
     run(
         "kill n1, once for 1 s",
@@ -197,7 +198,8 @@ class StackPlanTest {
             Set.of("app"),
             Map.of(),
             1,
-            Optional.empty());
+            Optional.empty(),
+            false);
     var prefersFresh = new ArrayList<Boolean>();
     run(
         "kill n1, once for 1 s",

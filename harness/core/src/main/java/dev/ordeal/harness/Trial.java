@@ -254,13 +254,18 @@ public final class Trial {
    * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
    */
   public Trial forbidLogLine(String regex, String... nodes) {
-    var line = new ForbiddenLine(Pattern.compile(regex), List.of(nodes));
-    if (line.pattern().matcher("").find()) {
+    var line = new ForbiddenLine(logPattern(regex), List.of(nodes));
+    return with(trial ->
+        trial.forbiddenLines = Stream.concat(forbiddenLines.stream(), Stream.of(line)).toList());
+  }
+
+  private static Pattern logPattern(String regex) {
+    Pattern pattern = Pattern.compile(regex);
+    if (pattern.matcher("").find()) {
       throw new IllegalArgumentException(
           "regex must not match an empty line, but was '" + regex + "'");
     }
-    return with(trial ->
-        trial.forbiddenLines = Stream.concat(forbiddenLines.stream(), Stream.of(line)).toList());
+    return pattern;
   }
 
   /**
@@ -397,6 +402,20 @@ public final class Trial {
 
   private Trial surviving(ExperimentOptions.Tolerance tolerance) {
     var declared = experiments.reaction().surviving(tolerance);
+    return with(trial -> trial.experiments = experiments.reacting(declared));
+  }
+
+  /**
+   * Returns a copy of this trial in whose clusters a node logs a line with a match of the regular
+   * expression when it begins to send or to receive a snapshot. The faults during a follower's
+   * catch-up then wait for that line, and are inconclusive without it. By default, they may meet a
+   * catch-up from the log alone, and the verdict lists snapshots as not tested. This needs {@link
+   * #allExperiments}.
+   *
+   * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
+   */
+  public Trial snapshotLogLine(String regex) {
+    var declared = experiments.reaction().logging(logPattern(regex));
     return with(trial -> trial.experiments = experiments.reacting(declared));
   }
 

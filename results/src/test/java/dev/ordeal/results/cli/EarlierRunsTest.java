@@ -102,7 +102,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 23,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 24,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -121,7 +121,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 23,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 24,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -154,7 +154,7 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 23,", "obligations", text)
+          .contains("\"version\": 24,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
@@ -262,6 +262,18 @@ class EarlierRunsTest {
     assertThat(out.toString()).doesNotContain("DIFFER");
   }
 
+  /** Commit df3346be1 stored this run, which does not say whether a snapshot was needed. */
+  @Test
+  void a_run_of_format_23_keeps_its_catch_up() throws IOException {
+    copy(STORED.resolveSibling("format-23"));
+    Path run = store.resolve("catch-up").toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("show", run.toString())).isZero();
+    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
+    assertThat(run.resolve("report.html")).content().contains("was writing at the fault");
+    assertThat(out.toString()).doesNotContain("DIFFER");
+  }
+
   @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");
@@ -271,10 +283,10 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", CORRECT)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 24,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 25,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
-        .contains("its version is 24", "versions 1 to 23: use a newer Ordeal");
+        .contains("its version is 25", "versions 1 to 24: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

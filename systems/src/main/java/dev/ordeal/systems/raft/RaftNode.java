@@ -198,6 +198,9 @@ final class RaftNode extends StoreNode {
     if (Bodies.type(body).equals("append")) {
       started(receiver).append(src, body);
     } else {
+      if (Bodies.number(body, "offset") == 0) {
+        server().host.log("receiving a snapshot from " + src);
+      }
       started(receiver).install(src, body);
     }
   }

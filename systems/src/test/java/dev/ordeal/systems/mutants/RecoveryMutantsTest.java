@@ -20,6 +20,7 @@ import dev.ordeal.workloads.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,11 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an experiment finds each defect of availability and recovery in a simulated Raft. */
 @Tag("ci")
 class RecoveryMutantsTest {
   private static final Map<String, String> OPTIONS = Map.of("snapshot-entries", "10");
+  private static final String SNAPSHOT = "receiving a snapshot";
 
   @TempDir private Path folder;
 
@@ -41,11 +44,15 @@ class RecoveryMutantsTest {
    * stop compacting its log, and no follower would need a snapshot.
    */
   private Trial list(long seed) {
+    return list(seed, 2);
+  }
+
+  private Trial list(long seed, int keysPerSecond) {
     return Trial.named("raft")
         .seed(seed)
         .store(RunStore.at(folder.resolve("runs")).withoutReports())
         .quiet()
-        .workload(Stores.of(RingClient.connector()).pace(50, 2).linearizable())
+        .workload(Stores.of(RingClient.connector()).pace(50, keysPerSecond).linearizable())
         .survivesLossOf(1)
         .allExperiments();
   }
@@ -84,12 +91,54 @@ class RecoveryMutantsTest {
     for (long seed : Seeds.configured(2).list()) {
       Path logs = Files.createDirectory(folder.resolve("seed-" + seed));
       try (Cluster open = buggy.open(new Site(seed, logs, logs.resolve("data")))) {
-        for (Trial list : List.of(list(seed).on(buggy), list(seed).on(open))) {
+        for (Trial list :
+            List.of(
+                list(seed).on(buggy),
+                list(seed).snapshotLogLine(SNAPSHOT).on(buggy),
+                list(seed).on(open))) {
           Run run = ExperimentSelection.only(experiment, list::run).assertAnomaly("failed-restart");
           assertThat(status(experiment, run)).isEqualTo(Status.FAILED);
         }
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cluster: kill a follower while it catches up",
+        "cluster: kill the leader while a follower catches up"
+      })
+  void a_declared_snapshot_must_be_logged_during_the_catch_up(String experiment) {
+    Trial usual = list(1).snapshotLogLine(SNAPSHOT);
+    Backend compacting = Clusters.simulated(3, Systems.named("raft", OPTIONS));
+    Backend hoarding =
+        Clusters.simulated(3, Systems.named("raft", Map.of("snapshot-entries", "100000")));
+
+    Run shown = ExperimentSelection.only(experiment, usual.on(compacting)::run).assertValid();
+    Run missed = ExperimentSelection.only(experiment, usual.on(hoarding)::run);
+
+    assertThat(status(experiment, shown)).isEqualTo(Status.PASSED);
+    assertThat(shown.text()).doesNotContain("snapshotLogLine");
+    assertThat(status(experiment, missed)).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(missed.text()).contains("goal-missed:cluster/snapshot");
+  }
+
+  /** After the earlier load, the log is long enough for the whole absence. */
+  @Test
+  void a_catch_up_from_the_log_is_no_test_of_snapshots() throws IOException {
+    String experiment = "cluster: kill a follower while it catches up";
+    Backend buggy = Clusters.simulated(3, mutant("raft-resets-log-before-snapshot"));
+    var runs = new ArrayList<Run>();
+    for (Trial list : List.of(list(1, 10), list(1, 10).snapshotLogLine(SNAPSHOT))) {
+      Path logs = Files.createTempDirectory(folder, "logs");
+      try (Cluster open = buggy.open(new Site(1, logs, logs.resolve("data")))) {
+        runs.add(ExperimentSelection.only(experiment, list.on(open)::run));
+      }
+    }
+
+    assertThat(runs.get(0).assertValid().text()).contains(".snapshotLogLine(...)");
+    assertThat(status(experiment, runs.get(1))).isEqualTo(Status.INCONCLUSIVE);
   }
 
   private static Status status(String experiment, Run run) {

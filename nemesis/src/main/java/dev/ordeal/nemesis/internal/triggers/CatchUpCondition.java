@@ -17,7 +17,9 @@ import java.util.Optional;
  * also holds if the node has stopped writing, or has no files. Each instance watches once.
  *
  * <p>A disk with {@link DiskSteps} executes one write at a time, and holds the chosen one until it
- * is healed. The crash thus meets the same state however late it comes. Other writes are polled.
+ * is healed. The crash thus meets the same state however late it comes. Other writes are polled. If
+ * a snapshot is expected, the writes count from the start of its transfer. A sweep needs no such
+ * start, because it reaches each step.
  */
 public final class CatchUpCondition implements Condition {
   /** How long an fsync of the node must take, so that none ends before the watch has begun. */
@@ -49,6 +51,8 @@ public final class CatchUpCondition implements Condition {
   private final int writes;
   private final Swept swept;
   private final CatchUpSweep sweep;
+  private final Optional<SnapshotTransfer> snapshot;
+  private volatile boolean followsSnapshot;
   private volatile int count;
   private volatile int sinceTraffic;
   private volatile boolean hasFiles;
@@ -61,6 +65,7 @@ public final class CatchUpCondition implements Condition {
    * @param isStarting whether the node has yet to start, so that only the traffic that it sends
    *     counts
    * @param writes the number of the write since that traffic, unless the sweep chooses it
+   * @param snapshot the expected transfer, which is closed with the watch
    */
   public CatchUpCondition(
       String name,
@@ -68,18 +73,25 @@ public final class CatchUpCondition implements Condition {
       boolean isStarting,
       int writes,
       Swept swept,
-      CatchUpSweep sweep) {
+      CatchUpSweep sweep,
+      Optional<SnapshotTransfer> snapshot) {
     this.name = name;
     this.peers = peers;
     this.isStarting = isStarting;
     this.writes = writes;
     this.swept = swept;
     this.sweep = sweep;
+    this.snapshot = snapshot;
   }
 
   /** Returns whether the node was writing after its traffic with a peer when the condition held. */
   public boolean isCatchingUp() {
     return isWriting && sinceTraffic > 0;
+  }
+
+  /** Returns whether it held for the wanted write, and after a snapshot's transfer had begun. */
+  public boolean hasMetSnapshot() {
+    return isWriting && followsSnapshot;
   }
 
   /** Returns whether the sweep has chosen a step, so that another turn may find a later one. */
@@ -94,6 +106,7 @@ public final class CatchUpCondition implements Condition {
 
   @Override
   public void watch(Cluster cluster, Watch watch) {
+    snapshot.ifPresent(transfer -> watch.closes(transfer::close));
     watch.poll(cluster, "catch-up", new Poll(cluster, watch));
   }
 
@@ -138,11 +151,22 @@ public final class CatchUpCondition implements Condition {
         // A sweep may already hold a step, which would block the listing of its folder.
         hasFiles = isSweeping || (isConnected && listsFiles());
       }
+      if (awaitsSnapshot()) {
+        return idle();
+      }
       if (isConnected && writes == 0) {
         isWriting = true;
         return fire("");
       }
       return steps.isPresent() ? step(steps.get()) : compare();
+    }
+
+    private boolean awaitsSnapshot() {
+      if (!followsSnapshot && snapshot.filter(SnapshotTransfer::hasBegun).isPresent()) {
+        followsSnapshot = true;
+        idle = Duration.ZERO;
+      }
+      return snapshot.isPresent() && !followsSnapshot && !isSweeping;
     }
 
     private boolean listsFiles() {
@@ -204,7 +228,9 @@ public final class CatchUpCondition implements Condition {
     private Duration timeout() {
       return sinceTraffic > 0 && !isSweeping
           ? FURTHER_WRITE
-          : hasFiles ? FIRST_WRITE : ROUND_TRIP.multipliedBy(Math.max(1, writes));
+          : hasFiles || snapshot.isPresent()
+              ? FIRST_WRITE
+              : ROUND_TRIP.multipliedBy(Math.max(1, writes));
     }
 
     private Optional<Duration> fire(String detail) {

@@ -199,6 +199,10 @@ public sealed interface RunEvent {
       STARTED_EMPTY,
       /** The node had missed writes, and was writing at a fault, this long after its return. */
       CATCHING_UP,
+      /** That fault followed the log line of a snapshot's transfer. */
+      SNAPSHOT,
+      /** No such line is declared, so the catch-up may have needed no snapshot. */
+      UNKNOWN_SNAPSHOT,
       /** A crash came this long after the start of a maintenance task. */
       TASK_BEGUN,
       /** The leader crashed this long after the request to remove a member. */

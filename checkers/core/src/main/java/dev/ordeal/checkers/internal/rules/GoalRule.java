@@ -45,10 +45,13 @@ final class GoalRule {
                 (one.kind() == Reaction.Kind.UNNOTICED && !hasSuccessor(one, seen))
                     || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
             .map(GoalRule::unknownTime);
+    var unknownSnapshots =
+        seen.stream()
+            .filter(one -> one.kind() == Reaction.Kind.UNKNOWN_SNAPSHOT)
+            .map(GoalRule::unknownSnapshot);
+    var untested = Stream.of(optional, unknownTimes, unknownSnapshots).flatMap(some -> some);
     return Evidence.missing(findings)
-        .and(
-            Evidence.noting(
-                NoteKind.UNTESTED, Stream.concat(optional, unknownTimes).distinct().toList()));
+        .and(Evidence.noting(NoteKind.UNTESTED, untested.distinct().toList()));
   }
 
   /** Such a history declares no goals, and records a missing successor only if it required one. */
@@ -63,6 +66,12 @@ final class GoalRule {
   private static boolean hasSuccessor(Reaction one, List<Reaction> all) {
     return all.stream()
         .anyMatch(other -> other.id().equals(one.id()) && other.kind() == Reaction.Kind.SUCCESSOR);
+  }
+
+  private static String unknownSnapshot(Reaction one) {
+    return ("A fault while a follower of %s receives a snapshot: it may have needed none. If the"
+            + " system sends snapshots, add .snapshotLogLine(...) to the trial.")
+        .formatted(one.service());
   }
 
   private static String unknownTime(Reaction one) {

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param files the kinds of file of each service that tolerates their damage
  * @param seed that of the random experiments
  * @param lease the one that the workload declares
+ * @param logsSnapshots whether the trial declares the log line of a snapshot's transfer
  */
 public record Discoveries(
     List<SeenRequest> requests,
@@ -37,7 +38,8 @@ public record Discoveries(
     Set<String> called,
     Map<String, List<FileKind>> files,
     long seed,
-    Optional<Lease> lease) {
+    Optional<Lease> lease,
+    boolean logsSnapshots) {
   /** What is known from the topology alone. */
   public static final Discoveries NONE = ofClusters(Set.of());
 
@@ -54,7 +56,8 @@ public record Discoveries(
         services,
         Map.of(),
         0,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /**

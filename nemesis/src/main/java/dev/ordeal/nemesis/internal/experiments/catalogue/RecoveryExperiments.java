@@ -89,7 +89,20 @@ record RecoveryExperiments(ClusterExperiments cluster) {
    */
   private Procedure returned(Procedure begun, Duration absence) {
     Fault cut = Fault.partition(cluster.apart(List.of(follower().node())), Cut.REFUSE);
-    return missing(begun.inject(cut).support(slowdown()), absence).heal(cut);
+    return expectingSnapshot(missing(begun.inject(cut).support(slowdown()), absence)).heal(cut);
+  }
+
+  private boolean logsSnapshots() {
+    return cluster.service().seen().logsSnapshots();
+  }
+
+  /** Without a declaration, only a cluster with one leader is likely to have snapshots. */
+  private Procedure expectingSnapshot(Procedure absent) {
+    Procedure expecting = absent.then(new Instruction.ExpectSnapshot(cluster.nodes()));
+    if (logsSnapshots()) {
+      return expecting.reaching(Goal.SNAPSHOT);
+    }
+    return cluster.service().hasOneLeader() ? expecting : absent;
   }
 
   /**
@@ -128,11 +141,15 @@ record RecoveryExperiments(ClusterExperiments cluster) {
         .surviving();
   }
 
-  /** Only a slow disk makes the moments exact enough to be worth a long absence in each turn. */
+  /**
+   * Only a slow disk or the log line of a snapshot makes the moments exact enough to be worth a
+   * long absence in each turn.
+   */
   private Procedure catchUp(String form, Subject victim, List<Integer> moments) {
     Procedure all = cluster.begin(form);
     for (int writes : moments) {
-      Duration absence = cluster.hasDisks() || writes == moments.get(0) ? MEDIUM : Duration.ZERO;
+      boolean isLong = cluster.hasDisks() || logsSnapshots() || writes == moments.get(0);
+      Duration absence = isLong ? MEDIUM : Duration.ZERO;
       all =
           crashedAt(
               writes, Swept.NOTHING, cluster.crash(List.of(victim.node())), returned(all, absence));
@@ -153,7 +170,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     for (int turn = 1; turn <= MOST_TURNS; turn++) {
       if (turn > 1) {
         // The node may be ready only when it has caught up.
-        all = missing(resumed(all, turn), MEDIUM).then(new Heal(crash, false));
+        all = expectingSnapshot(missing(resumed(all, turn), MEDIUM)).then(new Heal(crash, false));
       }
       all = untilWrite(ownCrash(turn), Swept.SYNCS, all).inject(crash);
     }

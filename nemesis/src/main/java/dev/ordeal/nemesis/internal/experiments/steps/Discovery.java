@@ -310,7 +310,8 @@ final class Discovery {
         called,
         files,
         seed,
-        lease);
+        lease,
+        plan.events().declared().snapshotLine().isPresent());
   }
 
   /** Returns a cluster whose leader can be queried, unless this round has no need to. */

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -35,6 +36,7 @@ import dev.ordeal.nemesis.internal.triggers.CatchUpCondition.Swept;
 import dev.ordeal.nemesis.internal.triggers.CatchUpSweep;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
 import dev.ordeal.nemesis.internal.triggers.RequestCondition;
+import dev.ordeal.nemesis.internal.triggers.SnapshotTransfer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 final class ExperimentObserver implements ProcedureRun.Observer {
   private static final String EVENT = "event";
 
+  private final Cluster cluster;
   private final List<String> spared;
   private final ExperimentEvents events;
   private final UnaryOperator<Fault> strength;
@@ -79,6 +82,12 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   /** Receives the node and the time of the open watch's event. */
   private ObjLongConsumer<String> onHit = (node, time) -> {};
 
+  /** Whether the next catch-up may need a snapshot. */
+  private boolean expectsSnapshot;
+
+  /** Follows the logs for it, if the trial declares their line. */
+  private Optional<SnapshotTransfer> snapshot = Optional.empty();
+
   private @Nullable Elect election;
   private @Nullable Takeover takeover;
 
@@ -93,6 +102,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       Reactions reactions,
       UnaryOperator<Fault> strength,
       Guests guests) {
+    this.cluster = plan.cluster();
     this.spared = plan.spared();
     this.events = plan.events();
     this.clients = clients;
@@ -184,6 +194,14 @@ final class ExperimentObserver implements ProcedureRun.Observer {
               .ifPresent(holder -> cast.assign(await.nodes(), await.nodes().get(0), holder));
       case Instruction.EndAtTimeout _ when (run.hasTimedOut() || hasClientTimeout) -> run.end();
       case Instruction.EndIfCaughtUp _ when wasCaughtUp -> run.end();
+      case Instruction.ExpectSnapshot of -> {
+        expectsSnapshot = true;
+        snapshot =
+            events
+                .declared()
+                .snapshotLine()
+                .map(line -> new SnapshotTransfer(cluster, of.nodes(), line));
+      }
       case Instruction.NextLoss _ -> {
         if (!outages.awaitNextLoss()) {
           run.end();
@@ -266,7 +284,12 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
+    Optional<SnapshotTransfer> transfer = snapshot;
+    boolean isUndeclared = expectsSnapshot && transfer.isEmpty();
+    snapshot = Optional.empty();
+    expectsSnapshot = false;
     if (!clients.hasReached(Need.SUCCESS) || wasIdle) {
+      transfer.ifPresent(SnapshotTransfer::close);
       run.end();
       return;
     }
@@ -274,7 +297,13 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     InjectionId id = watch(run, EVENT, returned + " catches up");
     var catchUp =
         new CatchUpCondition(
-            returned, wanted.nodes(), run.hasOpsInFlight(), wanted.writes(), wanted.swept(), sweep);
+            returned,
+            wanted.nodes(),
+            run.hasOpsInFlight(),
+            wanted.writes(),
+            wanted.swept(),
+            sweep,
+            transfer);
     events.expect(id, catchUp);
     // These values remain if the watch times out, as it does for a node that cannot start.
     wasCaughtUp = true;
@@ -285,6 +314,11 @@ final class ExperimentObserver implements ProcedureRun.Observer {
           wasCaughtUp = !catchUp.hasSweptStep();
           if (catchUp.isCatchingUp()) {
             reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
+          }
+          if (catchUp.hasMetSnapshot()) {
+            reactions.addOnce(Kind.SNAPSHOT);
+          } else if (isUndeclared && catchUp.isCatchingUp()) {
+            reactions.addOnce(Kind.UNKNOWN_SNAPSHOT);
           }
         };
   }

@@ -197,6 +197,13 @@ final class Reactions {
     return true;
   }
 
+  /** Records a reaction without a node or a time, unless an earlier turn has. */
+  void addOnce(Kind kind) {
+    if (seen.stream().noneMatch(one -> one.kind() == kind)) {
+      add(kind, "", Duration.ZERO);
+    }
+  }
+
   /** Records a reaction. */
   void add(Kind kind, String node, Duration time) {
     seen.add(new Reaction(step, kind, service, node, time));

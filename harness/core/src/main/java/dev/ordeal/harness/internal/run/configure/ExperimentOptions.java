@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,25 +36,36 @@ public record ExperimentOptions(
    *
    * @param time how long one takes until its other nodes do the work of a silent one
    * @param tolerance what each must survive
+   * @param snapshotLine what a node logs when the transfer of a snapshot begins
    */
   public record Declared(
-      Optional<Duration> time, boolean failsOver, Optional<Tolerance> tolerance) {
+      Optional<Duration> time,
+      boolean failsOver,
+      Optional<Tolerance> tolerance,
+      Optional<Pattern> snapshotLine) {
     /** The defaults. */
-    public static final Declared NOTHING = new Declared(Optional.empty(), true, Optional.empty());
+    public static final Declared NOTHING =
+        new Declared(Optional.empty(), true, Optional.empty(), Optional.empty());
 
     /** Returns a copy in which no node takes over the work of another. */
     public Declared never() {
-      return new Declared(Optional.empty(), false, tolerance);
+      return new Declared(Optional.empty(), false, tolerance, snapshotLine);
     }
 
     /** Returns a copy with a reaction time, and throws if that is out of range. */
     public Declared within(Duration reaction) {
-      return new Declared(Optional.of(inRange("the reaction time", reaction)), true, tolerance);
+      return new Declared(
+          Optional.of(inRange("the reaction time", reaction)), true, tolerance, snapshotLine);
     }
 
     /** Returns a copy with another tolerance. */
     public Declared surviving(Tolerance other) {
-      return new Declared(time, failsOver, Optional.of(other));
+      return new Declared(time, failsOver, Optional.of(other), snapshotLine);
+    }
+
+    /** Returns a copy with the log line that shows the transfer of a snapshot. */
+    public Declared logging(Pattern line) {
+      return new Declared(time, failsOver, tolerance, Optional.of(line));
     }
 
     /** Returns whether the reaction time must be measured. */
@@ -186,13 +198,15 @@ public record ExperimentOptions(
    * declared reaction describes the cluster, and also applies to a list within another plan.
    */
   public void requireUnset(String trial) {
-    if (reaction.tolerance().isPresent() || !reacting(Declared.NOTHING).equals(DEFAULT)) {
+    if (reaction.tolerance().isPresent()
+        || reaction.snapshotLine().isPresent()
+        || !reacting(Declared.NOTHING).equals(DEFAULT)) {
       throw new IllegalStateException(
           "trial "
               + trial
               + " has no list of experiments, which allExperiments, quick, accept, exclude,"
-              + " survivesLossOf, failFast and copies need: add allExperiments(), and"
-              + " use no plan other than Plan.everything()");
+              + " survivesLossOf, snapshotLogLine, failFast and copies need: add allExperiments(),"
+              + " and use no plan other than Plan.everything()");
     }
   }
 }
