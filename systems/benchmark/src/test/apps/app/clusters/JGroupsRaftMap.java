@@ -22,11 +22,21 @@ public final class JGroupsRaftMap implements Replica {
   public static void main(String[] arguments) throws Exception {
     App.log("starting");
     Logger.getLogger("").getHandlers()[0].setLevel(Level.FINE);
-    var channel = new JChannel("stack.xml").name(arguments[0]);
-    var replica = new JGroupsRaftMap(channel);
     // The group rejects a member while its earlier incarnation is in the view.
-    App.retry(() -> channel.connect("map"));
-    replica.serve();
+    App.retry(() -> join(arguments[0])).serve();
+  }
+
+  /** A failed attempt closes the channel's log, so each needs a new channel. */
+  private static JGroupsRaftMap join(String name) throws Exception {
+    var channel = new JChannel("stack.xml").name(name);
+    var replica = new JGroupsRaftMap(channel);
+    try {
+      channel.connect("map");
+      return replica;
+    } catch (Exception rejected) {
+      channel.close();
+      throw rejected;
+    }
   }
 
   @Override
