@@ -7,12 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.containers.JavaImage;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.testing.ExperimentSelection;
+import dev.ordeal.workloads.Observer;
+import org.apache.commons.pool2.ObjectPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.Logger;
+import redis.clients.authentication.core.Token;
+import redis.clients.jedis.Jedis;
 
 /** The part of {@link FailoverTrial} that each CI build runs: one failover of three topologies. */
 @Tag("ci")
@@ -33,6 +40,22 @@ class FailoverIT {
   @Requires(program = "redis-server", debian = "redis-server")
   void a_client_follows_the_sentinels(Trial trial) {
     assertPasses(FailoverTrial.redis(trial, FailoverTrial.SAFE, Service.redis("db").replicated()));
+  }
+
+  /** Both the application and the servers need the addresses that the sentinels advertise. */
+  @Test
+  @Tag("engine")
+  @RequiresContainers
+  @Requires(program = "redis-server", debian = "redis-server")
+  void a_container_follows_the_sentinels_in_containers(Trial trial) {
+    var db = Server.REDIS.container("db").replicated();
+    var image =
+        JavaImage.holding(
+                RedisOrders.class, Jedis.class, ObjectPool.class, Logger.class, Token.class)
+            .modules("jdk.httpserver", "java.management");
+    var app = Service.container("app", image).port(8080).arguments(RedisOrders.class.getName());
+    Observer stored = node -> RedisOrders.stored(db.connectionString(node));
+    assertPasses(FailoverTrial.of(trial, app, FailoverTrial.SAFE, db, stored));
   }
 
   @Test

@@ -33,10 +33,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FailoverTrial {
   static final String SAFE = "none";
 
+  /** Returns the single server {@code db}. */
+  Service server(Server server) {
+    return server.process("db");
+  }
+
   /** Returns the trial of an application that has a mistake, and of its dependency {@code db}. */
   static Trial of(Trial trial, Class<?> main, String mistake, Service db, Observer stored) {
+    return of(trial, Service.java("app", main), mistake, db, stored);
+  }
+
+  static Trial of(Trial trial, Service program, String mistake, Service db, Observer stored) {
     var app =
-        Service.java("app", main)
+        program
             .dependsOn(db)
             .arguments("${host}", "${port}")
             .environment("URL", db.connectionString())
@@ -53,8 +62,8 @@ class FailoverTrial {
         .contains("failed: db: kill the leader", "db failed over to db-", fix);
   }
 
-  private static Trial mongo(Trial trial, String mistake) {
-    var db = Service.mongodb("db").replicated();
+  private Trial mongo(Trial trial, String mistake) {
+    var db = server(Server.MONGODB).replicated();
     Observer stored = node -> MongoOrders.stored(db.connectionString(node));
     return of(trial, MongoOrders.class, mistake, db, stored);
   }
@@ -79,30 +88,41 @@ class FailoverTrial {
   @Test
   @Requires(program = "redis-server", debian = "redis-server")
   void sentinel_unsafe(Trial trial) {
-    assertFails(redis(trial, "no WAIT", Service.redis("db").replicated()), "lost-effect", "WAIT");
+    assertFails(redis(trial, "no WAIT", server(Server.REDIS).replicated()), "lost-effect", "WAIT");
   }
 
   @Test
   @Requires(program = "redis-server", debian = "redis-server")
   void sentinel_safe(Trial trial) {
-    redis(trial, SAFE, Service.redis("db").replicated()).run().assertValid();
+    redis(trial, SAFE, server(Server.REDIS).replicated()).run().assertValid();
   }
 
   @Test
   @Requires(program = "redis-server", debian = "redis-server")
   void shards_unsafe(Trial trial) {
-    var db = Service.redis("db").replicated(SHARDED);
+    var db = server(Server.REDIS).replicated(SHARDED);
     assertFails(redis(trial, "no WAIT", db), "lost-effect", "WAIT");
   }
 
   @Test
   @Requires(program = "redis-server", debian = "redis-server")
   void shards_safe(Trial trial) {
-    redis(trial, SAFE, Service.redis("db").replicated(SHARDED)).run().assertValid();
+    redis(trial, SAFE, server(Server.REDIS).replicated(SHARDED)).run().assertValid();
   }
 
-  private static Trial rabbit(Trial trial, String mistake) {
-    var db = Service.rabbitmq("db").replicated();
+  /** No request can be held while the load pauses. */
+  @Test
+  @Requires(program = "redis-server", debian = "redis-server")
+  void shards_that_may_lose_writes_fail_over_where_the_application_writes(Trial trial) {
+    var db = server(Server.REDIS).replicated(SHARDED).mayLoseWrites(ofSeconds(1));
+    Run run = ExperimentSelection.only("db: kill the leader", redis(trial, "no WAIT", db)::run);
+    assertThat(run.assertValid().history().stream().filter(op -> op.f().equals("kill")))
+        .isNotEmpty()
+        .allMatch(kill -> String.valueOf(kill.value()).contains("db-2"));
+  }
+
+  private Trial rabbit(Trial trial, String mistake) {
+    var db = server(Server.RABBITMQ).replicated();
     Observer shipped = HttpJson.at("http://${app.address}/shipments").fields("");
     return of(trial, RabbitOrders.class, mistake, db, shipped);
   }
@@ -132,19 +152,19 @@ class FailoverTrial {
 
   @Test
   void postgres_unsafe(Trial trial) {
-    var db = Service.postgres("db").replicated();
+    var db = server(Server.POSTGRES).replicated();
     assertFails(postgres(trial, SAFE, db), "lost-effect", "synchronous standby");
   }
 
   @Test
   void postgres_stalled(Trial trial) {
-    var db = Service.postgres("db").replicated(SYNCHRONOUS);
+    var db = server(Server.POSTGRES).replicated(SYNCHRONOUS);
     assertFails(postgres(trial, "one host", db), "no-progress", "list both hosts");
   }
 
   @Test
   void postgres_safe(Trial trial) {
-    postgres(trial, SAFE, Service.postgres("db").replicated(SYNCHRONOUS)).run().assertValid();
+    postgres(trial, SAFE, server(Server.POSTGRES).replicated(SYNCHRONOUS)).run().assertValid();
   }
 
   private static Run relay(Trial trial, String mistake, Service db, String experiment) {
@@ -155,20 +175,20 @@ class FailoverTrial {
 
   @Test
   void a_rare_write_still_precedes_the_failover(Trial trial) {
-    relay(trial, SAFE, Service.postgres("db").replicated(), "db: kill the leader")
+    relay(trial, SAFE, server(Server.POSTGRES).replicated(), "db: kill the leader")
         .assertAnomaly("lost-effect");
   }
 
   @Test
   void a_relay_that_waits_for_the_old_leader_does_not_pass(Trial trial) {
-    var db = Service.postgres("db").replicated(SYNCHRONOUS);
+    var db = server(Server.POSTGRES).replicated(SYNCHRONOUS);
     Run run = relay(trial, "no timeout", db, "db: pause the leader");
     assertThatThrownBy(run::assertValid)
         .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
   }
 
-  private static Trial kafka(Trial trial, String mistake) {
-    var db = Service.kafka("db").replicated();
+  private Trial kafka(Trial trial, String mistake) {
+    var db = server(Server.KAFKA).replicated();
     return of(trial, KafkaOrders.class, mistake, db, Topic.of("db", "orders").keys());
   }
 

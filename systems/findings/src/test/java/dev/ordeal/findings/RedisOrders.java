@@ -23,7 +23,8 @@ import redis.clients.jedis.util.JedisClusterCRC16;
  * any. Its mistake is {@code no WAIT}.
  */
 final class RedisOrders {
-  private static final String KEY = "orders";
+  /** Its slot is of the second shard, which no failover would choose by default. */
+  private static final String KEY = "placed";
 
   private RedisOrders() {}
 

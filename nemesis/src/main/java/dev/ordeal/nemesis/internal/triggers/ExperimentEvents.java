@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Membership;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.Leaders;
@@ -158,7 +159,8 @@ public final class ExperimentEvents {
   }
 
   /**
-   * Registers the event that a service has a leader. One that a held request is for comes first.
+   * Registers the event that a service has a leader. One that a held request is for comes first,
+   * and then the one that other services have sent the most.
    */
   public void expectReceivingLeader(InjectionId id, List<String> service) {
     expectClaims(
@@ -168,8 +170,23 @@ public final class ExperimentEvents {
           var held = cluster.capability(LinkRequests.class).map(LinkRequests::held);
           var receivers = held.orElse(List.of()).stream().map(one -> one.link().to()).toList();
           return all.stream()
-              .max(Comparator.comparing(node -> Collections.frequency(receivers, node.name())));
+              .max(
+                  Comparator.comparing((Node node) -> Collections.frequency(receivers, node.name()))
+                      .thenComparing(node -> received(cluster, node, service)));
         });
+  }
+
+  private static long received(Cluster cluster, Node node, List<String> peers) {
+    return cluster
+        .capability(Traffic.class)
+        .map(Traffic::requests)
+        .orElse(Map.of())
+        .entrySet()
+        .stream()
+        .filter(
+            link -> link.getKey().to().equals(node.name()) && !peers.contains(link.getKey().from()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   /** Registers the event that exactly one node of a service claims to lead it. */

@@ -227,17 +227,17 @@ public final class ServiceSpec {
     return changed(copy -> copy.controllers = plus(controllers, List.of(controller)));
   }
 
-  /** Returns whether a known server can run on other addresses than this machine's loopback. */
-  public boolean isPortable() {
+  /** Returns whether it is the topology of a built-in server, which accepts clients anywhere. */
+  public boolean isReplicated() {
     return remoteForm.isPresent();
   }
 
   /**
-   * Returns a copy that is portable.
+   * Returns a copy that is such a topology.
    *
-   * @param form replaces what its launch steps do, which run only on this machine
+   * @param form replaces on other hosts what its launch steps do, which run only on this machine
    */
-  public ServiceSpec portable(UnaryOperator<ServiceSpec> form) {
+  public ServiceSpec replicated(UnaryOperator<ServiceSpec> form) {
     return changed(copy -> copy.remoteForm = Optional.of(form));
   }
 
@@ -343,6 +343,20 @@ public final class ServiceSpec {
   }
 
   /** Returns a copy that has the given port, with a new number if it had that port already. */
+  /** Returns a copy with the command, variables, files and ports of a server before its own. */
+  public ServiceSpec extending(ServiceSpec server) {
+    return changed(copy -> {
+      copy.command =
+          place ->
+              Stream.<String>concat(
+                      server.command.apply(place).stream(), command.apply(place).stream())
+                  .toList();
+      copy.environment = place -> plus(server.environment.apply(place), environment.apply(place));
+      copy.files = place -> plus(server.files.apply(place), files.apply(place));
+      copy.ports = plus(ports, server.ports);
+    });
+  }
+
   public ServiceSpec withPort(String port, int number) {
     var first = ports.isEmpty() ? Map.of(LinkLayout.FIRST, UNNUMBERED) : ports;
     return changed(copy -> copy.ports = plus(first, port, number));
@@ -399,8 +413,12 @@ public final class ServiceSpec {
   }
 
   private static <V> Map<String, V> plus(Map<String, V> map, String key, V value) {
+    return plus(map, Map.of(key, value));
+  }
+
+  private static <V> Map<String, V> plus(Map<String, V> map, Map<String, V> more) {
     var all = new LinkedHashMap<>(map);
-    all.put(key, value);
+    all.putAll(more);
     return all;
   }
 

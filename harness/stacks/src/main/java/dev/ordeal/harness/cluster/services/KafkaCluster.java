@@ -29,7 +29,7 @@ final class KafkaCluster {
               files.merge(KafkaLaunchSteps.SETTINGS_FILE, isQuick ? QUICK : "", String::concat);
               return files;
             })
-            .portable(LocalServers::remoteKafka);
+            .replicated(LocalServers::remoteKafka);
     return ReplicatedServers.withQuorum(single.with(spec))
         .readyWhen(KafkaCluster::isReady)
         .leaderOf(KafkaCluster::partitionsOf);

@@ -37,9 +37,9 @@ final class LocalServers {
       """;
 
   private static final Duration SLOW_START = Duration.ofSeconds(90);
-  private static final String CLUSTER_ID = "b3JkZWFsLWxvY2FsLWthZg";
+  static final String CLUSTER_ID = "b3JkZWFsLWxvY2FsLWthZg";
   private static final String BROKER_CLASS = "kafka.Kafka";
-  private static final List<String> BROKER_FLAGS =
+  static final List<String> BROKER_FLAGS =
       List.of(
           "-Xmx512m",
           "-XX:+UseSerialGC",
@@ -167,10 +167,8 @@ final class LocalServers {
     var broker = new JavaCommand(BROKER_CLASS, classPath, BROKER_FLAGS, place -> List.of(), false);
     var service =
         Service.process(
-                name, place -> java(classPath, BROKER_CLASS, KafkaLaunchSteps.SETTINGS_FILE))
-            .port(9092)
-            .port("controller", 9093)
-            .startTimeout(SLOW_START);
+            name, place -> java(classPath, BROKER_CLASS, KafkaLaunchSteps.SETTINGS_FILE));
+    boolean advertisesController = isOnClassPath("org.apache.kafka.raft.Endpoints");
     var spec =
         service
             .spec()
@@ -178,10 +176,16 @@ final class LocalServers {
             .withFiles(place ->
                 Map.of(
                     KafkaLaunchSteps.SETTINGS_FILE,
-                    brokerSettings(place),
+                    brokerSettings(place, advertisesController),
                     "logback-test.xml",
                     LOGBACK));
-    return known(KnownServer.KAFKA, service.with(ProcessRunner.sharingClasses(spec, broker)), "%s");
+    return asKafka(service.with(ProcessRunner.sharingClasses(spec, broker)));
+  }
+
+  /** Returns a copy of a broker's service that has its ports. */
+  static Service asKafka(Service broker) {
+    var service = broker.port(9092).port("controller", 9093).startTimeout(SLOW_START);
+    return known(KnownServer.KAFKA, service, "%s");
   }
 
   /** A host runs no launch steps, so its broker gets the file that the formatter would write. */
@@ -220,7 +224,13 @@ final class LocalServers {
         .toList();
   }
 
-  static String brokerSettings(NodePlace place) {
+  /**
+   * Returns a broker's file of settings.
+   *
+   * @param advertisesController true since Kafka 3.9, whose voters learn the leader's address from
+   *     it. Older versions reject the entry.
+   */
+  static String brokerSettings(NodePlace place, boolean advertisesController) {
     var nodes = new ArrayList<>(place.all().keySet());
     // A broker calls its own controller too, with one short connection after another while it is
     // isolated. Only at an advertised address can those be told from a peer's bypass.
@@ -230,11 +240,8 @@ final class LocalServers {
         nodes.stream()
             .map(node -> (nodes.indexOf(node) + 1) + "@" + controllers.get(node))
             .collect(Collectors.joining(","));
-    // Since Kafka 3.9, voters learn the leader's address from it. Older versions reject the entry.
     String controller =
-        isOnClassPath("org.apache.kafka.raft.Endpoints")
-            ? ",CONTROLLER://${controller.advertised.address}"
-            : "";
+        advertisesController ? ",CONTROLLER://${controller.advertised.address}" : "";
     int replicas = Math.min(3, nodes.size());
     return place.fill(
         """

@@ -33,7 +33,7 @@ final class PacketServices {
     }
     return service
         .server()
-        .filter(any -> !service.isPortable())
+        .filter(any -> !service.isReplicated())
         .map(any -> "it uses this machine's installation. Start it with Service.process");
   }
 
@@ -66,8 +66,12 @@ final class PacketServices {
     } else if (service.nodes().has(NodeSettings.Option.HOST_NAME)) {
       return Optional.of(
           "its host name leads to a proxy, but nodes connect directly. Remove withHostName()");
+    } else if (service.kind() == Runner.Kind.CONTAINERS && service.isReplicated()) {
+      return Optional.of(
+          "its containers advertise addresses that lead through the proxies. Run all services as"
+              + " processes");
     } else if (service.kind() == Runner.Kind.PROCESSES
-        && !service.isPortable()
+        && !service.isReplicated()
         && service.server().filter(LOOPBACK_ONLY::contains).isPresent()) {
       return Optional.of(
           "this local server accepts only connections from loopback, but each node has its own"

@@ -18,7 +18,8 @@ final class PostgresPair {
   /**
    * Each start but that of the first primary is read-only, until the manager promotes the server.
    * One that the manager has marked is replaced by a copy of its peer. Root runs the programs as
-   * {@link PostgresLaunchSteps} does. SIGINT ends the server without waiting for its clients.
+   * {@link PostgresLaunchSteps} does, or with the gosu of its images. SIGINT ends the server
+   * without waiting for its clients.
    */
   private static final String SCRIPT =
       """
@@ -33,6 +34,7 @@ final class PostgresPair {
       if [ "$(id -u)" = 0 ]; then
         chown postgres . && exec 9<. && cd / || exit
         data=/dev/fd/9 as="setpriv --reuid=postgres --regid=postgres --clear-groups"
+        ! command -v gosu >/dev/null || as="gosu postgres"
       fi
       pg=$data/pg new=$data/new
       trap 'stopping=yes; kill -INT $!' TERM

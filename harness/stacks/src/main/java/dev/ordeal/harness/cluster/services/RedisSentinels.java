@@ -18,16 +18,21 @@ import java.util.List;
 record RedisSentinels(String name, boolean isQuick) {
   private static final String PORT = "sentinel";
 
-  /** The sentinels record a server's role in its file, which must be the first argument. */
+  /**
+   * The sentinels record a server's role in its file, which must be the first argument. In a
+   * container, only the script gets a signal.
+   */
   private static final String WITH_SENTINEL =
       """
-      trap : TERM
       server=$1
       shift
       "$server" sentinel.conf --sentinel &
-      "$server" redis.conf "$@"
+      sentinel=$!
+      "$server" redis.conf "$@" &
+      trap 'kill $!' TERM
+      wait $!
       status=$?
-      kill $! 2>/dev/null
+      kill $sentinel 2>/dev/null
       wait
       exit $status
       """;

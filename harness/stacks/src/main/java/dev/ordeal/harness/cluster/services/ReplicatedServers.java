@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.services.KnownServer;
+import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Turns a built-in server into its usual production topology, and has what those share. */
 final class ReplicatedServers {
+  static final String NO_MYSQL =
+      "Service.mysql has no built-in replication: failsOver() imitates a failover";
+
   private static final String SCRIPT = "start.sh";
   private static final int QUORUM = 3;
   private static final int POLL_MILLIS = 200;
@@ -27,7 +31,7 @@ final class ReplicatedServers {
   /** Implements {@link Service#replicated}. */
   static Service of(Service single, KnownServer server, Set<Replication> options) {
     String name = single.name();
-    require(!single.spec().isPortable(), name + " is replicated already");
+    require(!single.spec().isReplicated(), name + " is replicated already");
     require(
         server == KnownServer.POSTGRESQL || !options.contains(Replication.SYNCHRONOUS),
         "SYNCHRONOUS applies only to Service.postgres; with %s, the client chooses what to wait for"
@@ -47,13 +51,11 @@ final class ReplicatedServers {
           case POSTGRESQL ->
               PostgresPair.of(single, options.contains(Replication.SYNCHRONOUS), isQuick);
           case KAFKA -> KafkaCluster.of(single, isQuick);
-          case MARIADB ->
-              throw new IllegalArgumentException(
-                  "Service.mysql has no built-in replication: failsOver() imitates a failover");
+          case MARIADB -> throw new IllegalArgumentException(NO_MYSQL);
         };
     ServiceSpec spec = cluster.spec();
     return cluster
-        .with(spec.isPortable() ? spec : spec.portable(UnaryOperator.identity()))
+        .with(spec.isReplicated() ? spec : spec.replicated(UnaryOperator.identity()))
         .failsOver();
   }
 
@@ -65,9 +67,10 @@ final class ReplicatedServers {
 
   /** Returns a copy whose command, including later arguments, is passed to a shell script. */
   static Service wrapped(Service service, String script) {
-    if (Platform.current().isWindows()) {
+    if (Platform.current().isWindows() && service.spec().kind() == Runner.Kind.PROCESSES) {
       throw new SetupFailure(
-          "replicated() needs a POSIX shell for %s: run the test in WSL".formatted(service.name()));
+          "replicated() needs a POSIX shell for %s: use Service.container, or run the test in WSL"
+              .formatted(service.name()));
     }
     // The shell's own variables are no placeholders.
     ServiceSpec spec = service.file(SCRIPT, script.replace("${", "$${")).spec();

@@ -276,14 +276,25 @@ public final class Service {
    *   <li>{@link #kafka}: three brokers.
    * </ul>
    *
+   * <p>A {@linkplain #container(String, String) container} of the image {@code mongo}, {@code
+   * redis}, {@code valkey/valkey}, {@code rabbitmq}, {@code postgres} or {@code apache/kafka}
+   * becomes the same topology. Its entrypoint does not run, so variables such as {@code
+   * POSTGRES_DB} have no effect.
+   *
    * <p>Pass its {@link #connectionString()} to the application. {@link #replicas} changes the
    * number of nodes. The nodes accept any client without a password, also on SSH hosts.
    *
    * @throws IllegalArgumentException for any other service, or an option that its server lacks
    */
   public Service replicated(Replication... options) {
-    builtIn("replicated()");
-    return ReplicatedServers.of(this, spec.server().orElseThrow(), Set.copyOf(List.of(options)));
+    Service single = this;
+    if (connection.isEmpty() && spec.runner() instanceof ContainerRunner runner) {
+      single =
+          runner.server().map(server -> ContainerServers.of(this, runner, server)).orElse(this);
+    }
+    single.builtIn("replicated()");
+    return ReplicatedServers.of(
+        single, single.spec.server().orElseThrow(), Set.copyOf(List.of(options)));
   }
 
   /**
@@ -316,11 +327,12 @@ public final class Service {
         : form.of(nodes, one -> node.direct(one, form.port()).toString());
   }
 
-  private ConnectionString builtIn(String feature) {
+  ConnectionString builtIn(String feature) {
     return connection.orElseThrow(() ->
         new IllegalArgumentException(
-            ("%s needs a built-in server that runs as a process, such as Service.postgres, but %s"
-                    + " is a container or another program: build its cluster from replicas(...),"
+            ("%s needs a built-in server, such as Service.postgres(\"db\") or"
+                    + " Service.container(\"db\", \"postgres:18\").replicated(), but %s"
+                    + " is none: build its cluster from replicas(...),"
                     + " leaderWhen(...) and failsOver(), and pass ${%s.addresses} to its clients")
                 .formatted(feature, name(), name())));
   }

@@ -38,7 +38,7 @@ class BrokerSettingsTest {
             advertised,
             Optional.empty());
 
-    assertThat(LocalServers.brokerSettings(place).lines())
+    assertThat(LocalServers.brokerSettings(place, false).lines())
         .contains("controller.quorum.voters=1@127.0.0.1:6,2@127.0.0.1:4");
   }
 }

@@ -42,10 +42,24 @@ class ReplicatedServiceTest {
   }
 
   @Test
+  void a_container_keeps_its_options_in_its_topology() {
+    var db =
+        Service.container("db", "valkey/valkey:9").replicas(5).startTimeout(Duration.ofHours(1));
+    assertThat(db.replicated().connectionString()).endsWith("${db-5.sentinel.address}#db");
+    assertThat(db.replicated().spec().nodes().startTimeout()).hasHours(1);
+    assertThat(Service.container("mq", "apache/kafka:4.1.0").replicated().connectionString())
+        .isEqualTo("${mq-1.address},${mq-2.address},${mq-3.address}");
+  }
+
+  @Test
   @DisabledOnOs(OS.WINDOWS)
   void a_topology_that_does_not_exist_is_rejected() {
-    assertThatThrownBy(() -> Service.container("db", "mongo:8").replicated())
-        .hasMessageContainingAll("db is a container", "leaderWhen");
+    assertThatThrownBy(() -> Service.container("db", "cassandra:5").replicated())
+        .hasMessageContainingAll("needs a built-in server", "leaderWhen");
+    assertThatThrownBy(() -> Service.container("db", "mariadb:12").replicated())
+        .hasMessageContaining("failsOver()");
+    assertThatThrownBy(() -> Stack.of(Service.container("db", "mongo:8").replicated()).packets())
+        .hasMessageContaining("Run all services as processes");
     assertThatThrownBy(() -> Service.mysql("db").replicated()).hasMessageContaining("failsOver()");
     assertThatThrownBy(() -> Service.mongodb("db").replicated(Replication.SHARDED))
         .hasMessageContaining("SHARDED applies only to Service.redis");

@@ -53,7 +53,9 @@ record FailoverExperiments(ServiceExperiments service) {
 
   private Procedure begin(String form) {
     return (service.keepsWrites() ? service.loaded(form) : service.settled(form))
-        .untilLeader(nodes());
+        .then(
+            new Elect(nodes(), nodes().getFirst(), Leader.RECEIVER),
+            new Await(Instruction.FAILOVER, 0, true));
   }
 
   /**

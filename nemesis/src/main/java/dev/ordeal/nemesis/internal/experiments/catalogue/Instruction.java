@@ -107,7 +107,7 @@ public sealed interface Instruction {
   /** The leader that ends a watch. */
   enum Leader {
     ANY,
-    /** The leader for which most requests are being held, or else any. */
+    /** The leader for which most requests are being held, or else the busiest one. */
     RECEIVER,
     /** Any leader, once no other node claims to lead. */
     SOLE,

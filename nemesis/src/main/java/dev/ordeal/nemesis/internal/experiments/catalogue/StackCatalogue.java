@@ -306,7 +306,8 @@ final class StackCatalogue {
   private Stream<DamageExperiments> damage(boolean hasSessions) {
     var tolerant = ClusterNames.toleratingDamage(cluster);
     return services.stream()
-        .filter(one -> one.isCluster() || tolerant.containsAll(one.nodes()))
+        .filter(one ->
+            (one.isCluster() && underTest.contains(one)) || tolerant.containsAll(one.nodes()))
         .map(one ->
             new DamageExperiments(new ClusterExperiments(one, List.of()), cluster, hasSessions));
   }

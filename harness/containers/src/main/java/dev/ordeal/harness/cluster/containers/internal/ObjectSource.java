@@ -102,6 +102,11 @@ public final class ObjectSource implements ContainerRunner.Source {
   }
 
   @Override
+  public boolean createsObjects() {
+    return false;
+  }
+
+  @Override
   public Optional<String> obstacleToCopies() {
     return Optional.of("is one Testcontainers object, and not a supplier of new ones");
   }

@@ -16,6 +16,7 @@ import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.links.LinkMeshes;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.NameServer;
@@ -229,6 +230,34 @@ public final class ContainerNetwork implements LinkServer, NameServer {
     container.withNetworkAliases(hostName);
     container.withLabels(labels);
     container.withCreateContainerCmdModifier(command -> command.withHostName(hostName));
+  }
+
+  /** Returns the image of Ordeal's proxy server, which is built if necessary. */
+  public static String proxyImage(Engine engine) {
+    return ProxyContainer.image(engine);
+  }
+
+  /**
+   * Returns where a container must pass on its connections to each advertised loopback port. Those
+   * are the ports of its own service and of its dependencies, if they are clusters that fail over.
+   */
+  public Map<Integer, HostPort> advertisedRoutes(String node) {
+    ServiceSpec own = parts.topology().of(node);
+    var routes = new TreeMap<Integer, HostPort>();
+    for (String to : parts.topology().nodes()) {
+      ServiceSpec other = parts.topology().of(to);
+      boolean isUsed = other.name().equals(own.name()) || own.dependencies().contains(other.name());
+      if (isUsed && other.isFailoverCluster() && other.nodes().leader().isPresent()) {
+        for (String port : other.ports()) {
+          routes.put(
+              parts.advertised().of(to, port).port(),
+              to.equals(node)
+                  ? new HostPort(LoopbackPorts.HOST, other.number(port))
+                  : proxy(new Link(node, to), port));
+        }
+      }
+    }
+    return routes;
   }
 
   public Fleet fleet() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Jvms;
@@ -9,6 +10,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
@@ -116,7 +118,23 @@ final class ContainerHost extends StartingHost {
     shared.open();
     if (has(Option.PACKETS)) {
       sidecars.prepare(shared.fleet(), names);
+    } else {
+      names.forEach(this::forwardAdvertisedPorts);
     }
+  }
+
+  private void forwardAdvertisedPorts(String node) {
+    Map<Integer, HostPort> routes = network().advertisedRoutes(node);
+    if (routes.isEmpty()) {
+      return;
+    } else if (!runner.containers().createsObjects()) {
+      throw new SetupFailure(
+          ("the service %s is one Testcontainers object, which cannot depend on a cluster that"
+                  + " fails over: pass Service.container a supplier of new objects instead")
+              .formatted(spec().name()));
+    }
+    var engine = network().fleet().of(node).engine();
+    sidecars.forward(engine, node, ContainerNetwork.proxyImage(engine), routes);
   }
 
   private ContainerRunner.Source source(String version) {
@@ -164,17 +182,23 @@ final class ContainerHost extends StartingHost {
     }
     Secrets.remember(command, container.getEnvMap());
     Map<String, String> files = program(name).files().apply(place);
-    files.forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
+    if (!runner.isPlain()) {
+      files.forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
+    }
     parts()
         .trust()
         .copy(
             Stream.of(List.of(container.getCommandParts()), container.getEnv(), files.values())
                 .flatMap(Collection::stream),
             (path, bytes) -> container.withCopyToContainer(Transferable.of(bytes), path));
-    spec()
-        .server()
-        .flatMap(KnownServer::stopSignal)
-        .ifPresent(signal -> stopWith(container, signal));
+    if (runner.isPlain()) {
+      container.withCreateContainerCmdModifier(this::runAsProcess);
+    } else {
+      spec()
+          .server()
+          .flatMap(KnownServer::stopSignal)
+          .ifPresent(signal -> stopWith(container, signal));
+    }
     clocks.ifPresent(clock -> clock.mountInto(container, name));
     parts().agents().folder(name).ifPresent(folder -> addAgent(container, folder));
     network().addNode(container, name);
@@ -185,8 +209,16 @@ final class ContainerHost extends StartingHost {
       SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
     }
     parts().data().withhold(place, files);
-    initialFiles.addTo(container, place);
+    initialFiles.addTo(container, place, runner.isPlain() ? files : Map.of());
     return container;
+  }
+
+  private void runAsProcess(CreateContainerCmd command) {
+    command
+        .withEntrypoint("")
+        .withUser("0")
+        .withWorkingDir(runner.data())
+        .withStopSignal("SIGTERM");
   }
 
   /** Not every image of a server declares its signal. One that the user has set stays. */

@@ -5,6 +5,7 @@ import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
@@ -21,13 +22,16 @@ import org.testcontainers.containers.GenericContainer;
  * @param data the folder for durable data inside a container
  * @param healthCheck the check that a container must pass to be ready
  * @param network the settings of the cluster's network; those of its first service apply
+ * @param isPlain whether the image only supplies programs. The command then runs as a process
+ *     would: without the image's entrypoint and user, and with its files in the data folder.
  */
 public record ContainerRunner(
     String what,
     Source containers,
     String data,
     Optional<HealthCheck> healthCheck,
-    ContainerNetwork.Settings network)
+    ContainerNetwork.Settings network,
+    boolean isPlain)
     implements Runner {
   /** The default start timeout. */
   public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -47,6 +51,11 @@ public record ContainerRunner(
       return Optional.empty();
     }
 
+    /** Returns whether each container is a new object, which Ordeal may change for good. */
+    default boolean createsObjects() {
+      return true;
+    }
+
     /** Called after the cluster's containers have been removed. */
     default void removed() {}
   }
@@ -55,20 +64,30 @@ public record ContainerRunner(
   public static ServiceSpec service(int nodes, String what, Source containers) {
     var runner =
         new ContainerRunner(
-            what, containers, "/data", Optional.empty(), ContainerNetwork.Settings.DEFAULT);
+            what, containers, "/data", Optional.empty(), ContainerNetwork.Settings.DEFAULT, false);
     return new ServiceSpec(runner, NodeSettings.of(nodes, START_TIMEOUT));
   }
 
   public ContainerRunner withData(String folder) {
-    return new ContainerRunner(what, containers, folder, healthCheck, network);
+    return new ContainerRunner(what, containers, folder, healthCheck, network, isPlain);
   }
 
   public ContainerRunner with(HealthCheck check) {
-    return new ContainerRunner(what, containers, data, Optional.of(check), network);
+    return new ContainerRunner(what, containers, data, Optional.of(check), network, isPlain);
   }
 
   public ContainerRunner with(ContainerNetwork.Settings settings) {
-    return new ContainerRunner(what, containers, data, healthCheck, settings);
+    return new ContainerRunner(what, containers, data, healthCheck, settings, isPlain);
+  }
+
+  /** Returns a copy that is plain, with a data folder in which no image declares a volume. */
+  public ContainerRunner plain() {
+    return new ContainerRunner(what, containers, "/ordeal-data", healthCheck, network, true);
+  }
+
+  /** Returns the server that the name of its image shows, if it was given one. */
+  public Optional<KnownServer> server() {
+    return KnownServer.ofImage(what).filter(_ -> containers instanceof ImageSource);
   }
 
   @Override

@@ -35,9 +35,10 @@ final class InitialFiles {
     }
   }
 
-  /** Adds the files to a container that has not been created yet. */
-  void addTo(GenericContainer<?> container, NodePlace place) {
-    var files = spec.initialFiles(place);
+  /** Adds the files, and some more, to a container that has not been created yet. */
+  void addTo(GenericContainer<?> container, NodePlace place, Map<String, String> more) {
+    var files = new HashMap<>(more);
+    files.putAll(spec.initialFiles(place));
     data.withhold(place, files);
     String folder = place.data().replaceFirst("/*$", "/");
     var mounted = new HashMap<String, String>();

@@ -4,81 +4,38 @@ import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Frame;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.NetworkSettings;
-import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
 import dev.ordeal.harness.internal.containers.engine.Engine;
-import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import dev.ordeal.harness.internal.packets.Shell;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.testcontainers.containers.GenericContainer;
 
 /**
  * The container that filters the packets of one node. It has the capability {@code NET_ADMIN}, so
  * neither the node nor this JVM needs any privilege.
  *
- * <p>The sidecar owns the network namespace and the node joins it, as in a Kubernetes pod. The
- * other way round, a restart would give the node a new namespace without rules. The node would then
- * be reachable across an active partition until a new sidecar had started.
+ * <p>If the node owned the namespace, a restart would give it a new one without rules. The node
+ * would then be reachable across an active partition until a new sidecar had started.
  */
-public final class Sidecar implements AutoCloseable {
+public final class Sidecar extends NetworkOwner implements AutoCloseable {
   /** The prefix of the network mode of a container that uses another container's network. */
   public static final String MODE = "container:";
 
-  private final Engine engine;
-  private final String node;
-  private final String image;
-  private volatile @Nullable String id;
   private volatile @Nullable NetworkNamespace namespace;
   private volatile @Nullable ByteQueue input;
 
   Sidecar(Engine engine, String node, String image) {
-    this.engine = engine;
-    this.node = node;
-    this.image = image;
+    super(engine, node, image);
   }
 
-  /**
-   * Makes a node's container join this sidecar's namespace. The sidecar starts when the container
-   * is first created, and takes over its network settings.
-   */
-  void host(GenericContainer<?> container) {
-    container.withCreateContainerCmdModifier(this::join);
-    var unused = ContainerInternals.showPorts(container, () -> network().getPorts());
-  }
-
-  private synchronized void join(CreateContainerCmd command) {
-    var host = Objects.requireNonNull(command.getHostConfig());
-    if (namespace == null) {
-      start(command, host);
-    }
-    command.withHostName("").withExposedPorts(List.of()).withAliases(List.of());
-    host.withNetworkMode(MODE + id)
-        .withPortBindings(new Ports())
-        .withPublishAllPorts(false)
-        .withExtraHosts()
-        .withDns()
-        .withDnsSearch();
-  }
-
-  private void start(CreateContainerCmd ofNode, HostConfig host) {
+  @Override
+  void open(CreateContainerCmd ofNode) {
     try {
       var shell =
           engine.call(
               "starting the network sidecar of " + node,
-              () -> {
-                var created = create(ofNode, host);
-                id = created;
-                engine.client().startContainerCmd(created).exec();
-                return attach(created);
-              });
+              () -> attach(start(ofNode, Sidecar::configure)));
       var address = network().getNetworks().values().iterator().next().getIpAddress();
       namespace = NetworkNamespace.open(node, String.valueOf(address), shell);
     } catch (IllegalStateException failure) {
@@ -94,33 +51,10 @@ public final class Sidecar implements AutoCloseable {
     }
   }
 
-  private String create(CreateContainerCmd ofNode, HostConfig host) {
-    var labels = new HashMap<>(Objects.requireNonNullElse(ofNode.getLabels(), Map.of()));
-    labels.put(Labels.NODE, node + "-network");
-    var own =
-        HostConfig.newHostConfig()
-            .withNetworkMode(host.getNetworkMode())
-            .withPortBindings(Objects.requireNonNullElseGet(host.getPortBindings(), Ports::new))
-            .withExtraHosts(host.getExtraHosts())
-            .withDns(host.getDns())
-            .withDnsSearch(host.getDnsSearch())
-            .withReadonlyRootfs(true)
-            .withCapDrop(Capability.ALL)
-            .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW);
-    var command = engine.client().createContainerCmd(image).withHostConfig(own);
-    if (ofNode.getExposedPorts() != null) {
-      command.withExposedPorts(ofNode.getExposedPorts());
-    }
-    return command
-        .withLabels(labels)
-        .withHostName(node)
-        .withAliases(Objects.requireNonNullElse(ofNode.getAliases(), List.of(node)))
-        .withUser("0")
-        .withEntrypoint("bash", "-s")
-        .withStdinOpen(true)
-        .withStdInOnce(true)
-        .exec()
-        .getId();
+  private static void configure(CreateContainerCmd command) {
+    Objects.requireNonNull(command.getHostConfig())
+        .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW);
+    command.withUser("0").withEntrypoint("bash", "-s").withStdinOpen(true).withStdInOnce(true);
   }
 
   private Shell attach(String container) throws InterruptedException {
@@ -161,13 +95,6 @@ public final class Sidecar implements AutoCloseable {
       shell.ended();
       super.onComplete();
     }
-  }
-
-  private NetworkSettings network() {
-    var container = Objects.requireNonNull(id);
-    return engine.call(
-        "inspecting the network sidecar of " + node,
-        () -> engine.client().inspectContainerCmd(container).exec().getNetworkSettings());
   }
 
   /** Returns the node's namespace. The node's container must have been created. */

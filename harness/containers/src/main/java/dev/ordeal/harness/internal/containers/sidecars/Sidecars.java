@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.sidecars;
 
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.swarm.Fleet;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
@@ -11,9 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.testcontainers.containers.GenericContainer;
 
-/** The {@link Sidecar} of each node. It is empty unless the cluster uses {@code packets()}. */
+/** The {@link Sidecar} or the {@link Forwarder} of each node that needs one. */
 public final class Sidecars implements AutoCloseable {
   private final Map<String, Sidecar> byNode = new ConcurrentHashMap<>();
+  private final Map<String, Forwarder> forwarders = new ConcurrentHashMap<>();
 
   /** Provides the image on each engine, and gives each node a sidecar that is not yet started. */
   public void prepare(Fleet fleet, List<String> nodes) {
@@ -24,9 +26,16 @@ public final class Sidecars implements AutoCloseable {
     }
   }
 
+  /** Gives a node a forwarder that is not yet started; see {@link Forwarder#Forwarder}. */
+  public void forward(Engine engine, String node, String image, Map<Integer, HostPort> routes) {
+    forwarders.put(node, new Forwarder(engine, node, image, routes));
+  }
+
   /** Makes a node's container use the network of its sidecar, if it has one. */
   public void host(String node, GenericContainer<?> container) {
-    Optional.ofNullable(byNode.get(node)).ifPresent(sidecar -> sidecar.host(container));
+    Optional.<NetworkOwner>ofNullable(byNode.get(node))
+        .or(() -> Optional.ofNullable(forwarders.get(node)))
+        .ifPresent(owner -> owner.host(container));
   }
 
   /** Returns the namespace of a node, whose container must have been created. */
