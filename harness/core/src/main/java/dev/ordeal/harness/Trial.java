@@ -407,10 +407,10 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial in whose clusters a node logs a line with a match of the regular
-   * expression when it begins to send or to receive a snapshot. The faults during a follower's
-   * catch-up then wait for that line, and are inconclusive without it. By default, they may meet a
-   * catch-up from the log alone, and the verdict lists snapshots as not tested. This needs {@link
-   * #allExperiments}.
+   * expression when it begins to receive a snapshot. The faults during a follower's catch-up then
+   * wait for that line, and are inconclusive without it. By default, they may meet a catch-up from
+   * the log alone, and the verdict lists snapshots as not tested. The nodes print as with {@link
+   * #forbidLogLine}. This needs {@link #allExperiments}.
    *
    * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
    */
@@ -658,6 +658,10 @@ public final class Trial {
 
   FaultPlan faults() {
     return replay.orElse(faults);
+  }
+
+  ExperimentOptions experimentOptions() {
+    return experiments;
   }
 
   List<ForbiddenLine> forbiddenLines() {

@@ -5,7 +5,7 @@ import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.judge.Waivers;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.generator.Load;
-import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
+import dev.ordeal.harness.internal.run.configure.SearchedLogs;
 import dev.ordeal.harness.internal.run.execute.Bounded;
 import java.time.Duration;
 import java.util.List;
@@ -57,9 +57,10 @@ public final class TrialAccess {
     return trial.faults();
   }
 
-  /** Returns a site at which a backend prepares for the trial's faults and forbidden lines. */
+  /** Returns a site at which a backend prepares for the trial's faults and log lines. */
   public static Site prepared(Trial trial, Site site) {
-    return ForbiddenLine.announce(trial.forbiddenLines(), site.wanting(trial.faults().wanted()));
+    return SearchedLogs.announce(
+        trial.forbiddenLines(), trial.experimentOptions(), site.wanting(trial.faults().wanted()));
   }
 
   /** Returns the observer of the trial's runs. */

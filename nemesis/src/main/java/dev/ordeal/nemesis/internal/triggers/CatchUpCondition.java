@@ -53,6 +53,7 @@ public final class CatchUpCondition implements Condition {
   private final CatchUpSweep sweep;
   private final Optional<SnapshotTransfer> snapshot;
   private volatile boolean followsSnapshot;
+  private volatile boolean holdsSteps;
   private volatile int count;
   private volatile int sinceTraffic;
   private volatile boolean hasFiles;
@@ -92,6 +93,11 @@ public final class CatchUpCondition implements Condition {
   /** Returns whether it held for the wanted write, and after a snapshot's transfer had begun. */
   public boolean hasMetSnapshot() {
     return isWriting && followsSnapshot;
+  }
+
+  /** Returns whether the node's disk waits for the fault, which is otherwise only soon after. */
+  public boolean holdsSteps() {
+    return holdsSteps;
   }
 
   /** Returns whether the sweep has chosen a step, so that another turn may find a later one. */
@@ -139,6 +145,7 @@ public final class CatchUpCondition implements Condition {
       disks = cluster.capability(Disks.class).filter(all -> all.obstacle(node).isEmpty());
       steps = disks.flatMap(any -> cluster.capability(DiskSteps.class));
       files = cluster.capability(DataFiles.class).filter(all -> all.obstacle(node).isEmpty());
+      holdsSteps = steps.isPresent();
       isSweeping = steps.isPresent() && swept != Swept.NOTHING;
     }
 

@@ -2,25 +2,25 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Logs;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
-/** Follows the logs of a cluster for the line that shows a snapshot's transfer. Thread-safe. */
+/**
+ * Follows the log of a node for the line that shows it receiving a snapshot. A line of the sender
+ * would not do, because it may concern another node. Thread-safe.
+ */
 public final class SnapshotTransfer implements AutoCloseable {
   private final AtomicBoolean isLogged = new AtomicBoolean();
-  private final List<Logs.Following> logs;
+  private final Optional<Logs.Following> log;
 
-  /** Follows what some nodes log from now on. Without their logs, no transfer is ever seen. */
-  public SnapshotTransfer(Cluster cluster, List<String> nodes, Pattern line) {
-    logs =
-        cluster.capability(Logs.class).stream()
-            .flatMap(all ->
-                cluster.nodes().stream()
-                    .filter(node -> nodes.contains(node.name()))
-                    .map(node -> all.follow(node, text -> read(line, text))))
-            .toList();
+  /** Follows what the node logs from now on. Without its log, no transfer is ever seen. */
+  public SnapshotTransfer(Cluster cluster, String name, Pattern line) {
+    Node node =
+        cluster.nodes().stream().filter(one -> one.name().equals(name)).findAny().orElseThrow();
+    log = cluster.capability(Logs.class).map(all -> all.follow(node, text -> read(line, text)));
   }
 
   private void read(Pattern line, String text) {
@@ -29,18 +29,16 @@ public final class SnapshotTransfer implements AutoCloseable {
     }
   }
 
-  /** Returns whether a node has logged the line. */
+  /** Returns whether the node has logged the line. */
   boolean hasBegun() {
-    for (Logs.Following log : logs) {
-      if (!isLogged.get() && log instanceof WholeLogs.Reading whole) {
-        whole.catchUp();
-      }
+    if (!isLogged.get() && log.orElse(null) instanceof WholeLogs.Reading whole) {
+      whole.catchUp();
     }
     return isLogged.get();
   }
 
   @Override
   public void close() {
-    logs.forEach(Logs.Following::close);
+    log.ifPresent(Logs.Following::close);
   }
 }

@@ -27,7 +27,7 @@ public enum Goal {
   REACTION(true),
   /** The cluster served without the nodes whose loss it is declared to survive. */
   SURVIVAL(true),
-  /** A fault met the transfer or the installation of a snapshot, as the declared log line shows. */
+  /** A node had begun to receive a snapshot before a fault, as the declared log line shows. */
   SNAPSHOT(true),
 
   /** Like {@link #SUCCESSOR}, after faults under which a safe system may refuse to elect one. */
@@ -77,7 +77,7 @@ public enum Goal {
       case POSSIBLE_TAKEOVER -> hasTakenOver || seen.contains(Kind.UNNOTICED);
       case REACTION -> seen.contains(Kind.OUTLASTED) || seen.contains(Kind.SUCCESSOR);
       case SURVIVAL -> seen.contains(Kind.SURVIVED);
-      case SNAPSHOT -> seen.contains(Kind.SNAPSHOT);
+      case SNAPSHOT -> seen.contains(Kind.SNAPSHOT) || seen.contains(Kind.UNTIMED_SNAPSHOT);
       case RESTART -> seen.contains(Kind.RESTARTED);
       case EMPTY_START -> seen.contains(Kind.STARTED_EMPTY);
       case INTERRUPTION -> seen.contains(Kind.TASK_BEGUN) && !seen.contains(Kind.TASK_FAILED);

@@ -199,8 +199,10 @@ public sealed interface RunEvent {
       STARTED_EMPTY,
       /** The node had missed writes, and was writing at a fault, this long after its return. */
       CATCHING_UP,
-      /** That fault followed the log line of a snapshot's transfer. */
+      /** It had logged the start of a snapshot, and its disk held a write until that fault. */
       SNAPSHOT,
+      /** It had logged that start, but may have installed the snapshot before the fault. */
+      UNTIMED_SNAPSHOT,
       /** No such line is declared, so the catch-up may have needed no snapshot. */
       UNKNOWN_SNAPSHOT,
       /** A crash came this long after the start of a maintenance task. */

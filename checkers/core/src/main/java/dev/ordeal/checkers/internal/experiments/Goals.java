@@ -126,10 +126,10 @@ public record Goals(
                      + " operations per second.")
                   .formatted(service);
       case SNAPSHOT ->
-          ("No fault met a snapshot of %s, because no node logged the line of .snapshotLogLine(...)"
-                  + " while a follower caught up. Check the expression against the logs, and"
-                  + " configure the nodes so that a follower needs a snapshot after it has missed"
-                  + " 12 s of the load, or raise the pace.")
+          ("No fault met a snapshot of %s, because the follower did not log the line of"
+               + " .snapshotLogLine(...) while it caught up. Check the expression against its log,"
+               + " and that it does not buffer the line. Configure the nodes so that a follower"
+               + " needs a snapshot after it has missed 12 s of the load, or raise the pace.")
               .formatted(service);
       case POSSIBLE_SUCCESSOR ->
           "A failover of %s after several faults: it had none, which may be its safe choice."
@@ -205,7 +205,7 @@ public record Goals(
       case RETURNED -> one.node() + " alone led after the heal";
       case RESTARTED -> "ready after " + time;
       case CATCHING_UP -> one.node() + " was writing at the fault, " + time + " after its return";
-      case SNAPSHOT -> "it received a snapshot";
+      case SNAPSHOT, UNTIMED_SNAPSHOT -> "it had begun to receive a snapshot";
       case UNKNOWN_SNAPSHOT -> "it may have needed no snapshot";
       case STARTED_EMPTY -> "ready without its data after " + time;
       case TASK_BEGUN -> "crashed " + time + " after the start of the task";

@@ -45,11 +45,8 @@ final class GoalRule {
                 (one.kind() == Reaction.Kind.UNNOTICED && !hasSuccessor(one, seen))
                     || (one.kind() == Reaction.Kind.UNMEASURED && findings.isEmpty()))
             .map(GoalRule::unknownTime);
-    var unknownSnapshots =
-        seen.stream()
-            .filter(one -> one.kind() == Reaction.Kind.UNKNOWN_SNAPSHOT)
-            .map(GoalRule::unknownSnapshot);
-    var untested = Stream.of(optional, unknownTimes, unknownSnapshots).flatMap(some -> some);
+    var snapshots = seen.stream().flatMap(one -> untestedSnapshot(one).stream());
+    var untested = Stream.of(optional, unknownTimes, snapshots).flatMap(some -> some);
     return Evidence.missing(findings)
         .and(Evidence.noting(NoteKind.UNTESTED, untested.distinct().toList()));
   }
@@ -68,10 +65,20 @@ final class GoalRule {
         .anyMatch(other -> other.id().equals(one.id()) && other.kind() == Reaction.Kind.SUCCESSOR);
   }
 
-  private static String unknownSnapshot(Reaction one) {
-    return ("A fault while a follower of %s receives a snapshot: it may have needed none. If the"
-            + " system sends snapshots, add .snapshotLogLine(...) to the trial.")
-        .formatted(one.service());
+  private static Optional<String> untestedSnapshot(Reaction one) {
+    return switch (one.kind()) {
+      case UNKNOWN_SNAPSHOT ->
+          Optional.of(
+              ("A fault while a follower of %s receives a snapshot: it may have needed none. If the"
+                      + " system sends snapshots, add .snapshotLogLine(...) to the trial.")
+                  .formatted(one.service()));
+      case UNTIMED_SNAPSHOT ->
+          Optional.of(
+              ("A half-installed snapshot of %s: each fault may have come after the installation."
+                      + " Declare .withDisks(), which holds each step for its fault.")
+                  .formatted(one.service()));
+      default -> Optional.empty();
+    };
   }
 
   private static String unknownTime(Reaction one) {

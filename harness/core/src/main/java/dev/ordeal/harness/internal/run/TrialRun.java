@@ -14,7 +14,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
-import dev.ordeal.harness.internal.run.configure.ForbiddenLine;
+import dev.ordeal.harness.internal.run.configure.SearchedLogs;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.cut.LinkCuts;
 import dev.ordeal.harness.internal.run.execute.Bounded;
@@ -192,8 +192,10 @@ public final class TrialRun {
       describe(Describe.planned(backend));
       FirstStart start =
           opener.open(() ->
-              ForbiddenLine.announce(
-                  settings.forbiddenLines(), output.site().wanting(settings.faults().wanted())));
+              SearchedLogs.announce(
+                  settings.forbiddenLines(),
+                  settings.experiments(),
+                  output.site().wanting(settings.faults().wanted())));
       describe(start, backend);
       return start;
     } catch (SetupFailure failure) {

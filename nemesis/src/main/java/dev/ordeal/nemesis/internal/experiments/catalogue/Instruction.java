@@ -72,7 +72,7 @@ public sealed interface Instruction {
    * Precedes the return of a node. If the trial declares the log line of a snapshot, the next
    * {@link CatchUp} counts only the writes that follow that line.
    */
-  record ExpectSnapshot(List<String> nodes) implements Instruction {}
+  record ExpectSnapshot(String node) implements Instruction {}
 
   /**
    * Ends the experiment if an earlier turn found no step of a catch-up that still needs a crash.

@@ -39,6 +39,11 @@ record RecoveryExperiments(ClusterExperiments cluster) {
    */
   private static final List<Integer> OWN_CRASHES = List.of(2, 3, 4, 1);
 
+  /**
+   * Likewise, since the log line of a snapshot. Its installation may end after one polled write.
+   */
+  private static final List<Integer> SNAPSHOT_CRASHES = List.of(1, 0, 2, 3);
+
   /** Ends the sweep of a node whose steps never stop varying. */
   private static final int MOST_TURNS = 64;
 
@@ -75,7 +80,9 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     String source = cluster.first().name();
     String own = "kill %s while it catches up".formatted(lagging);
     return Stream.of(
-        cluster.hasDisks() ? sweptCatchUp(own) : catchUp(own, follower(), OWN_CRASHES),
+        cluster.hasDisks()
+            ? sweptCatchUp(own)
+            : catchUp(own, follower(), logsSnapshots() ? SNAPSHOT_CRASHES : OWN_CRASHES),
         inQuorum(
             catchUp(
                 "kill %s while %s catches up".formatted(source, lagging),
@@ -98,7 +105,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
 
   /** Without a declaration, only a cluster with one leader is likely to have snapshots. */
   private Procedure expectingSnapshot(Procedure absent) {
-    Procedure expecting = absent.then(new Instruction.ExpectSnapshot(cluster.nodes()));
+    Procedure expecting = absent.then(new Instruction.ExpectSnapshot(follower().node()));
     if (logsSnapshots()) {
       return expecting.reaching(Goal.SNAPSHOT);
     }
@@ -115,7 +122,7 @@ record RecoveryExperiments(ClusterExperiments cluster) {
     Procedure begun =
         cluster.begin("disconnect %s while it catches up".formatted(follower().name()));
     Procedure receiving = untilWrite(0, Swept.NOTHING, returned(begun, MEDIUM));
-    for (int trips : List.of(1, 2, 4)) {
+    for (int trips : logsSnapshots() ? List.of(0, 1, 2, 4) : List.of(1, 2, 4)) {
       Duration gap = ClusterExperiments.LATENCY.multipliedBy(2L * trips);
       receiving = receiving.lasting(gap).inject(reset).heal(reset);
     }

@@ -200,7 +200,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
             events
                 .declared()
                 .snapshotLine()
-                .map(line -> new SnapshotTransfer(cluster, of.nodes(), line));
+                .map(line -> new SnapshotTransfer(cluster, cast.actor(of.node()), line));
       }
       case Instruction.NextLoss _ -> {
         if (!outages.awaitNextLoss()) {
@@ -316,7 +316,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
             reactions.add(Kind.CATCHING_UP, node, Duration.ofNanos(time - healed));
           }
           if (catchUp.hasMetSnapshot()) {
-            reactions.addOnce(Kind.SNAPSHOT);
+            reactions.addOnce(catchUp.holdsSteps() ? Kind.SNAPSHOT : Kind.UNTIMED_SNAPSHOT);
           } else if (isUndeclared && catchUp.isCatchingUp()) {
             reactions.addOnce(Kind.UNKNOWN_SNAPSHOT);
           }

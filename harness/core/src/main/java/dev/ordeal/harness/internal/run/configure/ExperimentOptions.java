@@ -36,7 +36,7 @@ public record ExperimentOptions(
    *
    * @param time how long one takes until its other nodes do the work of a silent one
    * @param tolerance what each must survive
-   * @param snapshotLine what a node logs when the transfer of a snapshot begins
+   * @param snapshotLine what a node logs when it begins to receive a snapshot
    */
   public record Declared(
       Optional<Duration> time,
