@@ -47,7 +47,8 @@ import picocli.CommandLine.ScopeType;
 public final class Main implements Runnable {
   private static final int MESSAGE_WIDTH = 2000;
   private static final List<String> COMMANDS =
-      List.of("list show report index serve merge recheck history check convert".split(" "));
+      List.of(
+          "list show explain report index serve merge recheck history check convert".split(" "));
 
   @Option(
       names = "--store",
@@ -113,6 +114,7 @@ public final class Main implements Runnable {
     return switch (name) {
       case "list" -> new ListCommand();
       case "show" -> new ShowCommand();
+      case "explain" -> new ExplainCommand();
       case "report" -> new ReportCommand();
       case "index" -> new IndexCommand();
       case "serve" -> new ServeCommand();
@@ -164,8 +166,8 @@ public final class Main implements Runnable {
   public void run() {
     throw new CommandLine.ParameterException(
         java.util.Objects.requireNonNull(spec).commandLine(),
-        "missing command: list, show, report, index, serve, merge, recheck, history, check or"
-            + " convert");
+        "missing command: list, show, explain, report, index, serve, merge, recheck, history, check"
+            + " or convert");
   }
 
   /** Reports failures. Lambdas of picocli's interfaces could not be archived by the launcher. */

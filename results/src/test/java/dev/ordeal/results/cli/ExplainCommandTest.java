@@ -1,0 +1,46 @@
+package dev.ordeal.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.anomalies.AnomalyTable;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the command line explains each code that a verdict can print. */
+class ExplainCommandTest {
+  private static String explained(String code, int exitCode) {
+    var text = new StringWriter();
+    var out = new PrintWriter(text);
+    assertThat(Main.run(out, out, "explain", code)).as("%s", text).isEqualTo(exitCode);
+    return text.toString().replaceAll("\\s+", " ");
+  }
+
+  /** No verdict prints the deprecated cause. */
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OTHER")
+  void a_finding_has_a_meaning_and_a_fix(Cause cause) {
+    assertThat(explained(cause.code() + ":app->db", ExitCode.VALID))
+        .contains(cause.code() + " is a finding", "meaning: ", "fix: ", cause.hint())
+        .doesNotContain("](", "`");
+  }
+
+  @Test
+  void an_anomaly_has_a_meaning_and_causes() {
+    assertThat(AnomalyTable.all())
+        .allSatisfy(kind ->
+            assertThat(explained(kind.name(), ExitCode.VALID))
+                .contains(kind.name() + " is an anomaly", "meaning: ", "causes: "));
+    assertThat(explained("G1a", ExitCode.VALID)).contains("aborted-read is an anomaly");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stale-reed", "", ":db", "code"})
+  void an_unknown_code_is_a_usage_error(String code) {
+    assertThat(explained(code, ExitCode.USAGE)).contains("is no built-in anomaly or finding");
+  }
+}
