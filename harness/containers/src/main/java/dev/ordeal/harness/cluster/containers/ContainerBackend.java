@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
 import dev.ordeal.harness.internal.containers.links.LinksContainer;
@@ -199,6 +200,11 @@ public final class ContainerBackend implements Backend {
    */
   public ContainerBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
+  }
+
+  /** Returns a copy as {@link #readyWhen(Predicate)} does, for a check that may throw anything. */
+  public ContainerBackend readyWhen(ReadyCheck ready) {
+    return readyWhen((Predicate<Node>) ready);
   }
 
   /**

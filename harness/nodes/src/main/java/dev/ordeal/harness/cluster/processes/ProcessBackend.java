@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
@@ -143,6 +144,11 @@ public final class ProcessBackend implements Backend {
    */
   public ProcessBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
+  }
+
+  /** Returns a copy as {@link #readyWhen(Predicate)} does, for a check that may throw anything. */
+  public ProcessBackend readyWhen(ReadyCheck ready) {
+    return readyWhen((Predicate<Node>) ready);
   }
 
   /**

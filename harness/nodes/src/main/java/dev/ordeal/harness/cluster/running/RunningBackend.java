@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
@@ -161,6 +162,11 @@ public final class RunningBackend implements Backend {
    */
   public RunningBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
+  }
+
+  /** Returns a copy as {@link #readyWhen(Predicate)} does, for a check that may throw anything. */
+  public RunningBackend readyWhen(ReadyCheck ready) {
+    return readyWhen((Predicate<Node>) ready);
   }
 
   /**

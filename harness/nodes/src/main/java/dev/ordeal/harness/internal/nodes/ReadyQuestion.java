@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -69,7 +70,8 @@ public final class ReadyQuestion {
       pause();
       return false;
     } catch (RuntimeException | Error notYet) {
-      var text = notYet.toString();
+      boolean isWrapper = notYet instanceof CompletionException && notYet.getCause() != null;
+      var text = String.valueOf(isWrapper ? notYet.getCause() : notYet);
       no = NO + " (" + text.substring(0, Math.min(WHY_LENGTH, text.length())) + ")";
       return false;
     }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.containers.JavaImage;
 import dev.ordeal.harness.cluster.containers.internal.ObjectSource;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
@@ -531,6 +532,11 @@ public final class Service {
    */
   public Service readyWhen(Predicate<? super Node> ready) {
     return with(spec.nodes().withReadyWhen(ready)).noJob();
+  }
+
+  /** Returns a copy as {@link #readyWhen(Predicate)} does, for a check that may throw anything. */
+  public Service readyWhen(ReadyCheck ready) {
+    return readyWhen((Predicate<Node>) ready);
   }
 
   /**

@@ -124,6 +124,21 @@ class ReplicatedServiceTest {
   }
 
   @Test
+  void a_readiness_check_may_throw_a_checked_exception() throws IOException {
+    var calls = new AtomicInteger();
+    var late =
+        Callers.process("db")
+            .readyWhen(_ -> {
+              if (calls.incrementAndGet() < 3) {
+                throw new IOException("not yet");
+              }
+              return true;
+            });
+    Callers.open(Stack.of(late), folder).close();
+    assertThat(calls).hasValue(3);
+  }
+
+  @Test
   void a_check_waits_until_a_cluster_that_fails_over_is_ready_again() throws IOException {
     var failuresLeft = new AtomicInteger();
     var db =
