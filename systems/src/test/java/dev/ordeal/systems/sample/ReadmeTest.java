@@ -134,7 +134,7 @@ class ReadmeTest {
   void the_workload_of_a_reference_system_has_at_most_35_lines() {
     String file = read(ROOT.resolve("examples/custom-workload/src/test/java/RingTest.java"));
     assertThat(file.lines()).hasSizeLessThanOrEqualTo(35);
-    assertThat(java(ROOT.resolve("docs/extending/workloads.md"))).contains(file);
+    assertThat(java(ROOT.resolve("docs/extending/custom-workload.md"))).contains(file);
   }
 
   @ParameterizedTest
@@ -144,7 +144,7 @@ class ReadmeTest {
     "writing/clients.md, client",
     "writing/compose.md, orders",
     "writing/spring-boot.md, spring-boot",
-    "extending/workloads.md, custom-workload"
+    "extending/custom-workload.md, custom-workload"
   })
   void a_tutorial_shows_parts_of_the_pom_of_its_example(String page, String example) {
     String pom = withoutSpaces(read(ROOT.resolve("examples/" + example + "/pom.xml")));
