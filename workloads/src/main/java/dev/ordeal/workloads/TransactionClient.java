@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * {@code append} or {@code add}. The store must abort an {@code add} whose result would be
  * negative. The response contains the same {@code ops}, with the values that were read filled in.
  * The response to a {@code doubts} request is {@code {txns: [id, ...]}}.
+ *
+ * <p>For example, <code>{"type":"txn","ops":[["r","x",null],["w","y",7]]}</code> reads x and writes
+ * 7 to y. {@code Bank} opens its accounts with {@code w} steps, and sends a transfer of 5 from a to
+ * b as {@code [["add","a",-5],["add","b",5]]}. To abort, the store applies no step, and responds
+ * with a definite error code such as 22.
  */
 public final class TransactionClient implements Wording {
   private TransactionClient() {}

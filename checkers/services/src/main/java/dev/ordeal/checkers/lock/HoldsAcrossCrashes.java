@@ -32,6 +32,11 @@ import java.util.stream.Stream;
  * crash, and gets the lock at the holder's release. A slow restart, a pool or a grace period could
  * have kept it out too, but would have had to end just then. Where that moment is not known
  * exactly, another crash must rule that out.
+ *
+ * <p>Each set of nodes that crashed during a hold needs one handover. One crash suffices if {@code
+ * acquire} rejects without waiting, or if the handover is instant. Otherwise the run needs a second
+ * handover at the end of a hold of another length. A handover that is as fast as one without faults
+ * also suffices, if the lock was granted sooner after another crash of at least as many nodes.
  */
 final class HoldsAcrossCrashes {
   private static final String SUBJECT = VerdictPolicy.LOCK_STATE;

@@ -37,6 +37,39 @@ import java.util.stream.Stream;
  * <p>Each process is one consumer. Its positions are unknown after an indeterminate operation, and
  * in a trial also after a failed one. The steps are those of Jepsen's and Maelstrom's Kafka
  * workloads, whose {@code crash} and {@code debug-topic-partitions} are accepted too.
+ *
+ * <p>In Jepsen's histories, an {@code assign} with {@code :seek-to-beginning?} is a seek to offset
+ * 0. The polls of failed and indeterminate operations are checked too. After a failure, the
+ * consumer must continue from where it was before. A group may move on after a failed single {@code
+ * poll}, which is no transaction and may have committed its offsets.
+ *
+ * <table>
+ * <caption>Jepsen's anomalies</caption>
+ * <tr><th>in Jepsen</th><th>in Ordeal</th></tr>
+ * <tr><td>{@code G1a}</td><td>{@code aborted-read}</td></tr>
+ * <tr><td>{@code duplicate}</td><td>{@code duplicate-record}</td></tr>
+ * <tr><td>{@code inconsistent-offsets}</td><td>{@code conflicting-offset}</td></tr>
+ * <tr><td>{@code lost-write}</td>
+ *     <td>{@code lost-record}, or {@code fractured-commit} if the transaction timed out. It is
+ *     inconclusive if no consumer is known to have passed the record.</td></tr>
+ * <tr><td>{@code unseen}</td>
+ *     <td>Inconclusive, because the consumers may only have been slow.</td></tr>
+ * <tr><td>{@code poll-skip}, {@code nonmonotonic-poll}</td>
+ *     <td>{@code skipped-record}, {@code rewound-poll}. A rebalance may move a group member between
+ *     operations, so there it counts only if the whole group skips a record. That includes a record
+ *     that only an aborted transaction polled, although Jepsen allows this.</td></tr>
+ * <tr><td>{@code int-poll-skip}, {@code int-nonmonotonic-poll}</td>
+ *     <td>{@code skipped-record}, {@code rewound-poll}, also for a group member, unless {@code
+ *     :rebalance-log} names the key</td></tr>
+ * <tr><td>{@code nonmonotonic-send}, {@code int-nonmonotonic-send}</td>
+ *     <td>{@code reordered-record}, also if only polls show the offsets</td></tr>
+ * <tr><td>{@code precommitted-read}</td><td>{@code precommitted-read}</td></tr>
+ * <tr><td>{@code G1c} of reads alone</td>
+ *     <td>{@code circular-information-flow}, or {@code precommitted-read} if the cycle needs the
+ *     order of a process or of real time</td></tr>
+ * <tr><td>{@code int-send-skip}, {@code G0}, and {@code G1c} with {@code :ww-deps}</td>
+ *     <td>None, as in Jepsen: the sends of concurrent transactions may interleave.</td></tr>
+ * </table>
  */
 public final class LogCheckers {
   private static final String NAME = "offset-log";
