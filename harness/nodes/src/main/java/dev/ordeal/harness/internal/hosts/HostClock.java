@@ -2,7 +2,10 @@ package dev.ordeal.harness.internal.hosts;
 
 import java.time.Instant;
 
-/** Estimates how far the wall clock of a host is ahead of this machine's. */
+/**
+ * Estimates how far the wall clock of a host is ahead of this machine's. Ordeal never sets that
+ * clock, but corrects the times of the nodes' log lines by this estimate.
+ */
 final class HostClock {
   private long offsetMillis;
 

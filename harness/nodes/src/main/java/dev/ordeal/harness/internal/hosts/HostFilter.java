@@ -23,6 +23,10 @@ import java.util.stream.Stream;
  * The packet filter of a node on a host. A packet is from another node if it comes from that node's
  * host, and either goes to a port of this node or comes from a port of that one. A node's ports are
  * the declared ones, and any others on which its processes listen.
+ *
+ * <p>The rules cover only one IP address of each host, so a node that has reached a peer at another
+ * address cannot be partitioned. On an undeclared port, such traffic is seen only if it is a TCP
+ * connection that is open during a survey.
  */
 final class HostFilter implements PacketFilter {
   private static final List<String> PROTOCOLS = List.of("tcp", "udp");

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
  * Starts the user's own {@code ssh} command for one host. Its command line has no text of the
  * user's but the host's name and the configuration file: everything else goes to the standard input
  * of a remote bash.
+ *
+ * <p>The host's key must be known, whatever the user's configuration says. Only for a jump host
+ * does that configuration decide how the key is checked.
  */
 final class SshClient {
   private static final List<String> OPTIONS =
