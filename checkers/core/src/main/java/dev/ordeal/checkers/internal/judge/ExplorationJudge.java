@@ -25,6 +25,11 @@ import java.util.stream.Stream;
 /**
  * Derives the outcome of an exploration from the verdicts of its runs. Not thread-safe.
  *
+ * <p>One run that is incomplete, miswired or not recovered makes the exploration inconclusive,
+ * unless another run fails. A run that is undecided or unexercised does not count. A valid
+ * exploration needs at least one run that counts and has a confirmed fault. At most half of its
+ * runs may be undecided, and each link that a fault targeted must have been tested in some run.
+ *
  * @param <S> the scenario of a run
  */
 public final class ExplorationJudge<S> {

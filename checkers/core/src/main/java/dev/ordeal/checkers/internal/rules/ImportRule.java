@@ -23,7 +23,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Withdraws a verdict that may be due to how a file was read, and not to the system. */
+/**
+ * Withdraws a verdict that may be due to how a file was read, and not to the system. A mistake in
+ * the mapping can make a correct system look broken, for example if registers start at 0 and not as
+ * nil, or if the client logs its errors in the field of the result.
+ */
 public final class ImportRule {
   private ImportRule() {}
 

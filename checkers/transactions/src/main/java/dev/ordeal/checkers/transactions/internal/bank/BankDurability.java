@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * Checks that a bank loses no transfers. On each node, the last read of the final phase must show
  * the opening balances, changed by every acknowledged transfer and by some subset of the
  * indeterminate ones.
+ *
+ * <p>Many indeterminate transfers can explain almost any balances. The check therefore tests
+ * itself, and is undecided if it would miss the loss of most of a sample of acknowledged transfers.
  */
 public final class BankDurability {
   private static final String QUESTION = "whether a transfer is lost";
