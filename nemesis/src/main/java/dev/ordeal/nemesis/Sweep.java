@@ -85,6 +85,12 @@ import java.util.function.Consumer;
  * is reported although its writes have points if two JVMs both write it. On systems other than
  * Linux, so is an open file that is written after a rename, if a new file has taken its old name.
  *
+ * <p>The comparison misses connections of native code to a server outside the stack, files that
+ * stay empty, and syncs and deletions that the agent cannot see. It misses a file outside the data
+ * folder that is closed at each comparison, and a change between the last comparison and a crash. A
+ * native write at the same time as a Java write, or so soon after one that neither the size nor the
+ * modification time changes, is attributed to the Java call.
+ *
  * @param nodes all nodes that are JVMs, or named nodes, services or roles
  * @param packages the packages whose lines name the points; none stands for the project of the main
  *     class

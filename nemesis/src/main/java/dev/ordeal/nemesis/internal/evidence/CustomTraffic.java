@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 /**
  * Checks that the system uses the links that one injection of a custom fault disturbs, by the rule
  * for built-in faults; see {@link LinkTraffic}. Thread-safe.
+ *
+ * <p>This sees only the links that the injection disturbs through the cluster's network. Nothing is
+ * checked for other means, such as a firewall rule.
  */
 public final class CustomTraffic {
   private static final ProbeResult PROBED = new ProbeResult(true, "");

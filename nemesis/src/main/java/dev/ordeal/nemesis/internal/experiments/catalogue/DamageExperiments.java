@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * nothing. So a minority first misses some writes. After the damage, the intact nodes that have
  * those writes are cut off. A quorum then needs the damaged node, which alone has the writes, and
  * an election prefers it. A correct cluster may refuse to serve until the others return.
+ *
+ * <p>The wait for that quorum to serve is limited. An experiment can therefore miss a slow bug,
+ * such as a node that tries to repair its files for 30 s, and only then serves without the writes.
  */
 record DamageExperiments(ClusterExperiments peers, Cluster cluster, boolean hasSessions) {
   /** The smallest cluster that has a minority. */

@@ -27,6 +27,16 @@ import java.util.Optional;
  * Measures the outage that one experiment causes for the clients of the nodes that it spares, and
  * the changes of leader. If the cluster is declared to survive the loss, it also decides how long
  * the fault must last to show that. Times are in nanoseconds. This class is mutable.
+ *
+ * <p>Such a fault lasts until three conditions hold at the other nodes. A sample of operations in a
+ * row have ended as they do without faults. Ordinary failures are not significantly more frequent
+ * than in the baseline, and each function that is frequent or has failed has succeeded again. And
+ * no node has become the leader for twice the reaction time.
+ *
+ * <p>An outage that begins only after that is missed. So may be one of less than about 3 % of the
+ * operations, or 10 % if it looks like ordinary failures. Real nodes are polled, so a leader's term
+ * of less than a second may be missed too. The allowed outage is multiplied by the average slowdown
+ * of the test machine.
  */
 final class OutageWatch {
   /** Each evaluation of a wait reads all calls, so this pause grows by a twentieth of the wait. */
