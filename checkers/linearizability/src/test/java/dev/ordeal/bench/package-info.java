@@ -1,2 +1,5 @@
-/** Benchmarks that are run manually. Their results are in docs/project/performance.md. */
+/**
+ * Benchmarks that are run manually. Their results are in docs/project/performance.md and
+ * checkers/README.md.
+ */
 package dev.ordeal.bench;

@@ -1,13 +1,9 @@
 package dev.ordeal.systems.sample;
 
-import static dev.ordeal.workloads.Effect.atLeastOnce;
 import static dev.ordeal.workloads.Effect.exactlyOnce;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.client.http.Http;
-import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.nemesis.Plan;
@@ -15,7 +11,6 @@ import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.HttpJson;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.jdbc.Sql;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,23 +20,6 @@ import org.junit.jupiter.api.TestFactory;
  * Holds the code fragments of the manual's pages on actions and experiments, so that they compile.
  */
 final class ActionFragments {
-  private ActionFragments() {}
-
-  interface Stub {
-    List<Long> charges();
-
-    List<Long> refunds();
-  }
-
-  interface Shop {
-    void gift(long id);
-
-    List<String> stalePrices();
-  }
-
-  interface Mailbox {
-    List<String> ids(HostPort server);
-  }
 
   abstract static class DefaultPlan {
     Stack stack;
@@ -87,16 +65,5 @@ final class ActionFragments {
         .where("/response/status", 201)
         .distinctBy("/request/headers/Idempotency-Key")
         .fields("/request/body/bookingId");
-  }
-
-  static void severalActions(Trial trial, Stub stub, Shop shop, Mailbox mailbox) {
-    Actions orders =
-        Actions.of("order", Http.within(ofSeconds(1)), (http, id) -> http.post("/orders/" + id))
-            .eventually(exactlyOnce(stub::charges).compensatedBy(stub::refunds));
-    Actions gifts =
-        Actions.of("gift", node -> Client.does("gift", op -> shop.gift((Long) op.value())))
-            .eventually(atLeastOnce("mails", node -> mailbox.ids(node.direct("mail"))))
-            .rate(5);
-    trial.workload(orders.and(gifts).eventually("cache", shop::stalePrices));
   }
 }

@@ -17,7 +17,6 @@ import java.util.List;
 
 /** The code of the manual's page on exploration, which must compile. */
 final class ExplorationFragments {
-  private ExplorationFragments() {}
 
   static void options(Trial trial, Workload store, SimulatedNode.Factory replica) {
     Exploration.of(trial.workload(store))

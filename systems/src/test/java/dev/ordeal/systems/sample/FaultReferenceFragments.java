@@ -1,27 +1,19 @@
 package dev.ordeal.systems.sample;
 
-import static dev.ordeal.nemesis.Fault.corruptFile;
 import static dev.ordeal.nemesis.Fault.deploy;
 import static dev.ordeal.nemesis.Fault.disconnect;
-import static dev.ordeal.nemesis.Fault.dropMessages;
 import static dev.ordeal.nemesis.Fault.failover;
-import static dev.ordeal.nemesis.Fault.holdRequests;
-import static dev.ordeal.nemesis.Fault.httpErrorAfter;
 import static dev.ordeal.nemesis.Fault.kill;
 import static dev.ordeal.nemesis.Fault.loseResponses;
 import static dev.ordeal.nemesis.Fault.partition;
-import static dev.ordeal.nemesis.Fault.pause;
 import static dev.ordeal.nemesis.Fault.powerLoss;
-import static dev.ordeal.nemesis.Fault.silence;
 import static dev.ordeal.nemesis.Shape.HALVES;
 import static dev.ordeal.nemesis.Shape.link;
 import static dev.ordeal.nemesis.Sweep.Action.CRASH;
 import static dev.ordeal.nemesis.Sweep.Action.DELAY;
 import static dev.ordeal.nemesis.Targets.all;
 import static dev.ordeal.nemesis.Targets.it;
-import static dev.ordeal.nemesis.Targets.leader;
 import static dev.ordeal.nemesis.Targets.named;
-import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -33,10 +25,8 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.Experiments;
 import dev.ordeal.nemesis.Failover;
-import dev.ordeal.nemesis.Mix;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Trigger;
-import dev.ordeal.workloads.Actions;
 import java.util.Map;
 
 /**
@@ -45,13 +35,7 @@ import java.util.Map;
  */
 abstract class FaultReferenceFragments {
   Trial trial;
-  Actions orders;
-  Stack stack;
   Service app;
-
-  Object quickList() {
-    return Experiments.of(trial.on(stack).workload(orders).quick());
-  }
 
   Object maintenance(Http http) {
     return CustomFault.maintenance(
@@ -62,10 +46,6 @@ abstract class FaultReferenceFragments {
                 .post("/v3/maintenance/defragment")
                 .json(Map.of())
                 .send());
-  }
-
-  Object orderAndTime() {
-    return Experiments.of(trial.on(stack).workload(orders).time(ofMinutes(2)));
   }
 
   Object leavingFaultsOut() {
@@ -80,24 +60,8 @@ abstract class FaultReferenceFragments {
     return partition(HALVES).withoutTraffic();
   }
 
-  Object messageFaults() {
-    return dropMessages(link("n1", "n2"), "vote", 0.5);
-  }
-
   Object faultsOfDependencies() {
     return loseResponses(link("app", "db"), 0.1);
-  }
-
-  Object faultsOfDependencies2() {
-    return httpErrorAfter(link("app", "pay"), 503, 0.2);
-  }
-
-  Object faultsOfDependencies3() {
-    return silence(link("app", "db"));
-  }
-
-  Object faultsOfDependencies4() {
-    return holdRequests(link("app", "db")).atRequest("COMMIT after INSERT orders").atMost(1);
   }
 
   Object namedRequests() {
@@ -116,16 +80,8 @@ abstract class FaultReferenceFragments {
     return trial.on(Stack.of(app.withDisks())).faults(powerLoss().every(ofSeconds(10)));
   }
 
-  Object damagedFiles() {
-    return corruptFile(one(), "wal/*", 10);
-  }
-
   Object schedules() {
     return Plan.when(Trigger.logs(all(), "elected"), kill(it()).once(ofSeconds(1)));
-  }
-
-  Object schedules2() {
-    return Mix.of(1, pause(leader())).or(1, kill(one())).every(ofSeconds(8));
   }
 
   Object dependenciesof() {

@@ -15,7 +15,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.ClientProgram;
 import dev.ordeal.harness.cluster.Backend;
-import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.containers.Swarm;
@@ -25,7 +24,6 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.history.History;
 import dev.ordeal.toxiproxy.junit.ToxiproxyExtension;
 import dev.ordeal.workloads.Clients;
-import dev.ordeal.workloads.Locks;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
@@ -42,7 +40,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * reader's own code.
  */
 final class Fragments {
-  private Fragments() {}
 
   static final class Trials {
 
@@ -102,16 +99,6 @@ final class Fragments {
           .role("sentinel", "n4", "n5", "n6")
           .clientsAt("n1", "n2", "n3");
     }
-  }
-
-  abstract static class SharedObjects {
-    interface Redisson {
-      Lock getLock(String name);
-    }
-
-    abstract Redisson redisson(Node node);
-
-    Workload locks = Locks.exclusive(node -> Clients.lock(redisson(node).getLock("lock")));
   }
 
   static final class LockUser {

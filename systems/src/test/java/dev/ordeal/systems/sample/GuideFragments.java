@@ -36,7 +36,6 @@ import java.util.Map;
  * parameters and the nested types stand in for the names that those files define.
  */
 final class GuideFragments {
-  private GuideFragments() {}
 
   record WarehouseStub() {
     String address() {

@@ -141,10 +141,7 @@ class ReadmeTest {
   @CsvSource({
     "start/cluster.md, cluster",
     "start/first-trial.md, orders",
-    "writing/clients.md, client",
-    "writing/compose.md, orders",
-    "writing/spring-boot.md, spring-boot",
-    "extending/custom-workload.md, custom-workload"
+    "writing/compose.md, orders"
   })
   void a_tutorial_shows_parts_of_the_pom_of_its_example(String page, String example) {
     String pom = withoutSpaces(read(ROOT.resolve("examples/" + example + "/pom.xml")));

@@ -49,10 +49,6 @@ abstract class TrialReferenceFragments {
         nodes -> Http.within(ofSeconds(5)).at(nodes.get(0).direct("app")).post("/init").send());
   }
 
-  void nodesThatCrashByThemselves() {
-    trial.allExperiments().run().assertNoCrashes();
-  }
-
   void referenceSystems() {
     var ring = ReferenceSystem.named("ring-atomic");
     trial

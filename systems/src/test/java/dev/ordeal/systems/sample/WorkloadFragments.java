@@ -14,7 +14,6 @@ import java.util.OptionalLong;
  * other pages.
  */
 final class WorkloadFragments {
-  private WorkloadFragments() {}
 
   interface Lock {
     OptionalLong tryLock(String owner);

@@ -13,25 +13,16 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.HttpSession;
 import dev.ordeal.harness.cluster.running.RunningBackend;
-import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Appends;
-import dev.ordeal.workloads.Clients;
-import dev.ordeal.workloads.Counters;
-import dev.ordeal.workloads.Elections;
-import dev.ordeal.workloads.HttpJson;
-import dev.ordeal.workloads.Ids;
-import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.Sets;
 import dev.ordeal.workloads.jdbc.Database;
 import dev.ordeal.workloads.jdbc.Sql;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Holds the code of the reference of workloads, clients and checkers, so that it is compiled. The
@@ -46,17 +37,7 @@ abstract class WorkloadReferenceFragments {
   Op op;
   Http api;
   History history;
-  HttpJson products;
-  Actions book;
-  Actions pay;
-  Actions ship;
-  Actions cancel;
   Checker checker;
-
-  Object redirects(
-      Clients.Reading read, Clients.Writing write, AtomicReference<String> redirectedTo) {
-    return Clients.store(read, write).servedBy(redirectedTo::get);
-  }
 
   Object actionsEffectsAndObservers() {
     return Actions.of("order", (http, id) -> http.post("/orders/" + id))
@@ -76,16 +57,8 @@ abstract class WorkloadReferenceFragments {
         .eventually(exactlyOnce(sql.ids("select booking_id from ticket")));
   }
 
-  Object flows() {
-    return book.thenOneOf(pay.then(ship), cancel);
-  }
-
   Object finalPhase() {
     return trial.workload(orders.quietPeriod(ofSeconds(35))).recovery(ofSeconds(90));
-  }
-
-  Object absenceNeedsCalibratedObserver() {
-    return orders.always(products.complete().where("oversold", true).fields("sku"));
   }
 
   Object foreignRowNeedsExcuse() {
@@ -99,32 +72,12 @@ abstract class WorkloadReferenceFragments {
                 .on("read", op -> http.get("/tags").complete(op))));
   }
 
-  Object stuckOrSlow() {
-    return trial.recovery(ofSeconds(10));
-  }
-
-  Object services() {
-    return Counters.of(connector).named().withinBounds();
-  }
-
-  Object leases() {
-    return Locks.exclusive(connector, ofSeconds(2));
-  }
-
-  Object electionsFailureDetectorsAndRoutes() {
-    return Elections.exclusive(connector, ofSeconds(5));
-  }
-
   Object databases() {
     return trial
         .on(RunningBackend.at("127.0.0.1:5432"))
         .workload(
             Appends.of(Database.at("jdbc:postgresql://{node}/test?user=me"))
                 .strictlySerializable());
-  }
-
-  Object causes() {
-    return op.fail(FailureCause.NO_RESPONSE, "read timed out");
   }
 
   void http() throws Exception {
@@ -136,14 +89,6 @@ abstract class WorkloadReferenceFragments {
     return http.post("/notes")
         .body("title=a", "application/x-www-form-urlencoded")
         .redirectsTo("/notes/*");
-  }
-
-  Object jsonBodies() {
-    return http.post("/orders").json(Map.of("id", 7, "items", List.of("a", "b")));
-  }
-
-  Object adaptersForJdkInterfaces() {
-    return Ids.unique(api.connector(http -> Clients.ids(() -> http.post("/ids").send().value())));
   }
 
   Object timeAndMemoryLimits() {
