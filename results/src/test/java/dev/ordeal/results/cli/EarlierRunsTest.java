@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that runs stored by earlier releases in older formats can still be listed, shown, rechecked
@@ -260,6 +262,30 @@ class EarlierRunsTest {
     assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
     assertThat(run.resolve("report.html")).content().contains("led after");
     assertThat(out.toString()).doesNotContain("DIFFER");
+  }
+
+  /** The commit that introduced each format stored a simulated Raft that survives a kill. */
+  @ParameterizedTest
+  @ValueSource(ints = {8, 10, 11, 13, 15, 16})
+  void a_valid_run_is_listed_shown_rechecked_and_reported(int format) throws IOException {
+    copy(STORED.resolveSibling("format-" + format));
+    Path run = store.resolve("store").toFile().listFiles()[0].toPath();
+    assertThat(run.resolve("run.json")).content().contains("\"version\": " + format + ",");
+
+    assertThat(ordeal("list")).isZero();
+    assertThat(out.toString()).containsPattern("store +" + run.getFileName() + " +1 +valid");
+    assertThat(ordeal("show", run.toString())).isZero();
+    assertThat(out.toString()).contains("store is VALID", "kill");
+    assertThat(ordeal("recheck", run.toString())).as("%s", out).isZero();
+    assertThat(out.toString()).doesNotContain("DIFFER");
+    assertThat(ordeal("report", run.toString())).isZero();
+    assertThat(run.resolve("report.html")).content().contains("linearizable");
+  }
+
+  @Test
+  void each_promised_format_has_a_stored_run() {
+    assertThat(IntStream.rangeClosed(1, 17).mapToObj(one -> STORED.resolveSibling("format-" + one)))
+        .allSatisfy(folder -> assertThat(folder).isNotEmptyDirectory());
   }
 
   /** Commit df3346be1 stored this run, which does not say whether a snapshot was needed. */
