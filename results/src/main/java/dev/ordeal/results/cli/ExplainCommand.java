@@ -1,5 +1,6 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.anomalies.AnomalyKind;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.results.report.internal.text.Screen;
@@ -19,17 +20,17 @@ import picocli.CommandLine.Spec;
 /** The {@code explain} command: prints the manual's entry for an anomaly or a finding. */
 @Command(
     name = "explain",
-    description = "Explains an anomaly or a finding that a verdict names, and how to fix it.",
+    description =
+        "Explains an anomaly or a finding that a verdict names, with its causes or its fix.",
     mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
-  /** The build copies this page of the manual, whose table is generated from the code. */
+  /** The build copies these pages of the manual. The table of codes is generated from the code. */
   private static final String FINDINGS = "finding-codes.md";
 
-  /** The labels of the cells after the code, in its table of codes and in that of examples. */
-  private static final List<String> OF_CODE =
-      List.of("category:    ", "meaning:     ", "fix:         ");
+  private static final String GOALS = "experiments.md";
 
-  private static final List<String> OF_EXAMPLE = List.of("example:     ", "what to do:  ");
+  /** The number of cells after the code in the table of codes. The table of examples has two. */
+  private static final int CELLS_OF_CODE = 3;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -68,20 +69,36 @@ final class ExplainCommand implements Callable<Integer> {
     screen.cause("causes:      ", plain(kind.causes()));
   }
 
-  private static void addFinding(Screen screen, String name) throws IOException {
-    String start = "| `" + name + "` | ";
-    try (InputStream page = ExplainCommand.class.getResourceAsStream(FINDINGS)) {
-      String text = new String(Objects.requireNonNull(page).readAllBytes(), StandardCharsets.UTF_8);
-      for (String row : text.lines().filter(line -> line.startsWith(start)).toList()) {
-        String[] cells = row.substring(start.length(), row.length() - 2).split(" \\| ", -1);
-        List<String> labels = cells.length == OF_CODE.size() ? OF_CODE : OF_EXAMPLE;
-        if (labels.equals(OF_CODE)) {
-          screen.line(name + " is a finding, which makes a run INCONCLUSIVE");
-        }
-        for (int i = 0; i < cells.length; i++) {
-          screen.cause(labels.get(i), plain(cells[i]));
-        }
-      }
+  private void addFinding(Screen screen, String name) throws IOException {
+    List<List<String>> rows = rows(FINDINGS, name);
+    if (rows.isEmpty() || rows.getFirst().size() != CELLS_OF_CODE) {
+      return;
+    }
+    List<List<String>> goals =
+        name.equals(Gap.Cause.GOAL_MISSED.code())
+            ? rows(GOALS, code.replaceFirst(".*/", "").replace(",", ""))
+            : List.of();
+    // A goal or an example has a more specific fix than the table of codes.
+    List<String> specific = goals.isEmpty() ? rows.getLast() : goals.getFirst();
+    screen.line(name + " is a finding, which makes a run INCONCLUSIVE");
+    screen.cause("category:    ", rows.getFirst().get(0));
+    screen.cause("meaning:     ", rows.getFirst().get(1));
+    if (rows.size() > 1 || !goals.isEmpty()) {
+      screen.cause(goals.isEmpty() ? "example:     " : "goal:        ", specific.getFirst());
+    }
+    screen.cause("fix:         ", specific.getLast());
+  }
+
+  /** Returns the other cells of each table row that begins with a code. */
+  private static List<List<String>> rows(String page, String code) throws IOException {
+    String start = "| `" + code + "` | ";
+    try (InputStream in = ExplainCommand.class.getResourceAsStream(page)) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.startsWith(start))
+          .map(row -> plain(row.substring(start.length(), row.length() - " |".length())))
+          .map(cells -> List.of(cells.split(" \\| ", -1)))
+          .toList();
     }
   }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.history.internal.fields.PlainFields;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,8 +28,17 @@ class ExplainCommandTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OTHER")
   void a_finding_has_a_meaning_and_a_fix(Cause cause) {
     assertThat(explained(cause.code() + ":app->db", ExitCode.VALID))
-        .contains(cause.code() + " is a finding", "meaning: ", "fix: ", cause.hint())
+        .contains(cause.code() + " is a finding", "meaning: ", "fix: ")
         .doesNotContain("](", "`");
+  }
+
+  @Test
+  void each_required_goal_has_its_own_fix() {
+    assertThat(Stream.of(Goal.values()).filter(Goal::isRequired))
+        .allSatisfy(goal ->
+            assertThat(explained("goal-missed:db/" + PlainFields.word(goal), ExitCode.VALID))
+                .contains("goal: ", "fix: "));
+    assertThat(explained("goal-missed:db/survival", ExitCode.VALID)).contains("CPU");
   }
 
   @Test
