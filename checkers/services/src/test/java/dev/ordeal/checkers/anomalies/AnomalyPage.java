@@ -8,27 +8,18 @@ final class AnomalyPage {
       """
       # Anomalies
 
-      This page lists the anomalies that the built-in checkers report. A failed trial prints the \
-      same meaning and usual causes.
+      This page lists the anomalies that the built-in checkers report. `ordeal explain NAME` \
+      prints the meaning and the usual causes of one.
 
-      Pass a name from the first column to `assertAnomaly`. If a violation fits several names, the \
-      verdict reports the most specific one,
-      and may list others in its statistic `other-names`. `assertAnomaly` accepts those too. For \
-      example, a `hung-call` also counts as
-      `no-progress`.
+      To expect an anomaly in a test, pass its name to `assertAnomaly`. One violation may fit \
+      several names: a `hung-call` is also
+      `no-progress`. The verdict reports the most specific name, and may list the others as \
+      `other-names`. `assertAnomaly` accepts both.
 
-      The column *aliases* helps you to find an anomaly that you know by another name. It has \
-      three kinds of name:
-
-      - The name in the literature comes first, in plain type. Codes such as G1a, P4 and A5A are \
-      those of Adya and of Berenson et al.
-      - A name without a row of its own, such as `garbage-read`, is a former name, or one that \
-      other tools use.
-      - A name that has its own row, such as `lost-write`, is a more general anomaly, or one as \
-      which this violation used to be reported.
-
-      An alias is not enough for `assertAnomaly`. Only the deprecated `assertConvicted` and \
-      `Seeds.convict` match by alias.
+      The column *aliases* helps you to find an anomaly that you know from the literature or from \
+      another tool. It also lists former and more
+      general names. Codes such as G1a, P4 and A5A are those of Adya and of Berenson et al. \
+      `assertAnomaly` does not match by alias.
 
       The tables use these terms, besides those of the [glossary](glossary.md):
 
@@ -46,10 +37,10 @@ final class AnomalyPage {
       to the workload. |
 
       [Isolation levels](isolation.md#levels) has examples of the common anomalies of \
-      transactions. Here are some for the rarer ones. T1 to T4
+      transactions. The next table shows the rarer ones. T1 to T4
       are transactions, and x and y are keys. In the rows `realtime-*`, T1 completes before T2 \
-      begins, and T3 overlaps both. If one client runs
-      T1 and then T2, the same examples show the anomalies `session-*`.
+      begins, and T3 overlaps both. Each of those
+      anomalies has a `session-*` counterpart, in which the same client runs T1 and then T2.
 
       | anomaly | example |
       |---|---|
@@ -61,8 +52,8 @@ final class AnomalyPage {
       | `realtime-dirty-write` | T1 appends 1 to a list, and T2 appends 2. A later read returns \
       `[2, 1]`. |
       | `nonadjacent-skew` | T3 overwrites a write of T1, and misses one of T2. T4 overwrites a \
-      write of T2, and misses one of T1. So T1 committed first according to T3, but T2 according \
-      to T4. |
+      write of T2, and misses one of T1. So T3 saw T1 commit first, but T4 saw T2 commit \
+      first. |
       """;
 
   private AnomalyPage() {}
