@@ -12,6 +12,7 @@ public interface ReadyCheck extends Predicate<Node> {
 
   /** Calls {@link #isReady}, and wraps a checked exception in a {@link CompletionException}. */
   @Override
+  @SuppressWarnings("FunctionalInterfaceMethodChanged") // A Predicate cannot throw these at all.
   default boolean test(Node node) {
     try {
       return isReady(node);

@@ -126,10 +126,11 @@ public record Goals(
                      + " operations per second.")
                   .formatted(service);
       case SNAPSHOT ->
-          ("No fault met a snapshot of %s, because the follower did not log the line of"
-               + " .snapshotLogLine(...) while it caught up. Check the expression against its log,"
-               + " and that it does not buffer the line. Configure the nodes so that a follower"
-               + " needs a snapshot after it has missed 12 s of the load, or raise the pace.")
+          ("No fault was injected while a follower of %s received a snapshot, because it did not"
+               + " log the line of .snapshotLogLine(...) while it caught up. Check the expression"
+               + " against its log, and that it does not buffer the line. Configure the nodes so"
+               + " that a follower needs a snapshot after it has missed 12 s of the load, or raise"
+               + " the pace.")
               .formatted(service);
       case POSSIBLE_SUCCESSOR ->
           "A failover of %s after several faults: it had none, which may be its safe choice."

@@ -342,7 +342,6 @@ public final class ServiceSpec {
     return filled;
   }
 
-  /** Returns a copy that has the given port, with a new number if it had that port already. */
   /** Returns a copy with the command, variables, files and ports of a server before its own. */
   public ServiceSpec extending(ServiceSpec server) {
     return changed(copy -> {
@@ -357,6 +356,7 @@ public final class ServiceSpec {
     });
   }
 
+  /** Returns a copy that has the given port, with a new number if it had that port already. */
   public ServiceSpec withPort(String port, int number) {
     var first = ports.isEmpty() ? Map.of(LinkLayout.FIRST, UNNUMBERED) : ports;
     return changed(copy -> copy.ports = plus(first, port, number));
