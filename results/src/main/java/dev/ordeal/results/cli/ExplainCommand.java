@@ -56,7 +56,8 @@ final class ExplainCommand implements Callable<Integer> {
     if (screen.height() == 0) {
       throw new ParameterException(
           command,
-          "'%s' is no built-in anomaly or finding: copy it from the first line of a verdict, or from its line findings"
+          ("'%s' is no built-in anomaly or finding: copy it from the first line of a verdict, or"
+                  + " from its line findings")
               .formatted(name));
     }
     command.getOut().println(screen.text().stripTrailing());

@@ -3,6 +3,7 @@ package dev.ordeal.findings;
 import static dev.ordeal.harness.cluster.services.Replication.SHARDED;
 import static dev.ordeal.harness.cluster.services.Replication.SYNCHRONOUS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.harness.Run;
@@ -56,6 +57,16 @@ class FailoverIT {
     var app = Service.container("app", image).port(8080).arguments(RedisOrders.class.getName());
     Observer stored = node -> RedisOrders.stored(db.connectionString(node));
     assertPasses(FailoverTrial.of(trial, app, FailoverTrial.SAFE, db, stored));
+  }
+
+  @Test
+  @Tag("engine")
+  @RequiresContainers
+  @Requires(program = "redis-server", debian = "redis-server")
+  void a_container_takes_only_options(Trial trial) {
+    var db = Server.REDIS.container("db").arguments("/etc/redis.conf").replicated();
+    assertThatThrownBy(() -> FailoverTrial.redis(trial, FailoverTrial.SAFE, db).run().assertValid())
+        .hasMessageContaining("pass only options");
   }
 
   @Test

@@ -33,8 +33,8 @@ final class AnomalyPage {
       | session order | The transactions of one client must take effect in the order in which it \
       ran them. The anomalies `session-*` violate this order. |
       | time bound | How long an [election, a failure detector or a \
-      router](built-in-workloads.md#elections-failure-detectors-and-routes) may take to react. You pass it \
-      to the workload. |
+      router](built-in-workloads.md#elections-failure-detectors-and-routes) may take to react. \
+      You pass it to the workload. |
 
       [Isolation levels](isolation.md#levels) has examples of the common anomalies of \
       transactions. The next table shows the rarer ones. T1 to T4

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.services;
 
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceSpec;
@@ -50,12 +51,27 @@ final class ContainerServers {
           case KAFKA -> kafka(name);
           case MARIADB -> throw new IllegalArgumentException(ReplicatedServers.NO_MYSQL);
         };
-    ServiceSpec spec = container.spec().with(runner.plain()).extending(local.spec());
+    ServiceSpec own = container.spec();
+    ServiceSpec spec =
+        own.withCommand(place -> options(name, own.command().apply(place)))
+            .with(runner.plain())
+            .extending(local.spec());
     var timeouts = List.of(spec.nodes().startTimeout(), local.spec().nodes().startTimeout());
     return container
         .with(server.appliedTo(spec))
         .startTimeout(Collections.max(timeouts))
         .connectedBy(local.builtIn("replicated()"));
+  }
+
+  /** An image's usual arguments may begin with its program, or with a file of settings. */
+  private static List<String> options(String name, List<String> arguments) {
+    if (!arguments.isEmpty() && !arguments.getFirst().startsWith("-")) {
+      throw new SetupFailure(
+          ("the arguments of %s begin with '%s', but replicated() appends them to its own command"
+                  + " of the server: pass only options, such as --include FILE for Redis")
+              .formatted(name, arguments.getFirst()));
+    }
+    return arguments;
   }
 
   private static Service kafka(String name) {

@@ -232,16 +232,12 @@ public final class ContainerNetwork implements LinkServer, NameServer {
     container.withCreateContainerCmdModifier(command -> command.withHostName(hostName));
   }
 
-  /** Returns the image of Ordeal's proxy server, which is built if necessary. */
-  public static String proxyImage(Engine engine) {
-    return ProxyContainer.image(engine);
-  }
-
   /**
-   * Returns where a container must pass on its connections to each advertised loopback port. Those
-   * are the ports of its own service and of its dependencies, if they are clusters that fail over.
+   * Returns the forwarder that gives a container the advertised loopback ports, if it needs any.
+   * Those are the ports of its own service and of its dependencies, if they are clusters that fail
+   * over.
    */
-  public Map<Integer, HostPort> advertisedRoutes(String node) {
+  public Optional<ForwarderCommand> forwarder(String node) {
     ServiceSpec own = parts.topology().of(node);
     var routes = new TreeMap<Integer, HostPort>();
     for (String to : parts.topology().nodes()) {
@@ -257,7 +253,9 @@ public final class ContainerNetwork implements LinkServer, NameServer {
         }
       }
     }
-    return routes;
+    return routes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ForwarderCommand.of(fleet.of(node).engine(), routes));
   }
 
   public Fleet fleet() {

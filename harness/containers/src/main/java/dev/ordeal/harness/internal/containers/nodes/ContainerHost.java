@@ -19,6 +19,7 @@ import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
+import dev.ordeal.harness.internal.containers.links.ForwarderCommand;
 import dev.ordeal.harness.internal.containers.sidecars.Sidecars;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.links.LinkLayout;
@@ -119,22 +120,18 @@ final class ContainerHost extends StartingHost {
     if (has(Option.PACKETS)) {
       sidecars.prepare(shared.fleet(), names);
     } else {
-      names.forEach(this::forwardAdvertisedPorts);
+      names.forEach(name -> shared.forwarder(name).ifPresent(command -> forward(name, command)));
     }
   }
 
-  private void forwardAdvertisedPorts(String node) {
-    Map<Integer, HostPort> routes = network().advertisedRoutes(node);
-    if (routes.isEmpty()) {
-      return;
-    } else if (!runner.containers().createsObjects()) {
+  private void forward(String node, ForwarderCommand command) {
+    if (!runner.containers().createsObjects()) {
       throw new SetupFailure(
           ("the service %s is one Testcontainers object, which cannot depend on a cluster that"
                   + " fails over: pass Service.container a supplier of new objects instead")
               .formatted(spec().name()));
     }
-    var engine = network().fleet().of(node).engine();
-    sidecars.forward(engine, node, ContainerNetwork.proxyImage(engine), routes);
+    sidecars.forward(network().fleet().of(node).engine(), node, command);
   }
 
   private ContainerRunner.Source source(String version) {
@@ -290,6 +287,10 @@ final class ContainerHost extends StartingHost {
                 .isPresent();
     if (!isListening) {
       Waiting.pause(POLL);
+    } else if (container(node).takeRestart() && !sidecars.isForwarded(node.name())) {
+      // A connection that was attempted while the node had no address is retried only after
+      // seconds. Once the node is ready, this would also close connections that are in use.
+      parts().wiring().mesh().drop(node.name());
     }
     return isListening;
   }
@@ -311,10 +312,7 @@ final class ContainerHost extends StartingHost {
     network().discovery().nodeIsReady();
     parts().agents().starting(node.name(), false);
     clocks.ifPresent(clock -> clock.started(node));
-    if (container(node).ready()) {
-      // A connection that was attempted while the node was down is retried only after seconds.
-      parts().wiring().mesh().drop(node.name());
-    }
+    container(node).ready();
   }
 
   @Override

@@ -45,6 +45,7 @@ final class NodeContainer {
   private final ContainerLog log;
   private final List<Death> unexpectedDeaths = new ArrayList<>();
   private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicInteger takenStart = new AtomicInteger();
   private volatile GenericContainer<?> container;
   private boolean wasReady;
 
@@ -221,10 +222,15 @@ final class NodeContainer {
     return LastWords.last(TAIL_LINES, log.tail(Integer.MAX_VALUE));
   }
 
-  /** Notes that an exit from now on is unexpected; returns whether this start was a restart. */
-  synchronized boolean ready() {
+  /** Notes that an exit from now on is unexpected. */
+  synchronized void ready() {
     wasReady = true;
-    return starts.get() > 1;
+  }
+
+  /** Returns true once after each restart. */
+  boolean takeRestart() {
+    int latest = starts.get();
+    return takenStart.getAndSet(latest) != latest && latest > 1;
   }
 
   /** Returns the unrequested exits of the node that occurred after it had become ready. */

@@ -5,31 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Frame;
-import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
-import dev.ordeal.toxiproxy.internal.gateway.ForwarderMain;
+import dev.ordeal.harness.internal.containers.links.ForwarderCommand;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 
 /**
  * The container that gives one node the loopback addresses which a cluster advertises. Each leads
  * through the node's own link, as it does for a process.
  */
 final class Forwarder extends NetworkOwner {
-  private final List<String> command = new ArrayList<>(List.of(ForwarderMain.class.getName()));
+  private final ForwarderCommand command;
 
-  /**
-   * Prepares the container.
-   *
-   * @param image that of Ordeal's proxy server
-   * @param routes where the connections to each loopback port continue
-   */
-  Forwarder(Engine engine, String node, String image, Map<Integer, HostPort> routes) {
-    super(engine, node, image);
-    routes.forEach((port, to) -> command.add(ForwarderMain.route(port, to.host(), to.port())));
+  Forwarder(Engine engine, String node, ForwarderCommand command) {
+    super(engine, node, command.image());
+    this.command = command;
   }
 
   @Override
@@ -37,8 +27,8 @@ final class Forwarder extends NetworkOwner {
     String output =
         engine.call(
             "starting the network sidecar of " + node,
-            () -> outputUntilReady(start(ofNode, own -> own.withCmd(command))));
-    if (!output.contains(ForwarderMain.READY)) {
+            () -> outputUntilReady(start(ofNode, own -> own.withCmd(command.words()))));
+    if (!output.contains(command.readyLine())) {
       throw new SetupFailure("the network sidecar of " + node + " has exited: " + output.strip());
     }
   }
@@ -50,7 +40,7 @@ final class Forwarder extends NetworkOwner {
           @Override
           public void onNext(Frame frame) {
             text.append(new String(frame.getPayload(), UTF_8));
-            if (text.indexOf(ForwarderMain.READY) >= 0) {
+            if (text.indexOf(command.readyLine()) >= 0) {
               onComplete();
             }
           }

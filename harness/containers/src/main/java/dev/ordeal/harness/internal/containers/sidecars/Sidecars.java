@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.containers.sidecars;
 
-import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.links.ForwarderCommand;
 import dev.ordeal.harness.internal.containers.swarm.Fleet;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import java.util.HashMap;
@@ -26,9 +26,9 @@ public final class Sidecars implements AutoCloseable {
     }
   }
 
-  /** Gives a node a forwarder that is not yet started; see {@link Forwarder#Forwarder}. */
-  public void forward(Engine engine, String node, String image, Map<Integer, HostPort> routes) {
-    forwarders.put(node, new Forwarder(engine, node, image, routes));
+  /** Gives a node a forwarder that is not yet started. */
+  public void forward(Engine engine, String node, ForwarderCommand command) {
+    forwarders.put(node, new Forwarder(engine, node, command));
   }
 
   /** Makes a node's container use the network of its sidecar, if it has one. */
@@ -36,6 +36,11 @@ public final class Sidecars implements AutoCloseable {
     Optional.<NetworkOwner>ofNullable(byNode.get(node))
         .or(() -> Optional.ofNullable(forwarders.get(node)))
         .ifPresent(owner -> owner.host(container));
+  }
+
+  /** Returns whether a node has a forwarder, and so keeps its address while it is down. */
+  public boolean isForwarded(String node) {
+    return forwarders.containsKey(node);
   }
 
   /** Returns the namespace of a node, whose container must have been created. */
