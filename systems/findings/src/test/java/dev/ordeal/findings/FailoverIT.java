@@ -2,6 +2,7 @@ package dev.ordeal.findings;
 
 import static dev.ordeal.harness.cluster.services.Replication.SHARDED;
 import static dev.ordeal.harness.cluster.services.Replication.SYNCHRONOUS;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,9 @@ import org.slf4j.Logger;
 import redis.clients.authentication.core.Token;
 import redis.clients.jedis.Jedis;
 
-/** The part of {@link FailoverTrial} that each CI build runs: one failover of three topologies. */
+/**
+ * The part of {@link FailoverTrial} that each CI build runs: some failovers of three topologies.
+ */
 @Tag("ci")
 @Tag("servers")
 @Needs(Need.SHELL)
@@ -35,6 +38,17 @@ class FailoverIT {
   void the_failover_hits_the_only_shard_that_is_used(Trial trial) {
     var db = Service.redis("db").replicated(SHARDED);
     FailoverTrial.assertFails(FailoverTrial.redis(trial, "no WAIT", db), "lost-effect", "WAIT");
+  }
+
+  /** No request can be held while the load pauses, and the load must resume at the kill. */
+  @Test
+  @Requires(program = "redis-server", debian = "redis-server")
+  void shards_that_may_lose_writes_fail_over_where_the_application_writes(Trial trial) {
+    var db = Service.redis("db").replicated(SHARDED).mayLoseWrites(ofSeconds(1));
+    Run run = ExperimentSelection.only(KILL, FailoverTrial.redis(trial, "no WAIT", db)::run);
+    assertThat(run.assertValid().history().stream().filter(op -> op.f().equals("kill")))
+        .isNotEmpty()
+        .allMatch(kill -> String.valueOf(kill.value()).contains("db-2"));
   }
 
   @Test

@@ -110,17 +110,6 @@ class FailoverTrial {
     redis(trial, SAFE, server(Server.REDIS).replicated(SHARDED)).run().assertValid();
   }
 
-  /** No request can be held while the load pauses. */
-  @Test
-  @Requires(program = "redis-server", debian = "redis-server")
-  void shards_that_may_lose_writes_fail_over_where_the_application_writes(Trial trial) {
-    var db = server(Server.REDIS).replicated(SHARDED).mayLoseWrites(ofSeconds(1));
-    Run run = ExperimentSelection.only("db: kill the leader", redis(trial, "no WAIT", db)::run);
-    assertThat(run.assertValid().history().stream().filter(op -> op.f().equals("kill")))
-        .isNotEmpty()
-        .allMatch(kill -> String.valueOf(kill.value()).contains("db-2"));
-  }
-
   private Trial rabbit(Trial trial, String mistake) {
     var db = server(Server.RABBITMQ).replicated();
     Observer shipped = HttpJson.at("http://${app.address}/shipments").fields("");

@@ -156,7 +156,8 @@ public sealed interface RunEvent {
    * A step of a plan begins. Its faults, a {@link RecoveryCheck} and {@link Recovered} follow.
    *
    * @param plan up to run format 11, the text of a plan that repeats this step alone
-   * @param idleUntil the plan text of the fault for whose injection the load waits
+   * @param idleUntil the plan text, or only the kind, of the fault for whose injection the load
+   *     waits
    */
   record Step(InjectionId id, String name, Optional<String> plan, Optional<String> idleUntil)
       implements Request {}

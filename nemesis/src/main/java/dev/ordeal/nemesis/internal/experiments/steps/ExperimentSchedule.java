@@ -244,8 +244,9 @@ final class ExperimentSchedule {
     Place at = scope.place().at(InjectionId.EXPERIMENT).at(begun++);
     discovery.begin(host);
     hasPausedCheck = false;
+    // The text of a fault at a role is not known yet.
     var idle =
-        Optional.of(host.mainFaults().get(0).words())
+        Optional.of(host.needsLeader() ? host.kind() : host.mainFaults().get(0).words())
             .filter(any -> host.has(Procedure.Flag.PAUSES_LOAD));
     return sequels.then(
         mark(new RunEvent.Step(at.step(), host.name(), Optional.empty(), idle)),

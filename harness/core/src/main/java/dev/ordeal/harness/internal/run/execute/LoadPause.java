@@ -47,8 +47,7 @@ final class LoadPause {
     followsCheck &= EventCodec.mayHold(event.f(), RunEvent.Recovered.class);
     isMarking = followsCheck && !event.type().completes();
     if (event.type().completes()) {
-      // An op without an id names only the kind of its fault.
-      if ((id.isEmpty() ? event.f() : id.text()).equals(awaitedFault)) {
+      if (event.f().equals(awaitedFault) || id.text().equals(awaitedFault)) {
         end();
       }
     } else if (decoded instanceof RunEvent.Step begun && begun.idleUntil().isPresent()) {
