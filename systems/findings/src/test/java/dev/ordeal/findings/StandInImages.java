@@ -103,7 +103,7 @@ final class StandInImages {
         append(
             archive,
             List.of("--transform=s,.*/,opt/kafka/libs/,"),
-            jars.stream().filter(Files::isRegularFile));
+            jars.stream().filter(Files::isRegularFile).distinct());
       }
       return new ImageFromDockerfile("localhost/ordeal-test/servers/" + server.word() + ":1", false)
           .withFileFromPath("root.tar", archive)

@@ -23,8 +23,8 @@ final class ContainerServers {
       done
       java="java %s -Dlog4j2.level=INFO -Dlog4j.configuration=file:log4j.properties -cp $libs/*:."
       set -f
-      [ -e formatted ] || { rm -rf log && $java kafka.tools.StorageTool format -t %s \
-      -c server.properties && : >formatted; } || exit
+      [ -e log/meta.properties ] ||
+        $java kafka.tools.StorageTool format -t %s -c server.properties || exit
       exec $java kafka.Kafka server.properties "$@"
       """
           .formatted(String.join(" ", LocalServers.BROKER_FLAGS), LocalServers.CLUSTER_ID);
