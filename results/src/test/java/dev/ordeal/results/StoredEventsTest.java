@@ -37,7 +37,8 @@ class StoredEventsTest {
   @ParameterizedTest
   @MethodSource("runs")
   void each_op_of_the_nemesis_is_written_as_it_was_stored(Path run) {
-    boolean hasRetiredFields = run.startsWith(STORED.resolve("format-14"));
+    boolean hasRetiredFields =
+        run.startsWith(STORED.resolve("format-13")) || run.startsWith(STORED.resolve("format-14"));
     assertThat(Events.ops(StoredRun.open(run).history()))
         .isNotEmpty()
         .allSatisfy(op ->
