@@ -1,12 +1,11 @@
 package dev.ordeal.harness.internal.containers.links;
 
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.containers.engine.OutputUntil;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.Runner;
@@ -158,26 +157,13 @@ final class RouterContainer {
 
   /** Uses the router's standard input, which no node can reach. */
   private String send(String line) throws IOException, InterruptedException {
-    var response = new StringBuffer();
-    try (var output =
-        new ResultCallback.Adapter<Frame>() {
-          @Override
-          public void onNext(Frame frame) {
-            response.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
-            if (response.indexOf("\n") >= 0) {
-              onComplete();
-            }
-          }
-        }) {
-      engine
-          .client()
-          .attachContainerCmd(container.getContainerId())
-          .withStdIn(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)))
-          .withStdOut(true)
-          .withFollowStream(true)
-          .exec(output)
-          .awaitCompletion();
-    }
-    return response.toString();
+    var attach =
+        engine
+            .client()
+            .attachContainerCmd(container.getContainerId())
+            .withStdIn(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)))
+            .withStdOut(true)
+            .withFollowStream(true);
+    return OutputUntil.read(attach, "\n");
   }
 }

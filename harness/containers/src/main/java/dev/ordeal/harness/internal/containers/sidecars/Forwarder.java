@@ -1,12 +1,9 @@
 package dev.ordeal.harness.internal.containers.sidecars;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.OutputUntil;
 import dev.ordeal.harness.internal.containers.links.ForwarderCommand;
 import java.io.IOException;
 
@@ -34,26 +31,13 @@ final class Forwarder extends NetworkOwner {
   }
 
   private String outputUntilReady(String container) throws IOException, InterruptedException {
-    var text = new StringBuffer();
-    try (var output =
-        new ResultCallback.Adapter<Frame>() {
-          @Override
-          public void onNext(Frame frame) {
-            text.append(new String(frame.getPayload(), UTF_8));
-            if (text.indexOf(command.readyLine()) >= 0) {
-              onComplete();
-            }
-          }
-        }) {
-      engine
-          .client()
-          .logContainerCmd(container)
-          .withStdOut(true)
-          .withStdErr(true)
-          .withFollowStream(true)
-          .exec(output)
-          .awaitCompletion();
-    }
-    return text.toString();
+    var log =
+        engine
+            .client()
+            .logContainerCmd(container)
+            .withStdOut(true)
+            .withStdErr(true)
+            .withFollowStream(true);
+    return OutputUntil.read(log, command.readyLine());
   }
 }
