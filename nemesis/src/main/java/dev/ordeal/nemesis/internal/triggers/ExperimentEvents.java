@@ -4,6 +4,7 @@ import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.facts.Inventory;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Membership;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
@@ -169,20 +170,22 @@ public final class ExperimentEvents {
         (cluster, all) -> {
           var held = cluster.capability(LinkRequests.class).map(LinkRequests::held);
           var receivers = held.orElse(List.of()).stream().map(one -> one.link().to()).toList();
+          // The counts come from the proxies, and a single leader needs none.
+          Map<Link, Long> requests =
+              cluster
+                  .capability(Traffic.class)
+                  .filter(_ -> all.size() > 1)
+                  .map(Traffic::requests)
+                  .orElse(Map.of());
           return all.stream()
               .max(
                   Comparator.comparing((Node node) -> Collections.frequency(receivers, node.name()))
-                      .thenComparing(node -> received(cluster, node, service)));
+                      .thenComparing(node -> received(requests, node, service)));
         });
   }
 
-  private static long received(Cluster cluster, Node node, List<String> peers) {
-    return cluster
-        .capability(Traffic.class)
-        .map(Traffic::requests)
-        .orElse(Map.of())
-        .entrySet()
-        .stream()
+  private static long received(Map<Link, Long> requests, Node node, List<String> peers) {
+    return requests.entrySet().stream()
         .filter(
             link -> link.getKey().to().equals(node.name()) && !peers.contains(link.getKey().from()))
         .mapToLong(Map.Entry::getValue)
