@@ -145,7 +145,7 @@ public final class CatchUpCondition implements Condition {
       disks = cluster.capability(Disks.class).filter(all -> all.obstacle(node).isEmpty());
       steps = disks.flatMap(any -> cluster.capability(DiskSteps.class));
       files = cluster.capability(DataFiles.class).filter(all -> all.obstacle(node).isEmpty());
-      holdsSteps = steps.isPresent();
+      holdsSteps = steps.isPresent() && writes > 0;
       isSweeping = steps.isPresent() && swept != Swept.NOTHING;
     }
 

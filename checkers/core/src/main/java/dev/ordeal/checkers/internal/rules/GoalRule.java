@@ -74,8 +74,8 @@ final class GoalRule {
                   .formatted(one.service()));
       case UNTIMED_SNAPSHOT ->
           Optional.of(
-              ("A half-installed snapshot of %s: each fault may have come after the installation."
-                      + " Declare .withDisks(), which holds each step for its fault.")
+              ("Each fault at a half-installed snapshot of %s: some may have come after the"
+                      + " installation. Only a crash of a node .withDisks() waits for its step.")
                   .formatted(one.service()));
       default -> Optional.empty();
     };
