@@ -124,6 +124,22 @@ class LocalServersTrial {
         });
   }
 
+  @Test
+  @Tag("long")
+  @Tag("real")
+  @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
+  void a_replicated_rabbitmq_gets_its_arguments() throws Exception {
+    var single = Service.rabbitmq("mq").arguments("-rabbit", "channel_max", "77");
+    try (var cluster = open(single.replicated().arguments("-rabbit", "heartbeat", "33"), "mq")) {
+      var factory = new ConnectionFactory();
+      factory.setUri("amqp://guest:guest@" + cluster.nodes().get(0).hostPort());
+      try (var connection = factory.newConnection()) {
+        assertThat(connection.getChannelMax()).isEqualTo(77);
+        assertThat(connection.getHeartbeat()).isEqualTo(33);
+      }
+    }
+  }
+
   private void check(Service server, Scenario scenario) throws Exception {
     try (var first = open(server, "first");
         var second = open(server, "second copy")) {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.internal.servers.Wire;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A RabbitMQ cluster whose minority pauses. A small Erlang module replaces the port mapper, so that
@@ -20,7 +21,7 @@ final class RabbitCluster {
 
   /**
    * The nodes join one after the other, because those that start together may form separate
-   * clusters. The arguments are the port mapper, beside which Erlang is, and the server.
+   * clusters. The arguments are the port mapper, beside which Erlang is, and the server's command.
    */
   private static final String START =
       """
@@ -30,7 +31,8 @@ final class RabbitCluster {
       '{ok, M} = compile:file(ordeal_node), M:prepare(), halt().' || exit
         : >joined
       fi
-      exec "$2"
+      shift
+      exec "$@"
       """;
 
   private static final String MODULE =
@@ -129,7 +131,8 @@ final class RabbitCluster {
     String flags = " -pa . -epmd_module ordeal_node -erl_epmd_port ${distribution.port}";
     // RabbitMQ 4 passes its cookie to a VM that discovers the peers, which must not get it twice.
     String ofServer = " -s ordeal_node serve -setcookie " + UUID.randomUUID();
-    var programs = single.spec().withCommand(_ -> List.of("epmd", "rabbitmq-server"));
+    var programs =
+        single.spec().withCommand(place -> programs(single.spec().command().apply(place)));
     return ReplicatedServers.wrapped(ReplicatedServers.withQuorum(single.with(programs)), START)
         .port(STATUS, 15_690)
         .startTimeout(single.spec().nodes().startTimeout().multipliedBy(2))
@@ -143,6 +146,12 @@ final class RabbitCluster {
         .environment("ORDEAL_STATUS", "${status.addresses}")
         .readyWhen(RabbitCluster::isReady)
         .leaderOf(node -> Set.copyOf(status(node).stream().skip(1).toList()));
+  }
+
+  /** Returns the port mapper and the server, with the user's arguments from a single node. */
+  private static List<String> programs(List<String> command) {
+    int server = command.indexOf("rabbitmq-server");
+    return Stream.concat(Stream.of("epmd"), command.stream().skip(server)).toList();
   }
 
   private static boolean isReady(Node node) {
