@@ -110,7 +110,7 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
     }
     reading.torn().ifPresent(torn -> out().println("# " + torn));
     out().flush();
-    return ExitCode.of(run.conclusion());
+    return ExitCode.of(run.conclusion(), run.missing());
   }
 
   /** Limits the time range to an experiment, and returns its session. */

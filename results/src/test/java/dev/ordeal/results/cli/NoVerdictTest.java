@@ -141,6 +141,7 @@ class NoVerdictTest extends StoreCommands {
     assertThat(out.toString())
         .startsWith("sound is INCOMPLETE: history.jsonl is truncated (")
         .contains("stored:      valid, based on 4 operations", "hint:        restore the file");
+    assertThat(ordeal("history", "sound")).isEqualTo(4);
     assertThat(ordeal("recheck", "sound", "--write")).isEqualTo(4);
     assertThat(out.toString()).contains("this verdict covers only the remaining ops", "not stored");
 
