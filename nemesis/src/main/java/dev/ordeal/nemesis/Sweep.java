@@ -105,8 +105,8 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
     /** Kills the node after each call that has an effect, and where no exception is injected. */
     CRASH,
     /**
-     * Cuts the power after each file call. The default only if the nodes have fault-injecting
-     * disks.
+     * Cuts the power at the same points as {@link #CRASH}. The default only if the nodes have
+     * fault-injecting disks.
      */
     POWER_LOSS,
     /** Makes a socket or JDBC call throw, and ends its connection. */

@@ -1,18 +1,14 @@
 package dev.ordeal.systems.sample;
 
-import static dev.ordeal.nemesis.Fault.kill;
 import static dev.ordeal.nemesis.Fault.partition;
 import static dev.ordeal.nemesis.Shape.HALVES;
-import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.http.Http;
-import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.reference.ReferenceSystem;
-import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Stores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,17 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 abstract class TrialReferenceFragments {
   Trial trial;
-  Actions orders;
-  Stack stack;
   Workload store;
-
-  void threeWaysToRunTrial() {
-    trial.on(stack).workload(orders).allExperiments().run().recoversWithin(ofSeconds(30));
-  }
-
-  void threeWaysToRunTrial2() {
-    trial.on(stack).workload(orders).faults(kill(one()).every(ofSeconds(5))).run().assertValid();
-  }
 
   @RegisterExtension
   static final OrdealExtension ORDEAL =

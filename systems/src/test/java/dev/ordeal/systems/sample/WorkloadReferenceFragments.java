@@ -5,9 +5,6 @@ import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.transactions.Isolation;
-import dev.ordeal.checkers.vocabulary.Shapes;
-import dev.ordeal.checkers.vocabulary.Vocabulary;
-import dev.ordeal.checkers.vocabulary.Word;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
@@ -93,13 +90,6 @@ abstract class WorkloadReferenceFragments {
 
   Object timeAndMemoryLimits() {
     return Deadlines.in(ofSeconds(30)).judge(checker, history);
-  }
-
-  Object whatCheckerCanRead() {
-    return Vocabulary.of(
-        "highest-bid",
-        new Word("bid", Shapes.NUMBER, Shapes.DONE),
-        new Word("read", Shapes.NAME, Shapes.NUMBER));
   }
 
   Object durability() {

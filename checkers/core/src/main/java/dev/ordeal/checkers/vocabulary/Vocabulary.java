@@ -24,6 +24,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@link Word} is the schema of one function. A function that is declared without a schema may
  * have any input and result.
+ *
+ * <p>In this example, {@code bid} takes a whole number, and its result only acknowledges success.
+ * {@code read} takes nil or the object's name, and returns a whole number.
+ *
+ * <pre>{@code
+ * Vocabulary.of(
+ *     "highest-bid",
+ *     new Word("bid", Shapes.NUMBER, Shapes.DONE),
+ *     new Word("read", Shapes.NAME, Shapes.NUMBER))
+ * }</pre>
  */
 public final class Vocabulary {
   private static final Function<Utterance, List<Word>> NONE_IMPLIED = any -> List.of();
