@@ -45,6 +45,32 @@ final class OffsetLogCheck {
     }
     var group = new GroupCheck(history, index);
     var stalls = new StallCheck(history, finals, index, violations);
+    int unexplained = checkConsumers(group, stalls, finalStart);
+    Verdict ofCommits = new CommitCheck(history, finals, violations).check();
+    if (!violations.findings.isEmpty()) {
+      return violations.findings.verdict();
+    }
+    if (unexplained >= 0) {
+      return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
+          ("the member p%d jumped within one transaction, and this file does not show whether a"
+                  + " rebalance moved it: check history.edn, which has the field :rebalance-log")
+              .formatted(history.process(unexplained)));
+    }
+    Verdict ofRecords = withoutViolations();
+    if (ofRecords.validity() != Verdict.Validity.VALID) {
+      return ofRecords;
+    }
+    return ofCommits.validity() != Verdict.Validity.VALID
+        ? ofCommits
+        : stalls.unfinished(group).orElse(ofRecords.withEvidence(ofCommits.evidence()));
+  }
+
+  /**
+   * Reports the lost and skipped records, and returns {@link Consumers#unexplained}. The jumps of
+   * the consumers can fill a small heap, so they must not outlive this method.
+   */
+  private int checkConsumers(GroupCheck group, StallCheck stalls, int finalStart) {
     var consumers = new Consumers(history, index, violations, group, stalls, finalStart);
     consumers.follow();
     var missing = new MissingRecords(history, index, consumers, violations, finalStart);
@@ -58,24 +84,7 @@ final class OffsetLogCheck {
       stalls.report(StallCheck.Role.CONSUMER);
       stalls.report(StallCheck.Role.GROUP);
     }
-    Verdict ofCommits = new CommitCheck(history, finals, violations).check();
-    if (!violations.findings.isEmpty()) {
-      return violations.findings.verdict();
-    }
-    if (consumers.unexplained >= 0) {
-      return Verdict.unknown(
-          Gap.Cause.CHECK_UNDECIDED,
-          ("the member p%d jumped within one transaction, and this file does not show whether a"
-                  + " rebalance moved it: check history.edn, which has the field :rebalance-log")
-              .formatted(history.process(consumers.unexplained)));
-    }
-    Verdict ofRecords = withoutViolations();
-    if (ofRecords.validity() != Verdict.Validity.VALID) {
-      return ofRecords;
-    }
-    return ofCommits.validity() != Verdict.Validity.VALID
-        ? ofCommits
-        : stalls.unfinished(group).orElse(ofRecords.withEvidence(ofCommits.evidence()));
+    return consumers.unexplained;
   }
 
   /** Returns the position from which invocations belong to the final phase. */
