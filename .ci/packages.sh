@@ -39,7 +39,8 @@ from_conda() {
   local prefix="${XDG_CACHE_HOME:-$HOME/.cache}/ordeal-ci/$1"
   if [ ! -d "$prefix/conda-meta" ]; then
     has micromamba || { echo "ci: put $2 on the PATH, or micromamba to install it with" >&2; return 1; }
-    micromamba create -q -y -p "$prefix" -c conda-forge "${@:2}" >&2 || return 1
+    micromamba create -q -y -p "$prefix" -c conda-forge "${@:2}" >&2 ||
+      { echo "ci: micromamba could not install ${*:2} from conda-forge" >&2; return 1; }
   fi
   echo "$prefix"
 }

@@ -28,6 +28,9 @@ import java.util.stream.IntStream;
  * then ends without load. The default plan instead gives each crash a fresh stack, so that this
  * failure hides no other.
  *
+ * <p>A start with fewer than two durable changes is not crashed, unless {@link #after} names its
+ * change. A run of this plan without any crash is inconclusive, with {@code sweep-incomplete}.
+ *
  * @param nodes all nodes that are JVMs, or named nodes, services or roles
  * @param budget the time that the repeated starts may take, in addition to the trial's time
  * @param changes the only changes after which to crash, counted from 1; empty for as many as the

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * they prolong the trial. The trial's time limits the others, and the verdict lists those that did
  * not fit. In a phase, all experiments must fit into its time.
  *
+ * <p>Start with a time of one minute. The service needs time to replace broken connections, so make
+ * the trial's recovery time longer than the sum of its socket timeout and its connection pool's
+ * validation timeout. For timeouts of 30 s and 5 s, 45 s is enough.
+ *
  * <p>Dependencies are neither killed nor paused, because a cache may lose its data in a crash by
  * design. To crash one, combine plans with {@link Plan#together}.
  *

@@ -52,6 +52,10 @@ import java.util.random.RandomGenerator;
  * background, and the heal reports its result. If it has not finished by the heal, the fault is not
  * confirmed; let the fault last longer.
  *
+ * <p>A {@code probability} must be greater than 0 and at most 1: 0.1 affects one in ten. A fault of
+ * simulated messages is confirmed once it has affected a message. It never affects a message that a
+ * node sends to itself or to a client.
+ *
  * @param inject the name of the nemesis operation that injects the fault, such as {@code partition}
  *     or {@code kill}
  * @param heal the name of the nemesis operation that heals the fault
@@ -161,6 +165,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that delivers requests, but loses some of their responses and leaves those
    * connections open, so that the client keeps waiting. It is like {@link #loseResponses}, but each
    * affected connection stays {@linkplain #silence silent} instead of being reset.
+   *
+   * @param probability the share of the responses that are lost
    */
   public static Fault loseResponsesSilently(Shape shape, double probability) {
     return of(
@@ -208,6 +214,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    *
    * <p>Threads are known for a JVM of version 11 or later that Ordeal starts on Linux, unless it
    * uses virtual threads.
+   *
+   * <p>An HTTP or gRPC request counts as a long poll, and so never as a {@code hung-call}, if the
+   * previous response to the same request took at least 5 s. If other such requests got prompt
+   * responses meanwhile, Ordeal cannot tell which ones are polls, and a hang is only inconclusive.
    */
   public static Fault silence(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word());
@@ -236,6 +246,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * bodies, {@code HEAD}, {@code Expect: 100-continue} and pipelining. A 429 has {@code
    * Retry-After: 1}, and an HTTP/2 error has no body. For gRPC, as in {@code google.rpc.Code}, 429
    * is {@code RESOURCE_EXHAUSTED}, 500 {@code INTERNAL} and 504 {@code DEADLINE_EXCEEDED}.
+   *
+   * <p>HTTP/1.0 requests and WebSocket messages pass unchanged.
    *
    * @param status from 400 to 599
    * @param probability the share of the requests that fail
@@ -281,6 +293,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that holds requests back as {@link #holdRequests} does, but delivers them at
    * its heal even if their client has closed the connection. The server thus gets an old request
    * after newer ones. The fault is confirmed if a client has given up in that way.
+   *
+   * <p>If the clients usually half-close their connection while they wait for the response to such
+   * a request, only a reset counts as giving up.
    */
   public static Fault deliverLate(Shape shape) {
     return of(ConnectionFaults.DELIVER_LATE, shape.word());
@@ -294,6 +309,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * different ones have occurred in its place, or 48 for tables and at the start of a key. {@code
    * X} then stands for the rest. The name {@code any request} matches all requests but handshakes,
    * in every protocol.
+   *
+   * <p>The name of an SQL commit lists at most three writes, and then ends as in {@code and 2
+   * more}. A name with only the transaction's last write, such as {@code COMMIT after UPDATE
+   * stock}, matches too, unless it is the full name of another commit.
    *
    * @param name such as {@code COMMIT after INSERT orders}, {@code HSET order:N} or {@code POST
    *     /charges/N}; a fault whose name matches nothing reports the names on its links
@@ -333,6 +352,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Returns a fault that imitates the failover of a database with one node: the open connections
    * become read-only or are closed, depending on {@code old}, so that the client must reconnect.
    * With {@link Failover#GONE}, the service's name also gets a new address. No data is lost.
+   *
+   * @param old what becomes of the old primary
    */
   public static Fault failover(Targets targets, Failover old) {
     return of(FailoverFault.FAILOVER, targets.word(), old == Failover.GONE ? "gone" : "read-only");
@@ -344,6 +365,11 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * Trigger#reaches trigger at a point} waits for, and must follow that trigger without a delay.
    *
    * <p>The call's connection is then unusable, as after a real failure.
+   *
+   * <p>A socket or file call can throw only before its effect. A JDBC call or a request of the
+   * JDK's HTTP client can also throw after it. No exception can be injected into the JDBC calls of
+   * an embedded database, {@code File.renameTo}, {@code File.delete}, or a method of the
+   * application.
    */
   public static Fault failCall() {
     return of(CallFaults.FAIL, Targets.it().word());
@@ -363,6 +389,7 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * between simulated nodes.
    *
    * @param type the value of the message's field {@code type}, or {@code *} for all messages
+   * @param probability the share of the messages that are dropped
    */
   public static Fault dropMessages(Shape shape, String type, double probability) {
     return of(MessageFaults.DROP, shape.word(), type, Double.toString(probability));
@@ -374,6 +401,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * only between simulated nodes.
    *
    * <p>A stale response thus arrives when a response is expected.
+   *
+   * @param type the value of the message's field {@code type}, or {@code *} for all messages
+   * @param probability the share of the messages that a copy follows
    */
   public static Fault repeatMessages(Shape shape, String type, double probability) {
     return of(MessageFaults.REPEAT, shape.word(), type, Double.toString(probability));
@@ -382,6 +412,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that delays each message of a type by an exponentially distributed time, so
    * that messages are reordered. It works only between simulated nodes.
+   *
+   * @param type the value of the message's field {@code type}, or {@code *} for all messages
+   * @param mean the average delay of a message
    */
   public static Fault delayMessages(Shape shape, String type, Duration mean) {
     return of(MessageFaults.DELAY, shape.word(), type, TimeText.of(mean));
@@ -390,6 +423,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that holds back all messages of a type, and sends them when it is healed. It
    * works only between simulated nodes.
+   *
+   * @param type the value of the message's field {@code type}, or {@code *} for all messages
    */
   public static Fault holdMessages(Shape shape, String type) {
     return of(MessageFaults.HOLD, shape.word(), type);
@@ -398,6 +433,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that holds back the next {@code count} messages of a type, and sends them when
    * it is healed. It works only between simulated nodes.
+   *
+   * @param type the value of the message's field {@code type}, or {@code *} for all messages
    */
   public static Fault holdMessages(Shape shape, String type, int count) {
     return of(MessageFaults.HOLD, shape.word(), type, Integer.toString(count));
@@ -712,6 +749,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * <p>A clock fault is confirmed by reading the node's clock before and after the injection. If a
    * real node does not report its own time, Ordeal runs {@code date} under the same libfaketime
    * settings, provided that the server process is known to use the library.
+   *
+   * <p>Without {@code withClocks()}, the Java agent skews a JVM's clock. That does not affect child
+   * processes, or a call of {@code System.currentTimeMillis} by reflection.
    *
    * @param offset the shift; a negative offset sets the clocks back
    * @throws IllegalArgumentException if {@code offset} is zero

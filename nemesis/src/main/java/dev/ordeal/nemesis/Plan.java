@@ -233,6 +233,10 @@ public sealed interface Plan extends FaultPlan
   /**
    * Parses plan text, as {@link #text} prints it. Timing that has a default may be omitted.
    *
+   * <p>A duration is a number and one of the units {@code ns}, {@code us}, {@code ms}, {@code s},
+   * {@code min} and {@code h}, as in {@code 1.5 s}. In a trigger, {@code invoke}, {@code fail} or
+   * {@code info} can replace {@code ok}.
+   *
    * @throws IllegalArgumentException if the text is invalid; the message gives the position and
    *     what was expected there
    */

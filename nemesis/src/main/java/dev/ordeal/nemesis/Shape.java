@@ -156,6 +156,9 @@ public sealed interface Shape permits DrawnShape, PairShape, LinkShape, ApartSha
   /**
    * Parses a shape from the text that {@link #word} returns.
    *
+   * <p>If the cluster has a node whose name contains {@code +} or {@code &}, such as {@code a+b},
+   * that text means this node, and not a combination.
+   *
    * @throws IllegalArgumentException if the shape is unknown; the message lists the valid shapes
    */
   static Shape of(String word) {

@@ -45,6 +45,11 @@ import java.util.function.Consumer;
  * lines in libraries is new. A site has at most 32 such points, and a library's line makes a point
  * at only one site. Socket calls and queries are not distinguished in this way.
  *
+ * <p>The I/O of logging, of class loading and of a connection pool's own maintenance has no points.
+ * Nor has a {@code transferTo} into a socket, a write to a stream that was created from a {@code
+ * FileDescriptor}, or a {@code RandomAccessFile.setLength} that is called through a method
+ * reference or on a variable of a subclass.
+ *
  * <h2>Order of faults</h2>
  *
  * <p>A sweep lists the points of a fault-free period, and adds those of recovery and error handling
@@ -170,7 +175,12 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
     return new Sweep(nodes, List.of(names), methods, actions);
   }
 
-  /** Returns a copy in which the entry and exit of these methods are points too. */
+  /**
+   * Returns a copy in which the entry and exit of these methods are points too.
+   *
+   * <p>Only a normal return counts as an exit, and these points get no exceptions. If a named
+   * method never runs, the sweep is inconclusive, with {@code sweep-incomplete}.
+   */
   public Sweep methods(String... names) {
     return new Sweep(nodes, packages, List.of(names), actions);
   }

@@ -25,6 +25,10 @@ import java.util.List;
  * times, so on real nodes {@code election} must include a restart. Otherwise injections are skipped
  * or find no leader.
  *
+ * <p>The plan finds more bugs in long runs with few operations per second, because the nodes'
+ * replicated logs then differ by only a few entries. In simulation, with an {@code election} of 600
+ * ms, try 45 s at 100 operations per second.
+ *
  * @param election the longest time that the system needs to elect a new leader
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets

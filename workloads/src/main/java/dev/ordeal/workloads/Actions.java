@@ -656,8 +656,11 @@ public final class Actions implements Workload.Builder {
    *   <li>An effect is missing from an observer that has not shown both the first and the latest
    *       action without faults, or from an HTTP list that may be cut off ({@code
    *       observer-failed}).
+   *   <li>An observer returned a {@code Set} where duplicates or the order matter.
    *   <li>The observer of an effect never returned the id of any action. A compensation that never
    *       occurs is fine.
+   *   <li>An observer cannot show whether deletes work, as when it still returns all entities that
+   *       were deleted ({@code observer-mismatch}).
    *   <li>Rows of no action appeared or vanished, and a fault-free control can neither excuse them
    *       nor rule out {@link #otherWriters other writers} ({@code foreign-rows}).
    *   <li>An entity has a generated id that no response had, and the flow lacks {@link #matchedBy}
@@ -672,6 +675,11 @@ public final class Actions implements Workload.Builder {
    *   <li>An effect, a job, or the success of an action stalled under load until a fault restarted
    *       a node ({@code recovered-by-restart}). Such a stall lasts for half of the recovery time
    *       without a fault, and more than twice as long as any pause that ended by itself.
+   *   <li>A frequent {@code atMostOnce} effect followed none of the last actions after the faults
+   *       ({@code node-not-recovered}). An effect is frequent if ten acknowledged actions in a row
+   *       had it, or at least ten in all and a third of those up to the last one that had it. A
+   *       dead consumer goes unnoticed if its effect is rarer, or if other consumers still produce
+   *       it.
    *   <li>After the final heal, no two runs of a job came within two of its periods ({@code
    *       still-recovering}).
    *   <li>A guarantee was not exercised ({@code nothing-to-check}): no idempotent action was

@@ -90,6 +90,10 @@ public final class Bank {
   /**
    * Returns a copy that also sends {@code doubts} requests in the final phase, to check that no
    * node still has an in-doubt transaction. This is off by default.
+   *
+   * <p>A transaction is <em>in doubt</em> on a node that does not know whether it committed, as in
+   * two-phase commit. The operation {@code doubts} has no input, and must return {@code {txns: [id,
+   * ...]}} with the ids of those transactions on the client's node.
    */
   public Bank doubts() {
     return new Bank(load.withDoubts());

@@ -148,6 +148,16 @@ public final class Clients {
 
   /**
    * Returns a client for {@link Elections} that gets the leader and the term by one atomic call.
+   *
+   * <p>The call returns the leader's node name, or null if this node knows of no leader, and the
+   * term:
+   *
+   * <pre>{@code
+   * Clients.leaderAndTerm(node, () -> {
+   *   var status = raft.status();
+   *   return new Clients.Leadership(status.leader(), status.term());
+   * })
+   * }</pre>
    */
   public static Handlers leaderAndTerm(Node node, Callable<Leadership> status) {
     return Client.on(

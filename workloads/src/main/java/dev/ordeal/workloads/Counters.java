@@ -86,6 +86,9 @@ public final class Counters {
    * are named by integers, and a new one is introduced every second. An update with an unknown
    * outcome then makes only its own counter's value uncertain, so the checker detects more
    * violations under faults.
+   *
+   * <p>The operations become {@code increment [name 1]}, {@code decrement [name 1]} and {@code read
+   * [name nil]}, which returns {@code [name count]}.
    */
   public Counters named() {
     return new Counters(connector, isGrowing, true);

@@ -62,6 +62,10 @@ import java.time.Duration;
  *       second, or do not agree at the end.
  * </ul>
  *
+ * <p>The default plan isolates the leader. In a plan of your own, use {@code rolling partition
+ * isolate-one}, which isolates each node in turn, and let each partition last longer than an
+ * election takes. For {@link #terms}, it suffices to kill the leader.
+ *
  * <p>Clients poll every 50 ms and see only responses, so a brief split brain can go unseen. The
  * verdict states the shortest overlap that the run could see.
  */

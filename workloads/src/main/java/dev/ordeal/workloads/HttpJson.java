@@ -36,6 +36,21 @@ import org.jspecify.annotations.Nullable;
  * For other lists, declare their {@link #pages}. A list that stays at its largest size while it
  * lacks acknowledged actions may be cut off by a limit. An absence in it then proves nothing,
  * unless the list is declared {@link #complete}, or holds more actions in the fault-free control.
+ *
+ * <p>The following observer reads the request journal of WireMock, which simulates a payment
+ * service. It returns the booking id of each successful charge, and counts requests with the same
+ * idempotency key as one charge. The journal is in memory, so do not kill WireMock or limit the
+ * journal's size.
+ *
+ * <pre>{@code
+ * HttpJson.at("http://${pay.address}/__admin/requests")
+ *     .items("requests")
+ *     .newestFirst()
+ *     .where("/request/url", "/charges")
+ *     .where("/response/status", 201)
+ *     .distinctBy("/request/headers/Idempotency-Key")
+ *     .fields("/request/body/bookingId")
+ * }</pre>
  */
 public final class HttpJson {
   private final ListSource source;

@@ -77,6 +77,10 @@ public final class OffsetLogs implements Workload.Builder {
    * Returns a copy in which half of the consumers form a group. A member reads the committed
    * offsets, commits what it has polled, and occasionally leaves and joins again. A run without a
    * commit is inconclusive.
+   *
+   * <p>If nodes crash after a commit, a read must show that the latest commit survived one of their
+   * crashes, or the run is inconclusive. With a single key, the next commit may overwrite it before
+   * that read.
    */
   public OffsetLogs groups() {
     return new OffsetLogs(connector, keys, true, hasTransactions, allowed);

@@ -126,6 +126,10 @@ public final class Registers {
   /**
    * Returns a copy that also sends {@code doubts} requests in the final phase, to check that no
    * node still has an in-doubt transaction. This is off by default.
+   *
+   * <p>A transaction is <em>in doubt</em> on a node that does not know whether it committed, as in
+   * two-phase commit. The operation {@code doubts} has no input, and must return {@code {txns: [id,
+   * ...]}} with the ids of those transactions on the client's node.
    */
   public Registers doubts() {
     return new Registers(load.withDoubts());

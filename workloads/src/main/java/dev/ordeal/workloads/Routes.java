@@ -60,6 +60,10 @@ import java.util.Map;
  *       a significance of 1 %.
  * </ul>
  *
+ * <p>The partitions of the default plan usually split the network, which leaves no detour. So use a
+ * plan of your own that cuts one link. For a bound of 2 s, use {@code partition n1|n2, once for 8 s
+ * after 3 s}, and a client timeout of about 300 ms.
+ *
  * <p>While the topology is unknown or keeps changing, an outage makes the run inconclusive if one
  * path seemed intact for as long as the deadline. Apart from the known effects, a path counts as
  * broken only while a fault visibly keeps one of its nodes from responding to clients. A slow or

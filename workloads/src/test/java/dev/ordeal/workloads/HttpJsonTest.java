@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@link HttpJson}, and the manual's recipe for WireMock's journal, against WireMock. */
+/** Tests {@link HttpJson}, and the Javadoc's recipe for WireMock's journal, against WireMock. */
 class HttpJsonTest {
   private static final WireMockServer SERVER =
       new WireMockServer(options().bindAddress("127.0.0.1").dynamicPort());

@@ -32,6 +32,9 @@ public final class Checkers {
    * {@code ElectionCheckers.named}, {@code DetectorCheckers.named}, {@code RouteCheckers.named} and
    * {@code IsolationCheckers.named}.
    *
+   * <p>The checker of a built-in model is named {@code linearizable-} plus the model's name, as in
+   * {@code linearizable-register}.
+   *
    * @throws IllegalStateException if two checkers have the same name
    */
   public static Optional<Checker> named(String name) {

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * declare properties of the behaviour that {@code step} defines, mostly to speed up checking. If in
  * doubt, keep their defaults.
  *
+ * <p>To speed up a check, first override {@link #key} to return the object that a call accesses,
+ * such as a seat number. Each key is then checked separately. If the model behaves like a standard
+ * data type, such as a queue, also override {@link #structure} and {@link #role}, so that a
+ * specialised algorithm applies. Otherwise {@link #isPure} and the hints next to it let the general
+ * search try fewer orders.
+ *
  * <p>If {@code step} contradicts what one of these methods declares, the verdict is unknown and
  * reports the contradiction, or the checker throws an exception. The checker does not verify {@link
  * #key}, and does not verify {@link #isPure} for indeterminate calls.

@@ -22,7 +22,10 @@ public record Phase(Part part, String kind) {
     ANYTIME,
     /** Before the first fault was injected. */
     BEFORE,
-    /** While a fault was active. The operation must also complete before the fault is healed. */
+    /**
+     * While a confirmed fault was active. The operation must also complete before the fault is
+     * healed.
+     */
     DURING,
     /** After a fault was healed, while no other fault was active. */
     AFTER,

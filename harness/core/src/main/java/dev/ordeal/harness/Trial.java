@@ -347,6 +347,10 @@ public final class Trial {
    * failure; {@code Service.stub} gives each copy its own stub. {@code -Dordeal.copies} overrides
    * this setting.
    *
+   * <p>A Testcontainers object must come from a supplier, and have no writable bind mount. Ordeal
+   * cannot detect a port or a path that is hard-coded in a program, on which the copies would
+   * collide.
+   *
    * @throws IllegalArgumentException if {@code count} is not between 1 and 32
    */
   public Trial copies(int count) {
@@ -382,6 +386,10 @@ public final class Trial {
    * only measured. An outage of more than 65 s, or twice the reaction time if that is longer, is
    * the anomaly {@code unavailable}. A node that returns only errors after the heal causes {@code
    * no-progress}. By default, outages are only measured. This needs {@link #allExperiments}.
+   *
+   * <p>Ordeal misses an outage that begins only after the cluster has served and settled; a longer
+   * {@link #reactionTime} prolongs the faults. On a busy test machine, the allowed outage is
+   * multiplied by the slowdown. From a slowdown of 2 on, only a complete outage is a violation.
    *
    * @throws IllegalArgumentException if {@code nodes} is not positive
    */
@@ -448,7 +456,8 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial that divides the number of keys that a built-in workload uses at a
-   * time by {@code factor}, down to one key. The default is 1.
+   * time by {@code factor}, down to one key. The default is 1. It does not affect the accounts of
+   * {@code Bank}.
    *
    * @throws IllegalArgumentException if {@code factor} is less than 1
    */

@@ -114,7 +114,11 @@ public final class Exploration {
     this.variants = variants;
   }
 
-  /** Returns an exploration of a trial, which needs a workload and a backend before it runs. */
+  /**
+   * Returns an exploration of a trial, which needs a workload and a backend before it runs.
+   *
+   * <p>With {@code -Dordeal.shard}, each machine tries different runs, even with the same seed.
+   */
   public static Exploration of(Trial trial) {
     return new Exploration(new Variants(trial, List.of()));
   }

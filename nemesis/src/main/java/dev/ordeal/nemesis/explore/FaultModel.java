@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  *
  * <p>Tolerating a fault means staying safe while it is active, and making progress again after all
  * faults are healed. By default, faults overlap and may affect all nodes at once.
+ *
+ * <p>A service that declares {@code mayLoseWrites} gets neither crashes nor power losses, because
+ * the resulting loss would be no bug.
  */
 public final class FaultModel {
   private final Set<FaultClass> classes;
@@ -68,6 +71,9 @@ public final class FaultModel {
    * Returns a copy of this model that has the given classes of faults, which together affect at
    * most {@code nodes} different nodes in one run. A network fault affects the nodes at one end of
    * its links.
+   *
+   * <p>A power loss kills nodes too. To limit all crashes, pass both {@code CRASH} and {@code
+   * POWER_LOSS}.
    *
    * @throws IllegalArgumentException if {@code nodes} is not positive, or a class already has a
    *     limit

@@ -24,6 +24,10 @@ import picocli.CommandLine.ParameterException;
 /**
  * The {@code history} command: prints a run's history in the text notation that {@code
  * History.parse} reads, for use in tests.
+ *
+ * <p>It prints the operations that match all options. {@code --from} and {@code --to} select those
+ * that were in flight at any moment between these times. {@code --key} searches an operation's
+ * input, or its result if it has no input. Several keys select the operations on any of them.
  */
 @Command(
     name = "history",

@@ -27,7 +27,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The {@code recheck} command: checks a stored history again. */
+/**
+ * The {@code recheck} command: checks a stored history again.
+ *
+ * <p>By default it uses the registered checker whose name the run has stored. It cannot repeat
+ * checks that the trial added to that checker, so their stored results count.
+ */
 @Command(
     name = "recheck",
     description = "Checks the history of a stored run again, with its own checker or another one.",

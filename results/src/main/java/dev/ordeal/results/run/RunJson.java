@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes and reads {@code run.json} and {@code verdict.json}. Files that are read may be untrusted.
  *
+ * <p>A time is in ISO 8601, or in nanoseconds if its field's name ends in {@code _ns}. An anomaly's
+ * field {@code breaks} is the position in its witness of the op that violates the guarantee. It is
+ * omitted if that op is the last one.
+ *
  * @hidden
  */
 @API(status = API.Status.INTERNAL)

@@ -56,14 +56,4 @@ final class ActionFragments {
         .agree(bookings, sql.rows("select id, status from booking_view"))
         .inOrder(events.fields("bookingId", "version"));
   }
-
-  static Observer wireMockCharges() {
-    return HttpJson.at("http://${pay.address}/__admin/requests")
-        .items("requests")
-        .newestFirst()
-        .where("/request/url", "/charges")
-        .where("/response/status", 201)
-        .distinctBy("/request/headers/Idempotency-Key")
-        .fields("/request/body/bookingId");
-  }
 }

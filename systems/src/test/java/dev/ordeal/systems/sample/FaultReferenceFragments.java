@@ -14,7 +14,6 @@ import static dev.ordeal.nemesis.Sweep.Action.DELAY;
 import static dev.ordeal.nemesis.Targets.all;
 import static dev.ordeal.nemesis.Targets.it;
 import static dev.ordeal.nemesis.Targets.named;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
@@ -82,14 +81,6 @@ abstract class FaultReferenceFragments {
 
   Object schedules() {
     return Plan.when(Trigger.logs(all(), "elected"), kill(it()).once(ofSeconds(1)));
-  }
-
-  Object dependenciesof() {
-    return trial.faults(Plan.dependenciesOf("app")).time(ofMinutes(1)).recovery(ofSeconds(45));
-  }
-
-  Object turnoverAndShifts() {
-    return trial.faults(Plan.turnover(ofMillis(600))).time(ofSeconds(45));
   }
 
   Object sweeps() {

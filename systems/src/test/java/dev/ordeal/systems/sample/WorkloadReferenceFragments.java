@@ -8,10 +8,8 @@ import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
-import dev.ordeal.harness.client.http.HttpSession;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Appends;
@@ -30,8 +28,6 @@ abstract class WorkloadReferenceFragments {
   Actions orders;
   Client.Connector connector;
   Sql sql;
-  HttpSession http;
-  Op op;
   Http api;
   History history;
   Checker checker;
@@ -58,7 +54,7 @@ abstract class WorkloadReferenceFragments {
     return trial.workload(orders.quietPeriod(ofSeconds(35))).recovery(ofSeconds(90));
   }
 
-  Object foreignRowNeedsExcuse() {
+  Object rowsOfOtherWriters() {
     return orders.otherWriters("heartbeat-*", "null");
   }
 
@@ -75,17 +71,6 @@ abstract class WorkloadReferenceFragments {
         .workload(
             Appends.of(Database.at("jdbc:postgresql://{node}/test?user=me"))
                 .strictlySerializable());
-  }
-
-  void http() throws Exception {
-    http.post("/quotes").json(op.value()).readOnly().send();
-    http.post("/orders").json(op.value()).send();
-  }
-
-  Object redirectsAfterWrite() {
-    return http.post("/notes")
-        .body("title=a", "application/x-www-form-urlencoded")
-        .redirectsTo("/notes/*");
   }
 
   Object timeAndMemoryLimits() {

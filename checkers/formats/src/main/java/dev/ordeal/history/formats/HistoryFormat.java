@@ -42,6 +42,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reading may need assumptions, which {@link Imported#notes} lists. To check a file, use {@code
  * Checkers.checkFile}, which reports no verdict that rests on one of them.
+ *
+ * <p>Besides the limits in its {@code ImportOptions}, a file may have at most 1,000 different
+ * fields, data that is nested 64 levels deep, and numbers of 400 characters.
+ *
+ * <p>A process counts as the nemesis, and not as a client, if its name begins with {@code nemesis}
+ * or is that of a common fault injector, such as {@code chaos}, {@code monkey}, {@code fault} or
+ * {@code toxiproxy}.
+ *
+ * <p>A {@code jepsen.log} that has only a part of its run is never valid. Without its beginning, it
+ * is inconclusive. Without its end, it can still prove a violation, but none of its reads counts as
+ * the final state.
  */
 public enum HistoryFormat {
   /** JSON Lines, the format of stored runs; see {@link JsonLines}. */

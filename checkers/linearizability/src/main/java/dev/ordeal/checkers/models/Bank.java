@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * {from, to, amount}} moves money and must not make a balance negative. {@code read [account ...]}
  * returns the balances of the listed accounts as a map. An account that was never opened has a
  * balance of 0.
+ *
+ * <p>A read with an empty list reads all accounts, and may omit those whose balance is 0. A history
+ * without an {@code open} is inconclusive; the checker {@code bank-totals} accepts it.
  */
 public final class Bank extends StandardModel<Map<String, Long>> {
   private static final Vocabulary WORDS =

@@ -19,7 +19,11 @@ public enum LogAnomaly {
   REORDERED_RECORD,
   /** Two records of one key have the same offset. */
   CONFLICTING_OFFSET,
-  /** A consumer, or a consumer group as a whole, passes over a record. */
+  /**
+   * A consumer, or a consumer group as a whole, passes over a record. If this is allowed, the
+   * consumers that were polling during the faults may also stop without a {@code stalled-poll}. The
+   * final reads from the beginning of each log must still reach its end.
+   */
   SKIPPED_RECORD,
   /**
    * A poll returns a record that its consumer has already passed, as in at-least-once delivery. A

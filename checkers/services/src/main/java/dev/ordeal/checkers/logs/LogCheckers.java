@@ -38,6 +38,23 @@ import java.util.stream.Stream;
  * in a trial also after a failed one. The steps are those of Jepsen's and Maelstrom's Kafka
  * workloads, whose {@code crash} and {@code debug-topic-partitions} are accepted too.
  *
+ * <p>A commit that failed may still take effect, because client libraries retry commits and report
+ * only the last attempt.
+ *
+ * <p>A file from your own producers and consumers may have one row for each sent or polled record
+ * instead of steps. It needs the fields {@code key}, {@code offset} and {@code value}, and the
+ * functions {@code send} and {@code poll}. Rows with the same client, start and end are one poll,
+ * unless the start equals the end. A poll without an offset and a value is empty. In any file, an
+ * offset may be a whole number or its text.
+ *
+ * <pre>
+ * client,op,key,offset,value,start,end
+ * producer,send,k0,0,a,10,15
+ * producer,send,k0,1,b,20,25
+ * consumer,poll,k0,0,a,30,35
+ * consumer,poll,k0,1,b,30,35
+ * </pre>
+ *
  * <p>In Jepsen's histories, an {@code assign} with {@code :seek-to-beginning?} is a seek to offset
  * 0. The polls of failed and indeterminate operations are checked too. After a failure, the
  * consumer must continue from where it was before. A group may move on after a failed single {@code

@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * classify is named {@code nonlinearizable}. Repeated writes of one value are shown as {@code 5
  * (write 1)} and {@code 5 (write 2)}.
  *
+ * <p>A read is <em>ambiguous</em> if its value was written to its key more than once, or if its key
+ * is used both as a register and as a list. The history is invalid if its other reads violate the
+ * level. Otherwise the checker guesses which write each ambiguous read saw, and the verdict is
+ * inconclusive unless a guess satisfies the level. At read uncommitted, a list may show appends
+ * that are rolled back later, so only the order of the acknowledged ones is checked.
+ *
  * <p>The durability check uses the last read of each key on each node after the final heal. A
  * transaction counts as committed if it was acknowledged. For lists and registers above read
  * uncommitted, an indeterminate transaction also counts if another one read one of its writes, and
@@ -85,10 +91,12 @@ public final class IsolationCheckers {
    * transfers were lost in crashes. The anomaly is {@code lost-write} if all accounts are gone, and
    * otherwise {@code wrong-balances} or {@code wrong-total}.
    *
-   * <p>If more than 36 transfers are indeterminate, some combination of them explains almost any
-   * final balances, which can hide a loss. The verdict is then valid, with a note, only if the
-   * checker finds such a combination. It is inconclusive if the search gives up, or if the opening
-   * balances are unknown.
+   * <p>Indeterminate transfers can hide a loss, because some combination of many explains almost
+   * any final balances. The checker therefore tests itself, by undoing up to 16 acknowledged
+   * transfers in the final balances, one at a time. If it would miss most of these losses, or if
+   * more than 36 transfers are indeterminate, the verdict is inconclusive. At strict
+   * serializability it is valid, with a note. The verdict is also inconclusive if the search for a
+   * combination gives up or, below strict serializability, if the opening balances are unknown.
    *
    * @throws IllegalArgumentException if the level allows lost updates, which change the total
    */

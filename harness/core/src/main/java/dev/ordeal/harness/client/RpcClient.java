@@ -9,6 +9,14 @@ import java.util.concurrent.CompletionStage;
  * A client for systems that use newline-delimited JSON messages. A {@link Wording} maps operations
  * to messages. A failed request produces an {@link RpcException}, which states whether the
  * operation definitely did not take effect.
+ *
+ * <p>On real nodes, each message is one line on a TCP connection, with the fields {@code src},
+ * {@code dest} and {@code body}. The body of a request has a number {@code msg_id}, which the body
+ * of the response must repeat as {@code in_reply_to}.
+ *
+ * <p>To report an error, a node responds with a body whose {@code type} is {@code error}, and whose
+ * {@code code} is one of {@link ErrorCodes}. The codes 10, 11, 12, 14, 20, 21, 22 and 30 mean
+ * {@code fail}, and any other means {@code info}.
  */
 public final class RpcClient implements AsyncClient {
   private static final Wording OURS = new Wording() {};

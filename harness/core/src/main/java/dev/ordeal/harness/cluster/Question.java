@@ -22,6 +22,12 @@ import java.util.Optional;
  * <p>The greeting that servers such as NATS and MariaDB send to a new client does not count as a
  * response to a probe through a link.
  *
+ * <p>Only {@link #ours}, {@link #http2} and probes with an expected response, such as {@link #http}
+ * and {@link #redis}, can confirm a bandwidth limit. For that, a probe with an expected response is
+ * repeated on one connection, and the node must respond each time. The probes {@link #postgresql},
+ * {@link #mariadb}, {@link #mongodb}, {@link #kafka} and {@link #amqp}, and {@link #saying} without
+ * {@link #answered}, confirm all other faults of nodes and links.
+ *
  * @param says the bytes to send, one per character; may be empty
  * @param answer the bytes that the response must contain; if absent, any byte or the end of the
  *     connection counts as a response

@@ -59,8 +59,8 @@ import org.testcontainers.containers.GenericContainer;
  *
  * <p>The proxies' API listens only on the loopback interface of their container. The gateway admits
  * connections that present 256 random bits. The container gets only their SHA-256 digest, so no
- * command line, log or stored run contains them. The manual's page on backends describes who can
- * still reach the API.
+ * command line, log or stored run contains them. Other users of this machine can still reach the
+ * API, through a loopback port of this JVM.
  */
 public final class ContainerBackend implements Backend {
 
@@ -83,8 +83,7 @@ public final class ContainerBackend implements Backend {
    * Returns a backend whose nodes {@code n1} to {@code n<nodes>} run the given image. The image is
    * pulled if the engine does not have it.
    *
-   * @throws IllegalArgumentException if {@code nodes} is less than 1 or exceeds the supported
-   *     maximum
+   * @throws IllegalArgumentException if {@code nodes} is less than 1 or more than 32
    */
   public static ContainerBackend of(int nodes, String image) {
     return of(nodes, image, ImageSource.named(image));
@@ -126,8 +125,8 @@ public final class ContainerBackend implements Backend {
    * NodePlace#listen(String)} and {@link NodePlace#peers(String)}, and a client from {@link
    * Node#address(String)}.
    *
-   * @throws IllegalArgumentException if the name is invalid or already used, or if there are too
-   *     many ports
+   * @throws IllegalArgumentException if the name is invalid or already used, or if there are more
+   *     than 16 named ports
    */
   public ContainerBackend port(String name, int port) {
     var one = PortNames.of(name).get(0);

@@ -17,6 +17,9 @@ import org.testcontainers.containers.ContainerState;
  * RunningContainers.at(5432, () -> postgres)
  * RunningContainers.at(6379, () -> compose.getContainerByServiceName("redis").orElseThrow())
  * }</pre>
+ *
+ * <p>A container with {@code AutoRemove} cannot be killed or stopped, because it could not be
+ * started again.
  */
 public final class RunningContainers {
   private RunningContainers() {}

@@ -170,7 +170,10 @@ public final class HttpCall {
    *
    * <p>With only {@code ok(302)}, the first redirect of an operation's write shows where a success
    * leads. Later paths may differ from it in segments that have a digit. Any other redirect is
-   * {@code info}, because it may lead to a login or an error page.
+   * {@code info}, because it may lead to a login or an error page. This guess ignores queries, and
+   * is wrong if the first write is rejected. If another redirect occurs before the first fault, or
+   * after the last success of its function, a violation makes the run inconclusive ({@code
+   * unreadable-history}) instead of invalid.
    *
    * @throws IllegalArgumentException if there is no path, or one starts with neither / nor *
    */

@@ -35,7 +35,9 @@ import java.util.stream.Stream;
  *
  * <p>The command must run the node in the foreground; use {@code exec} in a shell script. Its
  * working directory is the node's data folder, and its output becomes the node's log. When this JVM
- * exits, even if it is killed, the nodes' standard input is closed and the nodes are ended.
+ * exits, even if it is killed, the nodes' standard input is closed and the nodes are ended. A kill
+ * or a pause also affects the node's child processes. It affects a daemon that has detached from
+ * the node only on Linux, and only if the daemon's working directory is within the data folder.
  *
  * <p>Each node has its own temporary directory, which is deleted at the end of the run. It is
  * passed as {@code TMPDIR}, and to JVMs as {@code -Djava.io.tmpdir}: on the command line if the

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
  * <p>A program with a relative path, and the classes of a {@link JavaCommand}, are uploaded. Any
  * other program is the host's; see {@link #upload} and {@link #install}. If a host has no {@code
  * java}, it gets a copy of the test's runtime, which must then be for its platform.
+ *
+ * <p>A partition covers one IP address of each host, and is rejected for a node that has reached a
+ * peer at another address. On an undeclared port, Ordeal can miss such traffic if it uses UDP or
+ * short connections, and that traffic then crosses the partition.
  */
 public final class SshHosts {
   private final HostSettings settings;
@@ -72,6 +76,11 @@ public final class SshHosts {
    * Returns a copy that uploads a file or folder to each host, under its last name. The folder of
    * the uploads comes first on the nodes' {@code PATH}. Wherever a command, an environment variable
    * or a file of a node has the absolute local path, the node gets the path of the copy.
+   *
+   * <p>The folders named {@code bin} or {@code sbin} in the first three levels of the uploads come
+   * next on the {@code PATH}. If a node runs a program of the host that has the name of an uploaded
+   * one, the trial ends with an error. To use the host's program, put its absolute path into the
+   * node's command or environment.
    *
    * @throws IllegalArgumentException if another upload has the same last name
    */

@@ -39,7 +39,15 @@ import java.util.stream.Stream;
  * to an hour.
  *
  * <p>A missing source of a writable mount in the short syntax, such as {@code ./data:/data}, is an
- * empty folder. Any other missing source fails the start.
+ * empty folder. Any other missing source fails the start. A container gets a copy of each writable
+ * bind mount, whose source may have up to 1 GiB and 200,000 files. Containers that mount the same
+ * folder share one copy. Read-only mounts, sockets and system paths such as {@code /dev} and {@code
+ * /run} are not copied. A named volume that several containers share survives a fault that erases
+ * the data of one of them.
+ *
+ * <p>The key {@code tty} keeps the standard input open, but allocates no terminal. External
+ * networks, secrets and configs, {@code devices}, {@code gpus} and seccomp profiles are not
+ * supported.
  */
 public final class Compose {
   private final ComposeCli cli;

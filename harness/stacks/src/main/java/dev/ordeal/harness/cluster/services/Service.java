@@ -45,6 +45,10 @@ import org.testcontainers.containers.GenericContainer;
  * <p>A service with one replica has one node of the same name. Several replicas are named {@code
  * app-1}, {@code app-2} and so on. Arguments, environment variables and files may contain the
  * placeholders of {@link NodePlace#fill}, such as {@code ${port}} and {@code ${db.address}}.
+ *
+ * <p>A name begins with a letter, and has at most 50 letters, digits, {@code _} and {@code -}.
+ * These names are reserved: {@code all}, {@code clients}, {@code it}, {@code leader}, {@code
+ * links}, {@code machine}, {@code majority}, {@code minority}, {@code one} and {@code rest}.
  */
 public final class Service {
   private static final int LAST_PORT = 65_535;
@@ -115,7 +119,8 @@ public final class Service {
   /**
    * Returns a service that runs this machine's PostgreSQL, with empty data. The user {@code
    * postgres} needs no password for the database {@code postgres}. {@link #arguments} go to the
-   * server.
+   * server. If the test runs as root, the server runs as the system user {@code postgres}, which
+   * requires {@code setpriv}.
    */
   public static Service postgres(String name) {
     return LocalServers.postgres(name);
@@ -165,7 +170,8 @@ public final class Service {
   /**
    * Returns a service that runs a Kafka broker from the test dependency {@code
    * org.apache.kafka:kafka_2.13}. Its replicas form one cluster. {@link #arguments} go to the
-   * broker, as in {@code "--override", "num.partitions=3"}.
+   * broker, as in {@code "--override", "num.partitions=3"}. Overrides of {@code log.dirs} and
+   * {@code metadata.log.dir} must stay within one subfolder of the node's data folder.
    *
    * @throws dev.ordeal.harness.cluster.SetupFailure if the broker is not on the class path
    */
@@ -390,6 +396,8 @@ public final class Service {
   /**
    * Returns a copy with the given main port. A container listens on it, and other containers can
    * connect to {@code name:port}. A process still listens on {@code ${port}}, which Ordeal assigns.
+   * If the service has several replicas, the connections to {@code name:port} go to each in turn,
+   * even to one that is down.
    *
    * <p>Other TCP ports of a container need not be declared, unless processes use them. Once the
    * cluster is ready, a new port is reachable from containers after about a second, for up to 16
@@ -400,7 +408,10 @@ public final class Service {
     return with(spec.withPort(LinkLayout.FIRST, checked(port))).noJob();
   }
 
-  /** Returns a copy with an additional port, for placeholders such as {@code ${db.admin.port}}. */
+  /**
+   * Returns a copy with an additional port, for placeholders such as {@code ${db.admin.port}}. In a
+   * stack with containers, a service may have up to 16 additional ports.
+   */
   public Service port(String name, int port) {
     return started("named ports").with(spec.withPort(PortNames.of(name).get(0), checked(port)));
   }
@@ -548,7 +559,8 @@ public final class Service {
 
   /**
    * Returns a copy with the given time limit for a node to become ready. The default is 30 s for
-   * processes, 60 s for containers and 10 s for running services.
+   * processes, 60 s for containers and 10 s for running services. It is 90 s for {@link #mysql},
+   * {@link #mongodb}, {@link #rabbitmq} and {@link #kafka}, and 180 s for a replicated RabbitMQ.
    */
   public Service startTimeout(Duration timeout) {
     return with(spec.nodes().withStartTimeout(timeout));
@@ -591,7 +603,9 @@ public final class Service {
    *
    * <p>It must be valid for the host of the placeholder: {@code 127.0.0.1} for a process, or {@code
    * pay.localhost} with {@link #withHostName}, and usually the name of the service for a container.
-   * There, {@code ${pay.address}} is {@code pay:443}, or has the declared port.
+   * There, {@code ${pay.address}} is {@code pay:443}, or has the declared port. The host is {@code
+   * links} if the placeholder leads to one of several replicas, or if the service's name is not a
+   * valid host name, such as {@code my_db}.
    */
   public Service https(TlsCertificate certificate) {
     return with(spec.https(Optional.of(certificate.identity())));
@@ -689,7 +703,7 @@ public final class Service {
     return started("withDisks").with(spec.nodes().with(NodeSettings.Option.DISKS));
   }
 
-  /** Returns a copy whose clocks can be skewed. This requires libfaketime. */
+  /** Returns a copy whose clocks can be skewed. Without libfaketime, this works only for JVMs. */
   public Service withClocks() {
     return started("withClocks").with(spec.nodes().with(NodeSettings.Option.CLOCKS));
   }
