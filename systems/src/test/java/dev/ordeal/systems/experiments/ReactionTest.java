@@ -24,6 +24,8 @@ import dev.ordeal.systems.port.Host;
 import dev.ordeal.systems.port.Message;
 import dev.ordeal.systems.port.NodeProgram;
 import dev.ordeal.testing.ExperimentSelection;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -235,6 +237,44 @@ class ReactionTest {
 
     String half = String.valueOf(cut.request().parameters().get("shape")).split("\\|", -1)[0];
     assertThat(half).contains("n1").doesNotContain("n2", "n3");
+  }
+
+  /** A node that knows only its own shard: n1 to n3, or n4 to n6. */
+  private record Independent(NodeProgram program) implements NodeProgram {
+    @Override
+    public void start(Host host) {
+      int first = host.nodes().indexOf(host.name()) / 3 * 3;
+      List<String> shard = host.nodes().subList(first, first + 3);
+      InvocationHandler calls =
+          (_, method, arguments) ->
+              method.getName().equals("nodes") ? shard : method.invoke(host, arguments);
+      Class<?>[] types = {Host.class};
+      program.start((Host) Proxy.newProxyInstance(Host.class.getClassLoader(), types, calls));
+    }
+
+    @Override
+    public void receive(Message message) {
+      program.receive(message);
+    }
+  }
+
+  @Test
+  void a_split_between_independent_shards_is_not_inconclusive() {
+    String split = "cluster: split into halves";
+    var rafts = Systems.named("raft", Map.of());
+    Supplier<NodeProgram> nodes =
+        () ->
+            new Claiming(
+                new Independent(rafts.get()), new AtomicReference<>(), List.of("n1", "n4"));
+    Trial list =
+        list("raft")
+            .on(Clusters.simulated(6, nodes).clientsAt("n1", "n2", "n3"))
+            .reactionTime(ofSeconds(1));
+
+    assertThat(named(split, list).experiments())
+        .filteredOn(one -> one.name().equals(split))
+        .extracting(ExperimentResult::status)
+        .containsExactly(Status.NOT_RUN);
   }
 
   @Test

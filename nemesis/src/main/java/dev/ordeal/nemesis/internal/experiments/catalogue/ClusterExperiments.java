@@ -293,8 +293,11 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     if (half.size() < 2) {
       return Stream.of();
     }
-    Procedure split =
-        begin("split into halves").inject(Fault.partition(apart(half))).in(Category.HANDOVER);
+    // The halves may be shards that exchange no traffic.
+    boolean isSharded = service.hasRoles() && !service.hasOneLeader();
+    Procedure begun = begin("split into halves").in(Category.HANDOVER);
+    Fault cut = Fault.partition(apart(half));
+    Procedure split = isSharded ? begun.inject(cut, Instruction.Mode.AVOIDABLE) : begun.inject(cut);
     if (!service.hasOneLeader()) {
       return Stream.of(served(outlasting(split, MEDIUM)).surviving());
     }
