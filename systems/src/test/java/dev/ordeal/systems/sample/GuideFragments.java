@@ -177,9 +177,7 @@ final class GuideFragments {
   static Generator readsOfNewKeys() {
     Generator end =
         FinalPolls.from(history ->
-            history
-                .oks("write")
-                .map(write -> Op.invoke("read", ((List<?>) write.value()).get(0), null)));
+            history.clientOps().map(op -> Op.invoke("read", ((List<?>) op.value()).get(0), null)));
     return end;
   }
 
