@@ -10,6 +10,8 @@ final class AnomalyPage {
 
       This page lists the anomalies that the built-in checkers report. `ordeal explain NAME` \
       prints the meaning and the usual causes of one.
+      Another page has the [usual fixes](../running/failures.md#usual-fixes). A name that is not \
+      listed here comes from your own model or checker.
 
       To expect an anomaly in a test, pass its name to `assertAnomaly`. One violation may fit \
       several names: a `hung-call` is also
