@@ -45,6 +45,9 @@ class KafkaContainersIT {
           command: java %2$s 0.0.0.0 8080 kafka:29092
       """;
 
+  /** On a busy machine, a broker needs more than the default of a minute. */
+  private static final Duration START = Duration.ofMinutes(5);
+
   private static String image = "";
 
   @TempDir private Path folder;
@@ -56,7 +59,7 @@ class KafkaContainersIT {
 
   private static KafkaContainer container() {
     var name = DockerImageName.parse(image).asCompatibleSubstituteFor("apache/kafka");
-    return new KafkaContainer(name).withStartupTimeout(Duration.ofMinutes(3));
+    return new KafkaContainer(name).withStartupTimeout(START);
   }
 
   @ParameterizedTest
@@ -68,7 +71,7 @@ class KafkaContainersIT {
       }
       var app =
           Service.java("app", Publisher.class)
-              .dependsOn(Service.container("kafka", kafka))
+              .dependsOn(Service.container("kafka", kafka).startTimeout(START))
               .arguments("${host}", "${port}", "${kafka.address}");
       try (var cluster = Clusters.open(Stack.of(app), folder)) {
         Clusters.assertKafkaIsBehindLink(cluster, "app");
@@ -79,7 +82,8 @@ class KafkaContainersIT {
   @Test
   void a_testcontainers_object_is_behind_the_link_of_an_application_in_this_jvm() throws Exception {
     try (var kafka = container();
-        var link = FaultLink.between("app", Service.container("kafka", kafka))) {
+        var link =
+            FaultLink.between("app", Service.container("kafka", kafka).startTimeout(START))) {
       kafka.start();
       try (var app = new Publisher("127.0.0.1", 0, link.address().toString());
           var cluster =
@@ -94,7 +98,8 @@ class KafkaContainersIT {
   void a_compose_service_is_behind_the_link_of_a_container() throws Exception {
     var file = folder.resolve("compose.yaml");
     Files.writeString(file, COMPOSE.formatted(image, Publisher.class.getName()));
-    try (var cluster = Clusters.open(Compose.file(file).stack("app"), folder)) {
+    var stack = Compose.file(file).stack("app").with("kafka", one -> one.startTimeout(START));
+    try (var cluster = Clusters.open(stack, folder)) {
       Clusters.assertKafkaIsBehindLink(cluster, "app");
     }
   }
