@@ -43,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * precedence-graph}, unless the result is too large for the graph. If the graph contradicts the
  * search, or the budget of the search runs out, the verdict is unknown.
  *
+ * <p>For a result that is too large for the graph, {@code confirmed-by} is {@code array-replay} if
+ * a replay of the order confirmed a valid verdict. It is {@code search-only} if a violation could
+ * not be confirmed; the verdict is then still invalid. The statistic {@code algorithm} names the
+ * algorithm that ran.
+ *
  * @param <S> the type of the model's state
  */
 public final class Linearizable<S> implements Checker {

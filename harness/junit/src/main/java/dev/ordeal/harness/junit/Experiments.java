@@ -53,6 +53,9 @@ public final class Experiments {
    * calling method fails too, unless the verdict may be retried and the last test has reported it.
    * Without {@link OrdealExtension}, it fails when the stream is closed.
    *
+   * <p>Without the extension, the calling method must therefore return the stream itself, and not a
+   * list that it has collected from the stream.
+   *
    * @throws IllegalStateException if the trial has another plan than the default one
    */
   public static Stream<DynamicTest> of(Trial trial) {

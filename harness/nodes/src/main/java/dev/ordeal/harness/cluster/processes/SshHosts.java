@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * has a folder, processes and firewall chains of its own. A host removes them when the run ends,
  * when the test's JVM dies, or when it has not heard from that JVM for 30 s.
  *
+ * <p>The folder is named {@code ordeal-TOKEN}, where the token identifies the run. The names of the
+ * run's firewall chains contain the same token.
+ *
  * <p>A program with a relative path, and the classes of a {@link JavaCommand}, are uploaded. Any
  * other program is the host's; see {@link #upload} and {@link #install}. If a host has no {@code
  * java}, it gets a copy of the test's runtime, which must then be for its platform.

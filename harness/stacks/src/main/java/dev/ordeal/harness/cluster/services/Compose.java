@@ -48,6 +48,9 @@ import java.util.stream.Stream;
  * <p>The key {@code tty} keeps the standard input open, but allocates no terminal. External
  * networks, secrets and configs, {@code devices}, {@code gpus} and seccomp profiles are not
  * supported.
+ *
+ * <p>The keys {@code pull_policy}, {@code logging}, {@code stop_grace_period}, {@code develop},
+ * {@code attach}, {@code annotations} and {@code domainname} have no effect.
  */
 public final class Compose {
   private final ComposeCli cli;

@@ -146,6 +146,10 @@ public final class Stack implements Backend {
    * ContainerBackend.packets()} or {@code ProcessBackend.packets()}. A process must listen on
    * {@code ${host}}, which is then also its advertised address.
    *
+   * <p>These services are not supported: stubs and running services, services with {@link
+   * Service#https()} or {@link Service#withHostName()}, replicated containers, and the local
+   * PostgreSQL, MySQL and RabbitMQ unless they are replicated.
+   *
    * @throws IllegalArgumentException if a service cannot run this way; the message has the fix
    */
   public Stack packets() {
