@@ -139,6 +139,9 @@ public final class Stores {
   /**
    * Returns a copy for a store on a consistent-hash ring. Its workload also queries each node for
    * key ownership ({@code placement}) and for its replicas ({@code holds}), and checks both.
+   *
+   * <p>Keys must be balanced over the nodes, a membership change must move few keys, and the
+   * replicas of a key must converge.
    */
   public Stores onRing() {
     return with(stores -> stores.ring = true);
