@@ -64,6 +64,19 @@ import java.util.function.Consumer;
  *       experiment lasts 10 s or longer.
  * </ul>
  *
+ * <p>A request gets experiments of its own if it occurs at least twice in the baseline, or is the
+ * first on a connection. A <em>change</em> is a request whose effect can last, such as a {@code
+ * COMMIT}. An {@code INSERT} inside a transaction is none, because a rollback undoes it.
+ *
+ * <p>An experiment that misses a required goal, such as a successor for an isolated leader, is
+ * inconclusive. One that misses a goal that a correct system may refuse, such as a restart during a
+ * partition, counts as not run.
+ *
+ * <p>A cluster's experiments name nodes instead of the leader and a follower if the baseline finds
+ * no leader, or if only some nodes are exempt from a fault. A pattern of {@code Trial.accept} or
+ * {@code Trial.exclude} may then stop matching: {@code db: isolate the leader} does not match
+ * {@code db: isolate db-2 for 12 s}.
+ *
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
  */

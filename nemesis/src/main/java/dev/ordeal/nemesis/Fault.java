@@ -310,9 +310,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * X} then stands for the rest. The name {@code any request} matches all requests but handshakes,
    * in every protocol.
    *
-   * <p>The name of an SQL commit lists at most three writes, and then ends as in {@code and 2
-   * more}. A name with only the transaction's last write, such as {@code COMMIT after UPDATE
-   * stock}, matches too, unless it is the full name of another commit.
+   * <p>The name of an SQL commit lists at most three writes, in alphabetical order, and then ends
+   * as in {@code and 2 more}. A name with only the transaction's last write, such as {@code COMMIT
+   * after UPDATE stock}, matches too, unless it is the full name of another commit.
    *
    * @param name such as {@code COMMIT after INSERT orders}, {@code HSET order:N} or {@code POST
    *     /charges/N}; a fault whose name matches nothing reports the names on its links
@@ -350,8 +350,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
 
   /**
    * Returns a fault that imitates the failover of a database with one node: the open connections
-   * become read-only or are closed, depending on {@code old}, so that the client must reconnect.
-   * With {@link Failover#GONE}, the service's name also gets a new address. No data is lost.
+   * become read-only if {@code old} is {@code READ_ONLY}, and are closed if it is {@code GONE}, so
+   * that the client must reconnect. With {@link Failover#GONE}, the service's name also gets a new
+   * address. No data is lost.
    *
    * @param old what becomes of the old primary
    */
@@ -750,8 +751,10 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * real node does not report its own time, Ordeal runs {@code date} under the same libfaketime
    * settings, provided that the server process is known to use the library.
    *
-   * <p>Without {@code withClocks()}, the Java agent skews a JVM's clock. That does not affect child
-   * processes, or a call of {@code System.currentTimeMillis} by reflection.
+   * <p>Without {@code withClocks()}, the Java agent skews a JVM's clock. That changes {@code
+   * System.currentTimeMillis}, {@code java.time}, {@code Date} and {@code Calendar}. It does not
+   * affect native code, the timestamps of files, a thread that waits until an absolute deadline,
+   * child processes, or a call of {@code System.currentTimeMillis} by reflection.
    *
    * @param offset the shift; a negative offset sets the clocks back
    * @throws IllegalArgumentException if {@code offset} is zero

@@ -165,6 +165,8 @@ public sealed interface Plan extends FaultPlan
   /**
    * Returns a plan that starts the given plan as soon as the trial does. By default, on nodes that
    * are not simulated, a plan starts only when the workload's first operation has succeeded.
+   *
+   * <p>A script, {@link #when} and {@link #whenever} do not wait for that operation either.
    */
   static Plan immediately(Plan plan) {
     return new Immediate(plan);
@@ -236,6 +238,18 @@ public sealed interface Plan extends FaultPlan
    * <p>A duration is a number and one of the units {@code ns}, {@code us}, {@code ms}, {@code s},
    * {@code min} and {@code h}, as in {@code 1.5 s}. In a trigger, {@code invoke}, {@code fail} or
    * {@code info} can replace {@code ok}.
+   *
+   * <p>A fault's other arguments follow its targets or shape, and trailing ones that have defaults
+   * may be omitted. To omit one in the middle, write all the others as {@code name=value},
+   * including the targets or shape: {@code disconnect shape=app->db count=1}. {@link
+   * Fault#withoutTraffic} is written as in {@code partition halves refuse without traffic}.
+   *
+   * <p>{@code ; then} has higher precedence than {@code ; and}.
+   *
+   * <p>These are examples of the less common schedules: {@code partition halves, 3 s of every 10 s,
+   * flapping 100 ms on 200 ms off}, {@code rolling kill all, 1 s of every 5 s}, {@code swizzle
+   * partition isolate-one, a step of 300 ms every 10 s after 2 s}, and {@code immediately: kill
+   * one, once for 1 s}.
    *
    * @throws IllegalArgumentException if the text is invalid; the message gives the position and
    *     what was expected there

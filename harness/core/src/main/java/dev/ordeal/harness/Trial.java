@@ -362,6 +362,10 @@ public final class Trial {
    * of a silent one. The experiments that need such a reaction last twice as long. By default, the
    * list of experiments measures the time. This replaces {@link #neverFailsOver}.
    *
+   * <p>In a cluster with one leader, the measured time lasts from the loss of the leader until
+   * another node leads. In any other cluster, it lasts from the pause of a node until the others
+   * have taken over its work.
+   *
    * @throws IllegalArgumentException if {@code time} is not positive, or longer than an hour
    */
   public Trial reactionTime(Duration time) {
@@ -388,8 +392,9 @@ public final class Trial {
    * no-progress}. By default, outages are only measured. This needs {@link #allExperiments}.
    *
    * <p>Ordeal misses an outage that begins only after the cluster has served and settled; a longer
-   * {@link #reactionTime} prolongs the faults. On a busy test machine, the allowed outage is
-   * multiplied by the slowdown. From a slowdown of 2 on, only a complete outage is a violation.
+   * {@link #reactionTime} prolongs the faults. It may also miss an outage that affects only a few
+   * percent of the operations. On a busy test machine, the allowed outage is multiplied by the
+   * slowdown. From a slowdown of 2 on, only a complete outage is a violation.
    *
    * @throws IllegalArgumentException if {@code nodes} is not positive
    */
@@ -419,6 +424,10 @@ public final class Trial {
    * wait for that line, and are inconclusive without it. By default, they may meet a catch-up from
    * the log alone, and the verdict lists snapshots as not tested. The nodes print as with {@link
    * #forbidLogLine}. This needs {@link #allExperiments}.
+   *
+   * <p>The follower may finish installing the snapshot before a fault takes effect, which the
+   * verdict notes. With {@code withDisks()}, the crashes always happen during the installation, but
+   * a disconnection may still come too late.
    *
    * @throws IllegalArgumentException if the expression is invalid, or matches an empty line
    */

@@ -53,7 +53,12 @@ public final class ExplorationResult {
     return searchTime;
   }
 
-  /** Returns the report that the exploration prints when it ends. */
+  /**
+   * Returns the report that the exploration prints when it ends.
+   *
+   * <p>If a single run shows why the exploration is inconclusive, the line {@code reproduce:} has
+   * the command that repeats that run.
+   */
   public String text() {
     return text;
   }

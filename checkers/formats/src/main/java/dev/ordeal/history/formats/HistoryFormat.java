@@ -53,6 +53,20 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@code jepsen.log} that has only a part of its run is never valid. Without its beginning, it
  * is inconclusive. Without its end, it can still prove a violation, but none of its reads counts as
  * the final state.
+ *
+ * <p>JSON or EDN ops may also be the items of one array. In a table, an empty cell, {@code NULL}
+ * and {@code NaN} are nil.
+ *
+ * <p>If the name of a time field has no unit, whole numbers are nanoseconds, unless they are
+ * plausible Unix times in milliseconds or microseconds. If any time has a fraction, all are
+ * seconds, or a finer unit if they would otherwise be after the year 2200.
+ *
+ * <p>If a file has only completions with their times, each operation is assumed to begin when the
+ * previous one of its client ended. If they have no times either, only the order within each client
+ * is known.
+ *
+ * <p>The nemesis operation {@code start} ends a {@code kill}. If it lists nodes, as in {@code start
+ * [n1]}, it ends the kill only on those.
  */
 public enum HistoryFormat {
   /** JSON Lines, the format of stored runs; see {@link JsonLines}. */

@@ -90,6 +90,16 @@ public record ImportOptions(
    * Returns a copy of these options in which a field has a meaning, as in {@code
    * withField("process", "client_id")}. An empty name declares that no field has that meaning.
    *
+   * <p>The input or output of one function can be a list of fields or a map. For the meaning {@code
+   * transfer.input}, the name {@code from:src,to:dst} makes a map whose {@code from} is the field
+   * {@code src}, and whose {@code to} is the field {@code dst}. An empty name declares that the
+   * function has no input. On the command line, these are {@code --field
+   * transfer.input=from:src,to:dst} and {@code --field delete.input=}.
+   *
+   * <p>The unit of a duration must be in the name of its field, as in {@code took_ms}, in its
+   * value, as in {@code 1.5ms}, or after the name, as in {@code took:ms}. A key becomes a part of
+   * the value: with the key {@code x}, a write of 1 is {@code write [x 1]}.
+   *
    * @param meaning one of process, type, f, value, input, output, key, time, start, end, duration,
    *     index and error, or the input or output of one function, such as {@code cas.input}
    * @param name a name, a path such as {@code request.key}, or several with commas between them

@@ -10,6 +10,9 @@ import java.util.Set;
  *
  * <p>{@link #join} and {@link #leave} request a change, and may return before it takes effect. In
  * virtual time, no method may wait for a response, because time advances only after it returns.
+ *
+ * <p>Ordeal waits until {@link #members} shows a change, for up to two minutes, or 5 s in a
+ * simulation.
  */
 public interface Membership {
 
