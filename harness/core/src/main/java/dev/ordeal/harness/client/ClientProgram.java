@@ -30,6 +30,14 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>In a stack, declare that main class as a service that depends on the system under test, and
+ * pass this service to {@code Stack.of} as the first argument. The following program listens for
+ * operations at its first argument, and connects to the service {@code lock} at its second:
+ *
+ * <pre>{@code
+ * Service.java("client", LockUser.class).dependsOn(lock).arguments("${address}", "${lock.address}")
+ * }</pre>
+ *
  * <p>The workload sends its operations to that program through {@link #connector}. They run one at
  * a time on a single thread, because a lock in a Java library belongs to the thread that acquired
  * it.

@@ -81,6 +81,9 @@ import org.jspecify.annotations.Nullable;
  * library does not report them, disable its retries, or list its exceptions with {@link #info}. The
  * silent retries and redirects of {@link java.net.HttpURLConnection} are recognised: a refused
  * connection then means {@code info}.
+ *
+ * <p>{@code HttpURLConnection} silently repeats a POST whose connection closed before the response,
+ * so the write may be applied twice. To prevent that, call its {@code setFixedLengthStreamingMode}.
  */
 public final class Outcomes {
   private static final Outcomes STANDARD =
