@@ -14,6 +14,7 @@ import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.history.History;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredExperiments;
@@ -258,23 +259,32 @@ class ReactionTest {
     }
   }
 
-  @Test
-  void a_split_between_independent_shards_is_not_inconclusive() {
-    String split = "cluster: split into halves";
+  @ParameterizedTest
+  @ValueSource(strings = {"n1 n4", ""})
+  void a_split_between_independent_shards_is_not_run(String leaders) {
     var rafts = Systems.named("raft", Map.of());
+    var claims = List.of(leaders.split(" "));
     Supplier<NodeProgram> nodes =
-        () ->
-            new Claiming(
-                new Independent(rafts.get()), new AtomicReference<>(), List.of("n1", "n4"));
-    Trial list =
-        list("raft")
-            .on(Clusters.simulated(6, nodes).clientsAt("n1", "n2", "n3"))
-            .reactionTime(ofSeconds(1));
+        () -> new Claiming(new Independent(rafts.get()), new AtomicReference<>(), claims);
 
-    assertThat(named(split, list).experiments())
-        .filteredOn(one -> one.name().equals(split))
-        .extracting(ExperimentResult::status)
-        .containsExactly(Status.NOT_RUN);
+    assertCutsNoUsedLink(
+        "split into halves", Clusters.simulated(6, nodes).clientsAt("n1", "n2", "n3"));
+  }
+
+  @Test
+  void a_partition_between_followers_that_exchange_no_traffic_is_not_run() {
+    assertCutsNoUsedLink(
+        "partition with the leader as the bridge",
+        Clusters.simulated(3, Systems.named("raft", Map.of())));
+  }
+
+  private void assertCutsNoUsedLink(String name, Backend cluster) {
+    String experiment = "cluster: " + name;
+
+    Run run = named(experiment, list("raft").on(cluster).reactionTime(ofSeconds(1)));
+
+    assertThat(with(Status.NOT_RUN, run)).contains(experiment);
+    assertThat(run.text()).contains("it cut no link that was in use");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.experiments.catalogue;
 
+import static dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode.AVOIDABLE;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.LONG;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.MEDIUM;
 import static dev.ordeal.nemesis.internal.experiments.catalogue.LinkExperiments.SHORT;
@@ -293,11 +294,10 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     if (half.size() < 2) {
       return Stream.of();
     }
-    // The halves may be shards that exchange no traffic.
-    boolean isSharded = service.hasRoles() && !service.hasOneLeader();
-    Procedure begun = begin("split into halves").in(Category.HANDOVER);
-    Fault cut = Fault.partition(apart(half));
-    Procedure split = isSharded ? begun.inject(cut, Instruction.Mode.AVOIDABLE) : begun.inject(cut);
+    Procedure split =
+        begin("split into halves")
+            .inject(Fault.partition(apart(half)), partial())
+            .in(Category.HANDOVER);
     if (!service.hasOneLeader()) {
       return Stream.of(served(outlasting(split, MEDIUM)).surviving());
     }
@@ -440,15 +440,14 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     ofEach(one -> impairment("drop the data from %s", one, Fault.partition(from(one.node))))
         .forEach(all::add);
     if (size > 2) {
-      Shape sides = sides(nodes().subList(0, size - 1));
-      all.add(impairment("partition with a bridge", first(), partial(sides)));
+      Fault bridge = Fault.partition(sides(nodes().subList(0, size - 1)));
+      all.add(impairment("partition with a bridge", first(), bridge, partial()));
       if (service.hasOneLeader()) {
-        Fault bridged = Fault.partition(sides(nodes().subList(1, size))).withoutTraffic();
-        all.add(impairment("partition with %s as the bridge", first(), bridged));
+        Fault ofFollowers = Fault.partition(sides(nodes().subList(1, size)));
+        all.add(impairment("partition with %s as the bridge", first(), ofFollowers, AVOIDABLE));
       }
-      all.add(
-          impairment(
-              "partition into a ring", first(), partial(among(nodes(), Shape.MAJORITIES_RING))));
+      Fault ring = Fault.partition(among(nodes(), Shape.MAJORITIES_RING));
+      all.add(impairment("partition into a ring", first(), ring, partial()));
     }
     ofLeader(this::flapping).forEach(all::add);
     if (service.hasOneLeader()) {
@@ -464,11 +463,12 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
         String.join("+", some.subList(minority(), some.size())));
   }
 
-  /** Two followers need not exchange traffic, and without roles, any nodes may be followers. */
-  private Fault partial(Shape links) {
-    return service.hasOneLeader()
-        ? Fault.partition(links)
-        : Fault.partition(links).withoutTraffic();
+  /**
+   * Returns the modes of a partition that cuts some links of the first node. Only a sole leader is
+   * sure to use them: two followers, or two shards, need not exchange traffic.
+   */
+  private Instruction.Mode[] partial() {
+    return service.hasOneLeader() ? new Instruction.Mode[0] : new Instruction.Mode[] {AVOIDABLE};
   }
 
   private Procedure flapping(Subject subject) {
@@ -555,7 +555,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     Shape links = Shape.link(Network.CLIENTS, String.join("+", nodes()));
     Fault late = Fault.deliverLate(links).atMost(Procedure.FEW);
     Procedure held =
-        begin("deliver the requests of the clients late").inject(late, Instruction.Mode.AVOIDABLE);
+        begin("deliver the requests of the clients late").inject(late, AVOIDABLE);
     return Stream.of(held.untilAffected(late).overtaking(late))
         .filter(any -> service.seen().called().contains(service.service().name()))
         .filter(any -> service.fit().offers(Fault.holdRequests(links)));

@@ -389,8 +389,10 @@ final class ExperimentSchedule {
             || (procedure.isAvoidable(ofKind)
                 && results.stream().allMatch(one -> one.impact().failure().isEmpty()));
     String kind = ProbeReason.of(why).hadNothingToAffect() || isAvoided ? "" : ofKind;
+    // The probe's advice is for a partition that the user has planned, and that needs traffic.
+    String seen = isAvoided && ofKind.equals("partition") ? "it cut no link that was in use" : why;
     return sequels.then(
-        mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", why)),
+        mark(new Missed(at.step(), kind, procedure.isOfLink() ? procedure.target() : "", seen)),
         now -> check(at));
   }
 
