@@ -71,7 +71,7 @@ class KafkaContainersIT {
       }
       var app =
           Service.java("app", Publisher.class)
-              .dependsOn(Service.container("kafka", kafka).startTimeout(START))
+              .dependsOn(Service.container("kafka", kafka))
               .arguments("${host}", "${port}", "${kafka.address}");
       try (var cluster = Clusters.open(Stack.of(app), folder)) {
         Clusters.assertKafkaIsBehindLink(cluster, "app");
@@ -82,8 +82,7 @@ class KafkaContainersIT {
   @Test
   void a_testcontainers_object_is_behind_the_link_of_an_application_in_this_jvm() throws Exception {
     try (var kafka = container();
-        var link =
-            FaultLink.between("app", Service.container("kafka", kafka).startTimeout(START))) {
+        var link = FaultLink.between("app", Service.container("kafka", kafka))) {
       kafka.start();
       try (var app = new Publisher("127.0.0.1", 0, link.address().toString());
           var cluster =

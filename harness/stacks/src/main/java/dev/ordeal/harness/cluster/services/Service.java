@@ -560,7 +560,8 @@ public final class Service {
   /**
    * Returns a copy with the given time limit for a node to become ready. The default is 30 s for
    * processes, 60 s for containers and 10 s for running services. It is 90 s for {@link #mysql},
-   * {@link #mongodb}, {@link #rabbitmq} and {@link #kafka}, and 180 s for a replicated RabbitMQ.
+   * {@link #mongodb}, {@link #rabbitmq} and {@link #kafka}, and 180 s for a replicated RabbitMQ. A
+   * Testcontainers object with a longer {@code withStartupTimeout} gets that time instead.
    */
   public Service startTimeout(Duration timeout) {
     return with(spec.nodes().withStartTimeout(timeout));

@@ -107,10 +107,7 @@ record ComposeHealth(Setting check, List<Setting> waits) {
             .plus(timeout)
             .multipliedBy(retries)
             .plus(time("start_period", inherited.get("StartPeriod")).orElse(Duration.ZERO));
-    Duration current = spec.nodes().startTimeout();
-    return current.equals(ContainerRunner.START_TIMEOUT) && longest.compareTo(current) > 0
-        ? spec.with(spec.nodes().withStartTimeout(Collections.min(List.of(longest, LONGEST_START))))
-        : spec;
+    return ContainerRunner.withTimeToStart(spec, Collections.min(List.of(longest, LONGEST_START)));
   }
 
   /** Unlike Compose, an image does not double its dollar signs. */

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Ports;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.containers.wait.strategy.LogMessageWaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
@@ -81,6 +83,16 @@ public final class ContainerInternals {
         ? ((List<?>) read(WaitAllStrategy.class, "strategies", strategy))
             .stream().flatMap(ContainerInternals::awaitedLines)
         : Stream.empty();
+  }
+
+  /** Returns the timeout of the object's wait strategy, or zero for a strategy of another type. */
+  public static Duration startupTimeout(GenericContainer<?> container) {
+    return switch (call(container, "getWaitStrategy")) {
+      case AbstractWaitStrategy one ->
+          (Duration) read(AbstractWaitStrategy.class, "startupTimeout", one);
+      case WaitAllStrategy all -> (Duration) read(WaitAllStrategy.class, "timeout", all);
+      case null, default -> Duration.ZERO;
+    };
   }
 
   /** Runs the object's wait strategy, or the check with which its class replaces it. */

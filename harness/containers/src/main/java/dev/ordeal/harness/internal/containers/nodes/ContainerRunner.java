@@ -33,8 +33,7 @@ public record ContainerRunner(
     ContainerNetwork.Settings network,
     boolean isPlain)
     implements Runner {
-  /** The default start timeout. */
-  public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   /** Creates the containers of a service. */
   public interface Source {
@@ -66,6 +65,13 @@ public record ContainerRunner(
         new ContainerRunner(
             what, containers, "/data", Optional.empty(), ContainerNetwork.Settings.DEFAULT, false);
     return new ServiceSpec(runner, NodeSettings.of(nodes, START_TIMEOUT));
+  }
+
+  /** Extends a service's default start timeout to the time that its container is given. */
+  public static ServiceSpec withTimeToStart(ServiceSpec spec, Duration time) {
+    return spec.nodes().startTimeout().equals(START_TIMEOUT) && time.compareTo(START_TIMEOUT) > 0
+        ? spec.with(spec.nodes().withStartTimeout(time))
+        : spec;
   }
 
   public ContainerRunner withData(String folder) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.model.AccessMode;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.services.KnownServer;
@@ -17,7 +18,7 @@ import org.testcontainers.containers.GenericContainer;
 /** Takes each container of a service from a supplier of the user's. */
 public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     implements ContainerRunner.Source {
-  /** Adds the ports, the network aliases and the server of a Testcontainers object to a service. */
+  /** Gives a service the ports, aliases, startup timeout and server of a Testcontainers object. */
   public static ServiceSpec described(ServiceSpec spec, GenericContainer<?> container) {
     var exposed = spec.ports().isEmpty() ? List.<Integer>of() : container.getExposedPorts();
     var aliases = container.getNetworkAliases().stream().filter(one -> !one.startsWith("tc-"));
@@ -25,7 +26,9 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     if (spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED) {
       all = exposed.isEmpty() ? all.withoutPorts() : all.withPort(LinkLayout.FIRST, exposed.get(0));
     }
-    var described = all.withPortNumbers(exposed);
+    var described =
+        ContainerRunner.withTimeToStart(
+            all.withPortNumbers(exposed), ContainerInternals.startupTimeout(container));
     return KnownServer.ofClass(container.getClass())
         .or(() -> KnownServer.ofImage(container.getDockerImageName()))
         .map(server -> server.appliedTo(described).onEngine(Engine.isLocal(container.getHost())))
