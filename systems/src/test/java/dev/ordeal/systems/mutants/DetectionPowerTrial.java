@@ -24,7 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Measures the CPU time that exploration needs to detect each mutant; see the manual. */
+/**
+ * Measures the CPU time that exploration needs to detect each mutant; see the manual.
+ *
+ * <ul>
+ *   <li>{@code -Dordeal.mutants=REGEX} selects the mutants whose whole name matches. A test fails
+ *       if none of its mutants matches, so run only {@code #mutants} or only {@code #held_out}.
+ *   <li>{@code -Dordeal.mutants.seconds} sets the search time for each mutant.
+ *   <li>{@code -Dordeal.mutants.techniques} selects the search's techniques: {@code swarm} (each
+ *       run has its own few faults), {@code events} (faults are triggered by events), both with a
+ *       comma between them, or {@code none}. The default is both.
+ * </ul>
+ */
 @Tag("long")
 @Tag("measurement")
 @Timeout(value = 12, unit = TimeUnit.HOURS)

@@ -119,7 +119,7 @@ class RecoveryMutantsTest {
     Run missed = ExperimentSelection.only(experiment, usual.on(hoarding)::run);
 
     assertThat(status(experiment, shown)).isEqualTo(Status.PASSED);
-    assertThat(shown.text()).doesNotContain("snapshotLogLine", "half-installed");
+    assertThat(shown.text()).doesNotContain("snapshotLogLine", "installs a snapshot");
     assertThat(status(experiment, missed)).isEqualTo(Status.INCONCLUSIVE);
     assertThat(missed.text()).contains("goal-missed:cluster/snapshot");
   }

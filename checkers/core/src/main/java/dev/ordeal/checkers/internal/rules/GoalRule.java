@@ -74,8 +74,9 @@ final class GoalRule {
                   .formatted(one.service()));
       case UNTIMED_SNAPSHOT ->
           Optional.of(
-              ("Each fault at a half-installed snapshot of %s: some may have come after the"
-                      + " installation. Only a crash of a node .withDisks() waits for its step.")
+              ("A fault while a follower of %s installs a snapshot: the follower may have finished"
+                      + " before the fault. With .withDisks(), crashes are sure to come in time,"
+                      + " but disconnections are not.")
                   .formatted(one.service()));
       default -> Optional.empty();
     };
