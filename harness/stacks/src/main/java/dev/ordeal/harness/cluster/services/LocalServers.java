@@ -36,6 +36,8 @@ final class LocalServers {
       </configuration>
       """;
 
+  static final String RABBITMQ_SERVER = "rabbitmq-server";
+
   private static final Duration SLOW_START = Duration.ofSeconds(90);
   static final String CLUSTER_ID = "b3JkZWFsLWxvY2FsLWthZg";
   private static final String BROKER_CLASS = "kafka.Kafka";
@@ -110,7 +112,7 @@ final class LocalServers {
 
   static Service rabbitmq(String name) {
     var mapper = new InstalledServer("epmd", InstalledPrograms::epmd, LaunchSteps.PLAIN);
-    var steps = new InstalledServer("rabbitmq-server", InstalledPrograms::rabbitmq, mapper);
+    var steps = new InstalledServer(RABBITMQ_SERVER, InstalledPrograms::rabbitmq, mapper);
     var service =
         Service.process(name, "/bin/sh", "-c", WITH_EPMD, mapper.program(), steps.program())
             .port(5672)

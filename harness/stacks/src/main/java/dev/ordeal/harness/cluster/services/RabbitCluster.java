@@ -150,7 +150,7 @@ final class RabbitCluster {
 
   /** Returns the port mapper and the server, with the user's arguments from a single node. */
   private static List<String> programs(List<String> command) {
-    int server = command.indexOf("rabbitmq-server");
+    int server = command.indexOf(LocalServers.RABBITMQ_SERVER);
     return Stream.concat(Stream.of("epmd"), command.stream().skip(server)).toList();
   }
 
