@@ -20,7 +20,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * which start this class with the module's test class path.
  */
 public final class LongTests {
-  private static final String TAGS = "(long & !measurement) | benchmark";
+  private static final String TAGS = "long & !measurement";
 
   private LongTests() {}
 
