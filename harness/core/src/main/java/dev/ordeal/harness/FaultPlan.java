@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 /**
  * Specifies which faults are injected during a trial, and when. A plan is data, and its text is
  * stored with the run.
+ *
+ * <p>An implementation of your own has two limits. Ordeal cannot shrink its failing runs to fewer
+ * faults, and {@code -Dordeal.plan} cannot parse its text.
  */
 public interface FaultPlan {
 

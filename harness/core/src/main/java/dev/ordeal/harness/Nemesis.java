@@ -37,7 +37,8 @@ public interface Nemesis {
    * Executes a nemesis operation.
    *
    * @return a description of what was done, as plain data; it becomes the value of the {@code info}
-   *     completion in the history
+   *     completion in the history. To confirm that an injection took effect, return a map whose key
+   *     {@code bit} has the value true.
    */
   @Nullable Object invoke(Op op, Cluster cluster) throws Exception;
 

@@ -77,6 +77,9 @@ public record CustomFault(String name, Injection injection, Probe probe, Set<Fau
    *   <li>{@code ADDS_MEMBER}, {@code REMOVES_MEMBER}: a node that is no member in the end need not
    *       recover.
    * </ul>
+   *
+   * <p>The default plan leaves out a fault with {@code DAMAGES_DATA}, {@code ERASES_DATA} or {@code
+   * LEAVES_DAMAGE}.
    */
   public static CustomFault of(
       String name, Injection injection, Probe probe, FaultTrait... traits) {

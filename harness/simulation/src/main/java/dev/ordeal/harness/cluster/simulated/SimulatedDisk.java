@@ -28,6 +28,11 @@ public interface SimulatedDisk {
   /**
    * Makes all earlier writes durable, like an asynchronous fsync, and then runs {@code synced}. If
    * the sync fails, the node crashes instead.
+   *
+   * <p>A simulated node cannot block. If a library expects a blocking {@code flush()}, let that
+   * call start a sync and return at once. Queue the messages that the library sends from then on,
+   * and send them from {@code synced}. No other node or client then learns of a write that a crash
+   * can still lose.
    */
   void sync(Runnable synced);
 }
