@@ -47,6 +47,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives the clients and the nemesis through the phases of a trial, and records the history. The
  * phases are the main phase with faults, the final heal, and the final phase.
+ *
+ * <p>An aborted or interrupted run still heals its faults. Work that the abort left unfinished is
+ * not a violation. If the final heal fails, the run aborts. The exception is a node that does not
+ * start again, which is the anomaly {@code failed-restart}.
+ *
+ * <p>The final heal begins without waiting for the nemesis operations in flight. Waiting could
+ * deadlock: a restarted node may be unable to become ready until a partition is healed. The final
+ * heal does wait for those operations before it completes.
  */
 final class Driver {
   /** How long a failed trial waits for the nemesis to become free for the final heal. */
