@@ -13,7 +13,6 @@ import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
-import dev.ordeal.harness.client.ClientProgram;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
@@ -23,13 +22,11 @@ import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.history.History;
 import dev.ordeal.toxiproxy.junit.ToxiproxyExtension;
-import dev.ordeal.workloads.Clients;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -98,16 +95,6 @@ final class Fragments {
           .ports("peer")
           .role("sentinel", "n4", "n5", "n6")
           .clientsAt("n1", "n2", "n3");
-    }
-  }
-
-  static final class LockUser {
-    static Lock connect(String address) {
-      throw new UnsupportedOperationException(address);
-    }
-
-    public static void main(String[] arguments) throws IOException {
-      ClientProgram.serve(arguments[0], Clients.lock(connect(arguments[1])));
     }
   }
 

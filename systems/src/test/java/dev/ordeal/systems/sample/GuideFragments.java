@@ -126,11 +126,6 @@ final class GuideFragments {
     return prepared;
   }
 
-  static Service initialData() {
-    return Service.process("app", "json-server", "--host=${host}", "--port=${port}", "db.json")
-        .initialFile("db.json", "{\"posts\": []}");
-  }
-
   static Stack worker() {
     Service db = Service.postgres("db");
     Service api =
