@@ -1,6 +1,11 @@
 package dev.ordeal.checkers.anomalies;
 
+import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
+import dev.ordeal.checkers.internal.catalogue.SharedFix;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Renders {@link AnomalyTable} as the manual's page docs/reference/anomalies.md. */
 final class AnomalyPage {
@@ -8,20 +13,22 @@ final class AnomalyPage {
       """
       # Anomalies
 
-      This page lists the anomalies that the built-in checkers report. `ordeal explain NAME` \
-      prints the meaning and the usual causes of one.
-      Another page has the [usual fixes](../running/failures.md#usual-fixes). A name that is not \
-      listed here comes from your own model or checker.
+      This page lists the anomalies that the built-in checkers report, with their usual causes \
+      and fixes. `ordeal explain NAME` prints the entry of one anomaly.
+      A fix that applies to several anomalies links to its explanation under [Shared \
+      fixes](#shared-fixes), at the end of this page.
 
-      To expect an anomaly in a test, pass its name to `assertAnomaly`. One violation may fit \
-      several names: a `hung-call` is also
-      `no-progress`. The verdict reports the most specific name, and may list the others as \
-      `other-names`. `assertAnomaly` accepts both.
+      A name that is not listed here comes from your own model or checker. In that case, find the \
+      anomaly whose meaning matches the verdict's witness.
 
-      The column *aliases* helps you to find an anomaly that you know from the literature or from \
-      another tool. It also lists former and more
-      general names. Codes such as G1a, P4 and A5A are those of Adya and of Berenson et al. \
-      `assertAnomaly` does not match by alias.
+      An anomaly may also be intended. If your system does not claim the guarantee, [check a \
+      weaker one](../writing/workloads.md#choose-the-guarantee).
+      If you cannot fix the bug yet, [accept it](../writing/tolerating.md#accept-a-known-bug).
+
+      The column *aliases* has the names from the literature and from other tools, and former or \
+      more general names. Codes such as G1a and P4 are those of
+      Adya and of Berenson et al. `assertAnomaly` does not match an alias. It matches the name in \
+      the verdict, and any name that the verdict lists as `other-names`.
 
       The tables use these terms, besides those of the [glossary](glossary.md):
 
@@ -37,6 +44,13 @@ final class AnomalyPage {
       | time bound | How long an [election, a failure detector or a \
       router](built-in-workloads.md#elections-failure-detectors-and-routes) may take to react. \
       You pass it to the workload. |
+      """;
+
+  private static final String TRANSACTIONS = "Transactions and ordering";
+
+  /** Follows the table of {@link #TRANSACTIONS}. */
+  private static final String EXAMPLES =
+      """
 
       [Isolation levels](isolation.md#levels) has examples of the common anomalies of \
       transactions. The next table shows the rarer ones. T1 to T4
@@ -62,18 +76,30 @@ final class AnomalyPage {
 
   static String text() {
     var page = new StringBuilder(HEAD);
-    String topic = "";
-    for (AnomalyKind kind : AnomalyTable.all()) {
-      if (!kind.topic().equals(topic)) {
-        topic = kind.topic();
-        page.append("\n## ").append(topic).append("\n\n");
-        page.append("| name | meaning | usual causes | aliases |\n|---|---|---|---|\n");
-      }
-      page.append(
-          "| `%s` | %s | %s | %s |\n"
-              .formatted(kind.name(), kind.meaning(), kind.causes(), others(kind)));
-    }
+    AnomalyTable.all().stream()
+        .collect(Collectors.groupingBy(AnomalyKind::topic, LinkedHashMap::new, Collectors.toList()))
+        .forEach((topic, kinds) -> {
+          page.append("\n## ").append(topic).append("\n\n");
+          page.append("| name | meaning | usual causes | usual fix | aliases |\n");
+          page.append("|---|---|---|---|---|\n");
+          kinds.forEach(kind -> page.append(row(kind)));
+          page.append(topic.equals(TRANSACTIONS) ? EXAMPLES : "");
+        });
+    page.append("\n## Shared fixes\n");
+    SharedFix.ALL.forEach(
+        fix -> page.append("\n### %s\n\n%s\n".formatted(fix.title(), fix.text())));
     return page.toString();
+  }
+
+  private static String row(AnomalyKind kind) {
+    String fix = SharedFix.replaceIn(AnomalyCatalogue.fixOf(kind.name()), AnomalyPage::link);
+    return "| `%s` | %s | %s | %s | %s |\n"
+        .formatted(kind.name(), kind.meaning(), kind.causes(), fix, others(kind));
+  }
+
+  private static String link(String words, SharedFix fix) {
+    String anchor = fix.title().toLowerCase(Locale.ROOT).replace("'", "").replace(' ', '-');
+    return "[%s](#%s)".formatted(words, anchor);
   }
 
   private static String others(AnomalyKind kind) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
+import dev.ordeal.checkers.internal.catalogue.SharedFix;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.linearizable.fuzz.Dice;
 import dev.ordeal.checkers.linearizable.fuzz.RandomHistory;
@@ -146,6 +148,21 @@ class AnomalyTableTest {
       }
     }
     return literals;
+  }
+
+  @Test
+  void every_anomaly_has_a_fix() {
+    assertThat(AnomalyTable.all())
+        .filteredOn(kind -> AnomalyCatalogue.fixOf(kind.name()).isBlank())
+        .as("add a fix to anomalies.txt")
+        .isEmpty();
+  }
+
+  @Test
+  void the_fixes_refer_to_each_shared_fix_and_to_no_other() {
+    assertThat(AnomalyCatalogue.ENTRIES.values())
+        .flatMap(entry -> SharedFix.in(entry.fix()))
+        .hasSameElementsAs(SharedFix.ALL);
   }
 
   @Test
