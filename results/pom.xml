@@ -58,7 +58,7 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The command explain prints the rows of these pages. -->
+            <!-- The command explain prints the rows of this page. -->
             <id>finding-codes</id>
             <phase>process-resources</phase>
             <goals>
@@ -71,7 +71,6 @@
                   <directory>../docs/reference</directory>
                   <includes>
                     <include>finding-codes.md</include>
-                    <include>experiments.md</include>
                   </includes>
                 </resource>
               </resources>

@@ -39,6 +39,12 @@ class ReferenceTablesTest {
   private static final Pattern FACTORY =
       Pattern.compile(COMMENT + "public static Fault (\\w+\\([^)]*\\))");
 
+  private static final String FIX = " <p>Fix: ";
+
+  /** Matches the placeholders, calls and qualified names in a hint, which is plain text. */
+  private static final Pattern CODE_IN_HINT =
+      Pattern.compile("\\$\\{[^}]+}|\\w*(?:\\.\\w+(?:\\([^()]*\\))?)+");
+
   /** An argument of each type, with which a factory returns some fault of its kind. */
   private static final List<Object> ARGUMENTS =
       List.of(
@@ -69,12 +75,24 @@ class ReferenceTablesTest {
                           .name()
                           .toLowerCase(Locale.ROOT)
                           .replace('_', ' '),
-                      constant.getValue(),
-                      cause.hint().isEmpty() ? "see the message" : cause.hint())));
+                      constant.getValue().split(FIX, -1)[0],
+                      fix(cause, constant.getValue()))));
     }
     // One cause is deprecated.
     assertThat(rows).hasSize(Cause.values().length - 1);
     assertTable("finding-codes.md", row("code", "category", "meaning", "fix"), rows);
+  }
+
+  /** Returns the fix in the comment of a cause, or else the hint that verdicts print. */
+  private static String fix(Cause cause, String comment) {
+    if (comment.contains(FIX)) {
+      return comment.substring(comment.indexOf(FIX) + FIX.length());
+    }
+    assertThat(cause.hint())
+        .as("give %s a hint, or \"%s\" in its comment", cause, FIX)
+        .isNotEmpty();
+    String hint = CODE_IN_HINT.matcher(cause.hint()).replaceAll("`$0`");
+    return Character.toUpperCase(hint.charAt(0)) + hint.substring(1) + ".";
   }
 
   @Test
@@ -151,7 +169,7 @@ class ReferenceTablesTest {
               .replaceAll("\\s*\\n\\s*\\*", " ")
               .replaceAll("\\s+", " ")
               .strip()
-              .replaceAll("\\{@(?:code |link #?)([^}]+)}", "`$1`")
+              .replaceAll("\\{@(?:code |link #?)((?:[^{}]|\\{[^{}]*})+)}", "`$1`")
               .replaceAll("\\{@linkplain [^ (]+(?:\\([^)]*\\))? ([^}]+)}", "$1");
       if (!text.contains("@deprecated")) {
         comments.put(found.group(2), text);

@@ -31,11 +31,18 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     FAULT_MISSED
   }
 
-  /** Why evidence is missing. Each cause has a stable {@linkplain #code code}. */
+  /**
+   * Why evidence is missing. Each cause has a stable {@linkplain #code code}. Its usual fix is in
+   * its description, or else is its {@link #hint}.
+   */
   public enum Cause {
     /**
      * A function, such as {@code write}, had to succeed in some part of the run, but no client
      * invoked it there.
+     *
+     * <p>Fix: Make the generator invoke that function. If it was missing only after the final heal,
+     * add a final generator to the workload. If it was missing only before, during or after a
+     * fault, move that fault or run for longer.
      */
     NOT_INVOKED(
         Category.UNEXERCISED,
@@ -44,6 +51,11 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * Clients invoked a function, such as {@code write}, but it never succeeded in a part of the
      * run in which it must, such as after the final heal.
+     *
+     * <p>Fix: Look at the function's results in {@code history.jsonl}. If many have the same error,
+     * correct the client. If there were few attempts, run for longer or raise {@code .pace(...)}.
+     * If it fails only after the faults, read the nodes' logs, or raise {@code .recovery(...)}. If
+     * it need not succeed, add {@code expectsNothingOf} to the workload.
      */
     NO_SUCCESS(
         Category.UNEXERCISED,
@@ -54,7 +66,12 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.UNEXERCISED,
         Kind.FAULT,
         "heal the fault, and keep the clients running until an operation succeeds again"),
-    /** A fault was never applied, because no node matched its targets. */
+    /**
+     * A fault was never applied, because no node matched its targets.
+     *
+     * <p>Fix: Check that the nodes which the fault targets exist. To target the leader, add {@code
+     * .leaderWhen(...)} to the service or the backend.
+     */
     NO_TARGET(
         Category.FAULT_MISSED,
         Kind.FAULT,
@@ -68,6 +85,9 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * Clients kept invoking a function, but it succeeded in few of the intervals between faults, so
      * most faults tested nothing.
+     *
+     * <p>Fix: Leave more time between faults, or find out why the clients do not recover. If the
+     * function may keep failing, add {@code expectsNothingOf} to the workload.
      */
     HARDLY_EXERCISED(
         Category.UNEXERCISED,
@@ -76,6 +96,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * The run did not reach its end: it was killed, lost a machine, was aborted by an error, or
      * could not run an experiment.
+     *
+     * <p>Fix: Remove the error that the message names, and run the trial again. If the run was
+     * killed, give the job more time or memory. {@code ordeal recheck RUN} checks the part of the
+     * history that was stored.
      */
     INTERRUPTED(Category.INCOMPLETE, Kind.RUN, ""),
     /** Clients never reached a node. */
@@ -109,61 +133,120 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * The checker cannot interpret the history. For example, an operation has an unknown name, or a
      * result has the wrong format.
+     *
+     * <p>Fix: Make the client record the operation names and result formats that the checker
+     * expects, or define the operation in your model. For a history file, check with {@code
+     * --preview} how its fields are read.
      */
     UNREADABLE_HISTORY(Category.INCOMPLETE, Kind.CHECK, ""),
-    /** The history contains no client operations. */
+    /**
+     * The history contains no client operations.
+     *
+     * <p>Fix: Check that the workload's generator produces operations, and that the trial's {@code
+     * time} lets them start. For a history file, check with {@code --preview} how its lines are
+     * read.
+     */
     NO_OPERATIONS(Category.UNDECIDED, Kind.RUN, ""),
     /**
      * Ordeal has no measurement for one of the run's obligations, such as that a node recovered,
      * and no other finding says why. The message names the obligation.
+     *
+     * <p>Fix: Look for an error on the verdict's line {@code problem:} and in the nodes' logs, and
+     * run the trial again.
      */
     NOT_MEASURED(
         Category.UNDECIDED,
         Kind.RUN,
         "look for a problem: line or an error in the nodes' logs, and run the trial again"),
-    /** A check reached its limit of time, steps or memory. */
+    /**
+     * A check reached its limit of time, steps or memory. For example, one key has too many
+     * concurrent writes for the search for a linearizable order.
+     *
+     * <p>Fix: Use more keys, fewer clients or a shorter run, and write each value only once.
+     * Alternatively, raise the limit: {@code .stepTimeout(...)} for a trial's time, {@code
+     * --within} for the command line's time, or {@code -Xmx} for memory.
+     */
     CHECK_GAVE_UP(Category.UNDECIDED, Kind.CHECK, ""),
     /**
      * The history neither proves nor rules out a violation. For example, two transactions wrote the
      * same value, so it is unknown which one a read saw.
+     *
+     * <p>Fix: Remove the ambiguity that the message names. For reads and transactions, write each
+     * value only once. For an election, return the term and give each node a client. For a lock,
+     * pass its lease to the workload, and let {@code acquire} throw when it loses its connection.
+     * For a counter, use {@code withinBounds()}.
      */
     CHECK_UNDECIDED(Category.UNDECIDED, Kind.CHECK, ""),
-    /** The history lacks the operations or faults that a check needs. */
+    /**
+     * The history lacks the operations or faults that a check needs. For example, no write was
+     * acknowledged, or no request was repeated to test its idempotence.
+     *
+     * <p>Fix: If the message names an operation that never succeeded, look at its errors in {@code
+     * history.jsonl}, and correct the client. If it names a situation that never arose, run for
+     * longer, raise {@code .pace(...)}, or make the faults last longer.
+     */
     NOTHING_TO_CHECK(Category.UNDECIDED, Kind.CHECK, ""),
     /**
      * The reads after the final heal did not return the state that the checker needs, for example
      * because they all failed.
+     *
+     * <p>Fix: If the final reads failed, find the reason in the nodes' logs. If the system is only
+     * slow, raise {@code .recovery(...)}. In a workload of your own, let the final generator read
+     * every key. A history file must end with a heal, followed by reads.
      */
     FINAL_STATE_UNKNOWN(Category.UNDECIDED, Kind.CHECK, ""),
     /**
      * Ordeal double-checked a checker's result or your model, and found a contradiction. The bug is
      * in the model or in Ordeal, not in the system under test.
+     *
+     * <p>Fix: If you wrote the model, correct the mistake that the message names. Otherwise, report
+     * a bug in Ordeal, and attach the run's directory.
      */
     CHECKER_DEFECT(Category.INCOMPLETE, Kind.CHECK, ""),
     /**
      * A custom checker reported that the run tested too little, and gave only a text and no code.
      * The message is that text. Runs that an earlier version of Ordeal stored can have this code
      * too.
+     *
+     * <p>Fix: Change the workload or the plan so that the run does what the checker's text
+     * requires. If that is only rare, run for longer or raise {@code .pace(...)}.
      */
     CHECKER_REQUIREMENT(Category.UNEXERCISED, Kind.CHECK, ""),
     /**
      * An observer kept failing, or may have returned only some of its rows, so a missing row proves
      * nothing.
+     *
+     * <p>Fix: If the observer throws or times out, correct it, or raise {@code observerTimeout}.
+     * Make it return all rows, without a limit or pages. If it is correct, check that the service
+     * which it reads has restarted, or raise {@code .recovery(...)}.
      */
     OBSERVER_FAILED(Category.UNDECIDED, Kind.OBSERVER, ""),
     /**
      * An observer seems to read the wrong data. For example, it never returns the id of an action,
      * or its invariant is violated before the first action.
+     *
+     * <p>Fix: Correct the observer's query, so that it returns the id of each action. Check the
+     * spelling of the declared states. Start with data that meets the invariants, and reset all
+     * observed stores together. If the query is right, check that the consumer which writes those
+     * rows is running.
      */
     OBSERVER_MISMATCH(Category.MISWIRED, Kind.OBSERVER, ""),
     /**
      * Rows that belong to none of Ordeal's actions appeared or vanished. Ordeal cannot tell whether
      * a fault caused that, or the application does it by design.
+     *
+     * <p>Fix: If the application adds or removes such rows by design, declare patterns for their
+     * ids with {@code otherWriters} on the workload. Otherwise, find out what changed them: a
+     * restart may have duplicated or deleted rows.
      */
     FOREIGN_ROWS(Category.UNDECIDED, Kind.CHECK, ""),
     /**
      * The server generates the ids, and a row has an id that no client received. The row may belong
      * to a request whose response was lost, which is correct, or be a duplicate.
+     *
+     * <p>Fix: Send the action's id in a field of the request. Then add {@code matchedBy} with an
+     * observer that returns the generated id and that field, such as {@code sql.rows("select id,
+     * title from notes")}.
      */
     UNMATCHED_IDS(Category.UNDECIDED, Kind.CHECK, ""),
     /**
@@ -184,11 +267,19 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Kind.RECOVERY,
         "the restart may have hidden a dead thread or a leak: run the earlier fault alone. If the"
             + " system is merely slow, raise .recovery(...)"),
-    /** No client used a node, so its state was not checked. */
+    /**
+     * No client used a node, so its state was not checked.
+     *
+     * <p>Fix: Raise {@code .concurrency(...)} to at least the number of nodes. In a workload of
+     * your own, let the final generator poll each node, for example with {@code FinalPolls.of(op)}.
+     */
     NODE_UNUSED(Category.UNEXERCISED, Kind.RECOVERY, ""),
     /**
      * The clients seem to talk to some other server than the trial's nodes, so the faults cannot
      * affect them.
+     *
+     * <p>Fix: Connect the client to {@code node.address()}. If you passed your own code to {@code
+     * .kills(...)}, check that it really stops the node.
      */
     NODES_BYPASSED(Category.MISWIRED, Kind.RUN, ""),
     /** The run ended before a planned fault was injected. */
@@ -200,7 +291,15 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Kind.FAULT,
         "read the log of the node that is down, unless another fault killed it; if a service exits"
             + " on errors by design, use Service.restartsOnExit()"),
-    /** No probe confirmed that a fault took effect. */
+    /**
+     * No probe confirmed that a fault took effect.
+     *
+     * <p>Fix: The message has the probe's last observation. If the fault ended before its probe
+     * did, lengthen it with {@code .lasting(...)}, or reduce the machine's load. If the server did
+     * not respond to the probe, set a {@code .probe(...)} to which it responds. If a link carried
+     * no traffic, check that its sender uses the link's address. If that link is idle by design,
+     * exclude the experiment, or add {@code withoutTraffic()} to your fault.
+     */
     FAULT_UNCONFIRMED(
         Category.FAULT_MISSED,
         Kind.FAULT,
@@ -213,11 +312,19 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * The faults did not put the guarantee to the test. For example, all were shorter than a lock's
      * lease, or none forced an election.
+     *
+     * <p>Fix: For a lock, make the faults last longer than its lease. For an election, kill the
+     * leader, and isolate it for longer than an election takes. For work that is done in batches,
+     * run for several periods of its consumer.
      */
     FAULT_TOO_WEAK(Category.FAULT_MISSED, Kind.FAULT, ""),
     /**
      * An experiment's fault took effect, but the situation that it was meant to cause did not
      * arise. For example, no other node replaced an isolated leader.
+     *
+     * <p>Fix: The finding ends with the name of the goal, as in {@code goal-missed:db/successor}.
+     * Each goal has its own fix in the table of goals, which {@code ordeal explain} prints if you
+     * pass it the whole finding.
      */
     GOAL_MISSED(Category.FAULT_MISSED, Kind.FAULT, ""),
     /** A fault waited for a trigger, such as a log line, that never occurred. */
@@ -228,6 +335,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * A node connected directly to another one, and not through Ordeal's proxy, so the network
      * faults missed that traffic.
+     *
+     * <p>Fix: Give the sender the link's address: a placeholder such as {@code ${db.address}}, or
+     * {@code place.peers()} in Java. If the receiver advertises an address to its clients, make it
+     * advertise the link's address, or add {@code packets()} to the backend.
      */
     LINK_BYPASSED(
         Category.MISWIRED,
@@ -237,6 +348,11 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * Traffic may have gone around a link's proxy: Ordeal saw signs of a direct connection, or
      * could not look for one.
+     *
+     * <p>Fix: Let the sender use only the link's address. If a thread of your test connects
+     * directly, move that work into an observer. If the nodes advertise their own addresses, add
+     * {@code packets()} to the backend. If the direct connections belong to some other program,
+     * waive the finding.
      */
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
     /**
@@ -252,16 +368,28 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * The plan should have tested a link, but no fault took effect on it, for example because it
      * carried no traffic.
+     *
+     * <p>Fix: If the link carried no traffic, configure the sender with the placeholder of the
+     * receiver's address, and let the workload cause calls on that link. If the run ended before
+     * the link's turn, raise the trial's {@code time}.
      */
     LINK_UNTESTED(Category.FAULT_MISSED, Kind.LINK, ""),
     /**
      * One service called another, but the plan had no faults for that link, or no HTTP errors.
      * Usually a declaration such as {@code dependsOn} or {@code http()} is missing.
+     *
+     * <p>Fix: Declare the dependency with {@code dependsOn} on the calling service. If Ordeal does
+     * not start the receiver, declare it with {@code Service.running}. Add {@code http()} or {@code
+     * https()} to a receiver that uses that protocol. In a plan of your own, include {@code
+     * Plan.dependenciesOf(...)}.
      */
     LINK_UNPLANNED(Category.UNEXERCISED, Kind.LINK, ""),
     /**
      * The nodes' data folders were empty at every power loss, so no write could be lost. The nodes
      * probably keep their files elsewhere.
+     *
+     * <p>Fix: Configure each node to keep its files in the folder that Ordeal gives it: {@code
+     * ${data}} in a command line, or {@code place.data()} in Java.
      */
     DISKS_BYPASSED(Category.MISWIRED, Kind.FAULT, "keep the nodes' data in place.data()"),
     /**
@@ -283,6 +411,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * A client hung on a silenced connection. In production, TCP keep-alive might end that hang.
      * Here it could not, because Ordeal was unable to drop the client's packets.
+     *
+     * <p>Fix: Set a socket timeout in the client. To test whether keep-alive ends the hang, run the
+     * client as a process on Linux. If you waive this finding, Ordeal reports the hang as a
+     * violation.
      */
     SILENCE_UNDETECTABLE(
         Category.NOT_RECOVERED,
@@ -292,16 +424,27 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /**
      * A sweep did not inject its faults at all the I/O calls that it should test, for example
      * because the run's time was up.
+     *
+     * <p>Fix: If the time was up, raise the trial's {@code time}, or narrow the sweep. If a node
+     * stayed down, read its log. If no thread reached a point, check the sweep's nodes, packages
+     * and method names.
      */
     SWEEP_INCOMPLETE(Category.UNEXERCISED, Kind.SWEEP, ""),
     /**
      * A sweep may have missed some of a node's I/O. For example, native code did it, or {@code
      * Sweep.in} names the wrong package.
+     *
+     * <p>Fix: Check the package name in {@code Sweep.in}. A sweep cannot see the I/O of native
+     * code, memory mappings, asynchronous channels or child processes. Test such I/O with crashes
+     * and network faults on a schedule, and waive the finding.
      */
     SWEEP_BLIND(Category.MISWIRED, Kind.SWEEP, ""),
     /**
      * The trial uses {@code forbidLogLine}, but Ordeal could not read the whole log of a node, and
      * may have missed a forbidden line.
+     *
+     * <p>Fix: The message says why the log is incomplete. If you cannot change that, pass only the
+     * names of the other nodes to {@code forbidLogLine}.
      */
     LOG_INCOMPLETE(
         Category.UNDECIDED,

@@ -3,6 +3,8 @@ package dev.ordeal.results.cli;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.anomalies.AnomalyKind;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
+import dev.ordeal.checkers.internal.catalogue.SharedFix;
 import dev.ordeal.results.report.internal.text.Screen;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,17 +22,17 @@ import picocli.CommandLine.Spec;
 /** The {@code explain} command: prints the manual's entry for an anomaly or a finding. */
 @Command(
     name = "explain",
-    description =
-        "Explains an anomaly or a finding that a verdict names, with its causes or its fix.",
+    description = "Explains an anomaly or a finding that a verdict names, with its usual fix.",
     mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
-  /** The build copies these pages of the manual. The table of codes is generated from the code. */
+  /** The build copies this page of the manual. The table of codes is generated from the code. */
   private static final String FINDINGS = "finding-codes.md";
 
-  private static final String GOALS = "experiments.md";
-
-  /** The number of cells after the code in the table of codes. The table of examples has two. */
+  /** The number of cells after the code in the table of codes. */
   private static final int CELLS_OF_CODE = 3;
+
+  /** The number of cells after the name in the table of goals. */
+  private static final int CELLS_OF_GOAL = 2;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -68,38 +70,42 @@ final class ExplainCommand implements Callable<Integer> {
     screen.line(kind.name() + " is an anomaly, which makes a run INVALID");
     screen.cause("meaning:     ", plain(kind.meaning()));
     screen.cause("causes:      ", plain(kind.causes()));
+    String fix = AnomalyCatalogue.fixOf(kind.name());
+    screen.cause("fix:         ", plain(SharedFix.replaceIn(fix, (words, _) -> words)));
+    SharedFix.in(fix)
+        .forEach(one -> screen.cause("how:         ", one.title() + ": " + plain(one.text())));
   }
 
   private void addFinding(Screen screen, String name) throws IOException {
-    List<List<String>> rows = rows(FINDINGS, name);
-    if (rows.isEmpty() || rows.getFirst().size() != CELLS_OF_CODE) {
+    List<String> finding = row(name, CELLS_OF_CODE);
+    if (finding.isEmpty()) {
       return;
     }
-    List<List<String>> goals =
-        name.equals(Gap.Cause.GOAL_MISSED.code())
-            ? rows(GOALS, code.replaceFirst(".*/", "").replace(",", ""))
-            : List.of();
-    // A goal or an example has a more specific fix than the table of codes.
-    List<String> specific = goals.isEmpty() ? rows.getLast() : goals.getFirst();
     screen.line(name + " is a finding, which makes a run INCONCLUSIVE");
-    screen.cause("category:    ", rows.getFirst().get(0));
-    screen.cause("meaning:     ", rows.getFirst().get(1));
-    if (rows.size() > 1 || !goals.isEmpty()) {
-      screen.cause(goals.isEmpty() ? "example:     " : "goal:        ", specific.getFirst());
+    screen.cause("category:    ", finding.get(0));
+    screen.cause("meaning:     ", finding.get(1));
+    List<String> goal =
+        name.equals(Gap.Cause.GOAL_MISSED.code())
+            ? row(code.replaceFirst(".*/", "").replace(",", "").strip(), CELLS_OF_GOAL)
+            : List.of();
+    if (!goal.isEmpty()) {
+      screen.cause("goal:        ", goal.getFirst());
     }
-    screen.cause("fix:         ", specific.getLast());
+    screen.cause("fix:         ", (goal.isEmpty() ? finding : goal).getLast());
   }
 
-  /** Returns the other cells of each table row that begins with a code. */
-  private static List<List<String>> rows(String page, String code) throws IOException {
-    String start = "| `" + code + "` | ";
-    try (InputStream in = ExplainCommand.class.getResourceAsStream(page)) {
+  /** Returns the cells after a name, in the row that has so many of them; empty if none has. */
+  private static List<String> row(String name, int size) throws IOException {
+    String start = "| `" + name + "` | ";
+    try (InputStream in = ExplainCommand.class.getResourceAsStream(FINDINGS)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> line.startsWith(start))
           .map(row -> plain(row.substring(start.length(), row.length() - " |".length())))
           .map(cells -> List.of(cells.split(" \\| ", -1)))
-          .toList();
+          .filter(cells -> cells.size() == size)
+          .findFirst()
+          .orElse(List.of());
     }
   }
 

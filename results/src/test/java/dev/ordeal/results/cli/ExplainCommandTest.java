@@ -29,7 +29,7 @@ class ExplainCommandTest {
   void a_finding_has_a_meaning_and_a_fix(Cause cause) {
     assertThat(explained(cause.code() + ":app->db", ExitCode.VALID))
         .contains(cause.code() + " is a finding", "meaning: ", "fix: ")
-        .doesNotContain("](", "`");
+        .doesNotContain("](", "`", "{@", "see the message");
   }
 
   @Test
@@ -39,19 +39,23 @@ class ExplainCommandTest {
             assertThat(explained("goal-missed:db/" + PlainFields.word(goal), ExitCode.VALID))
                 .contains("goal: ", "fix: "));
     assertThat(explained("goal-missed:db/survival", ExitCode.VALID)).contains("CPU");
+    assertThat(explained("goal-missed:db/successor", ExitCode.VALID)).contains("neverFailsOver");
   }
 
   @Test
-  void an_anomaly_has_a_meaning_and_causes() {
+  void an_anomaly_has_a_meaning_causes_and_a_fix() {
     assertThat(AnomalyTable.all())
         .allSatisfy(kind ->
             assertThat(explained(kind.name(), ExitCode.VALID))
-                .contains(kind.name() + " is an anomaly", "meaning: ", "causes: "));
+                .contains(kind.name() + " is an anomaly", "meaning: ", "causes: ", "fix: ")
+                .doesNotContain("[", "`"));
+    assertThat(explained("hung-call", ExitCode.VALID))
+        .contains("fix: Give each call a timeout.", "Set a connect timeout");
     assertThat(explained("G1a", ExitCode.VALID)).contains("aborted-read is an anomaly");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"stale-reed", "", ":db", "code"})
+  @ValueSource(strings = {"stale-reed", "", ":db", "code", "successor"})
   void an_unknown_code_is_a_usage_error(String code) {
     assertThat(explained(code, ExitCode.USAGE)).contains("is no built-in anomaly or finding");
   }
