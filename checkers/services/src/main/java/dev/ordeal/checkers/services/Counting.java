@@ -220,11 +220,17 @@ enum Counting {
   private static Anomaly outOfBounds(String name, Object key, Tally tally, ClientOperation read) {
     var gap = tally.gap(read);
     var witness = ClientOperation.witness(Stream.concat(gap.shown(), Stream.of(read)));
-    return new Anomaly(name, explanation(key, tally, read, gap), witness);
+    return new Anomaly(
+        name, explanation(key, tally, read, gap), witness, List.of(), read.response());
   }
 
   private static String explanation(Object key, Tally tally, ClientOperation read, Tally.Gap gap) {
     ClientOperation before = gap.before();
+    ClientOperation after = gap.after();
+    String end =
+        after.response().index() == read.response().index()
+            ? "this read"
+            : after.who() + " of " + Tally.count(after);
     return "%s%s returns %d, but %s%s"
         .formatted(
             counter(key),
@@ -233,8 +239,8 @@ enum Counting {
             bound(tally, read),
             before == null
                 ? ""
-                : "; the count first goes wrong after %s of %d"
-                    .formatted(before.who(), Tally.count(before)));
+                : "; the count goes wrong between p%d's earlier read of %d and %s"
+                    .formatted(before.invoke().process(), Tally.count(before), end));
   }
 
   private static String bound(Tally tally, ClientOperation read) {

@@ -229,8 +229,47 @@ class CountingTest {
             "p1 invoke read",
             "p1 ok read 2");
     var anomaly = only(exact.check(history));
-    assertThat(anomaly.because()).endsWith("the count first goes wrong after p1's read of 2");
+    assertThat(anomaly.because())
+        .endsWith("the count goes wrong between p1's earlier read of 2 and this read");
     assertThat(anomaly.witness()).hasSize(6);
+  }
+
+  @Test
+  void the_marked_operation_is_the_read_that_the_explanation_begins_with() {
+    var history =
+        counted(
+            "p1 invoke read",
+            "p1 ok read 2",
+            "p2 invoke increment",
+            "p2 ok increment",
+            "p3 invoke read",
+            "p3 ok read 2",
+            "p2 invoke increment",
+            "p2 ok increment",
+            "p4 invoke read",
+            "p4 ok read 3");
+    var anomaly = only(exact.check(history));
+    assertThat(anomaly.because())
+        .startsWith("p4's read returns 3")
+        .endsWith("between p1's earlier read of 2 and p3's read of 2");
+    assertThat(anomaly.breaks().process()).isEqualTo(4);
+  }
+
+  @Test
+  void the_wrong_read_is_marked_even_if_another_operation_of_the_witness_ends_later() {
+    var history =
+        counted(
+            "p1 invoke read",
+            "p1 ok read 2",
+            "p2 invoke increment",
+            "p2 ok increment",
+            "p3 invoke read",
+            "p4 invoke read",
+            "p4 ok read 2",
+            "p3 ok read 2");
+    var anomaly = only(exact.check(history));
+    assertThat(anomaly.name()).isEqualTo("lost-increment");
+    assertThat(anomaly.because()).startsWith("p" + anomaly.breaks().process() + "'s read returns");
   }
 
   @Test
