@@ -8,13 +8,17 @@ import static dev.ordeal.results.report.ReportsTest.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.report.internal.diagnosis.OddResponses;
+import dev.ordeal.results.report.internal.text.ActiveFaults;
+import dev.ordeal.results.report.internal.text.OpLines;
 import dev.ordeal.results.report.internal.text.Screen;
 import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
@@ -24,6 +28,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the report of a violation shows the relevant values, faults and operations to a reader
@@ -231,6 +237,44 @@ class ViolationTextTest {
           .satisfies(line -> assertThat(line.replaceAll("  +", " ")).contains(op));
       assertThat(shown.lines()).hasSizeLessThanOrEqualTo(FailureText.LINES);
     }
+  }
+
+  /** A run of experiments may leave a witness only six lines. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 7, 25})
+  void a_shortened_witness_of_a_split_brain_keeps_the_claims_of_both_leaders(int lines) {
+    History history =
+        History.parse(
+            """
+            1.000s p1 invoke leader
+            1.010s p1 ok leader node n1 leader n1 term 1
+            1.100s nemesis invoke pause id a
+            1.101s nemesis info   pause nodes [n1] bit true
+            2.000s p2 invoke leader
+            2.010s p2 ok leader node n2 leader n2 term 2
+            3.000s nemesis invoke resume id a
+            3.001s nemesis info   resume nodes [n1]
+            3.100s p1 invoke leader
+            3.110s p1 ok leader node n1 leader n1 term 1
+            """);
+    var checker = Checkers.named("election-exclusive-within-1000ms").orElseThrow();
+    Anomaly anomaly = checker.check(history).anomalies().getFirst();
+    var faults = ActiveFaults.of(FaultTimeline.inferred(history), anomaly);
+
+    var shown = OpLines.witness(anomaly, faults, OpLines.NO_PLACES, lines);
+
+    assertThat(String.join("\n", shown)).containsSubsequence("leader n1", "leader n2", "leader n1");
+  }
+
+  /** The usual causes are also printed for a failure of the baseline, which has no faults. */
+  @ParameterizedTest
+  @ValueSource(strings = {"duplicate-id", "wrong-state", "partial-effect", "token-not-growing"})
+  void an_anomaly_that_needs_no_fault_is_not_blamed_on_a_crash(String name) {
+    History history = History.parse("p0 invoke read\np0 ok read 1");
+    var anomaly = new Anomaly(name, "it is wrong", history.stream().toList());
+    assertThat(render(history, conclude(history, Verdict.of(List.of(anomaly)))))
+        .contains("usual cause: ")
+        .doesNotContain("crash");
   }
 
   @Test

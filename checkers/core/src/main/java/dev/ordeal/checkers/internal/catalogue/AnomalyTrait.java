@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.internal.catalogue;
 
-/** A class of anomalies that matters to the judge, or to the order in a verdict. */
+/** A class of anomalies that matters to the judge, or to the text of a verdict. */
 public enum AnomalyTrait {
   /** An acknowledged write was overwritten by one that did not see it, or some replica lacks it. */
   OVERWRITE,
@@ -14,6 +14,8 @@ public enum AnomalyTrait {
   CERTAIN,
   /** It fails no check, because only the comparison with the control shows it. */
   CONTROLLED,
+  /** Its witness is a few claims that contradict each other, so a verdict must show them all. */
+  RIVALRY,
   /** Other anomalies often cause it. */
   CONSEQUENCE;
 

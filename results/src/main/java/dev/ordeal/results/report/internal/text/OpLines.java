@@ -1,6 +1,7 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.history.Notation;
@@ -21,6 +22,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats ops as aligned lines in the history notation. */
@@ -72,15 +74,30 @@ public final class OpLines {
       Anomaly anomaly, ActiveFaults faults, IntFunction<String> places, int most) {
     List<Op> ops = withNemesis(anomaly, faults);
     Note note = Note.of(anomaly);
+    var kept =
+        Stream.of(note.at, claims(anomaly), faults.essential())
+            .flatMap(List::stream)
+            .map(ops::indexOf)
+            .filter(at -> at >= 0)
+            .toList();
     for (int room = Math.min(most, ops.size()); ; room--) {
       var shown = window(ops.size(), Math.max(0, ops.indexOf(anomaly.breaks())), room);
-      note.at.stream().map(ops::indexOf).filter(at -> at >= 0).forEach(shown::add);
-      faults.essential().stream().map(ops::indexOf).filter(at -> at >= 0).forEach(shown::add);
+      shown.addAll(kept);
       List<String> lines = elided(ops, shown, note, places);
       if (lines.size() <= most || room <= LEAST_ROOM) {
         return lines;
       }
     }
+  }
+
+  /** Returns the results that contradict each other, if the anomaly consists of such claims. */
+  private static List<Op> claims(Anomaly anomaly) {
+    return AnomalyTrait.RIVALRY.isOf(anomaly.name())
+        ? anomaly.witness().stream()
+            .filter(op -> op.type() == Op.Type.OK)
+            .limit(Suspects.SHOWN)
+            .toList()
+        : List.of();
   }
 
   /**
