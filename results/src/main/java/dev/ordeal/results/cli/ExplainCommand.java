@@ -3,8 +3,6 @@ package dev.ordeal.results.cli;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.anomalies.AnomalyKind;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
-import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
-import dev.ordeal.checkers.internal.catalogue.SharedFix;
 import dev.ordeal.results.report.internal.text.Screen;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,10 +68,8 @@ final class ExplainCommand implements Callable<Integer> {
     screen.line(kind.name() + " is an anomaly, which makes a run INVALID");
     screen.cause("meaning:     ", plain(kind.meaning()));
     screen.cause("causes:      ", plain(kind.causes()));
-    String fix = AnomalyCatalogue.fixOf(kind.name());
-    screen.cause("fix:         ", plain(SharedFix.replaceIn(fix, (words, _) -> words)));
-    SharedFix.in(fix)
-        .forEach(one -> screen.cause("how:         ", one.title() + ": " + plain(one.text())));
+    screen.cause("fix:         ", plain(AnomalyTable.fix(kind)));
+    AnomalyTable.sharedFixes(kind).forEach(one -> screen.cause("how:         ", plain(one)));
   }
 
   private void addFinding(Screen screen, String name) throws IOException {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.anomalies;
 
 import dev.ordeal.checkers.internal.catalogue.AnomalyCatalogue;
+import dev.ordeal.checkers.internal.catalogue.SharedFix;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,6 +33,18 @@ public final class AnomalyTable {
    */
   public static Optional<AnomalyKind> named(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** Returns the usual fix as Markdown. It names the {@link #sharedFixes} by their titles. */
+  public static String fix(AnomalyKind kind) {
+    return SharedFix.replaceIn(AnomalyCatalogue.fixOf(kind.name()), (words, _) -> words);
+  }
+
+  /** Returns the title and the text of each shared fix that the usual {@link #fix} names. */
+  public static List<String> sharedFixes(AnomalyKind kind) {
+    return SharedFix.in(AnomalyCatalogue.fixOf(kind.name())).stream()
+        .map(one -> one.title() + ": " + one.text())
+        .toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.judge;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.history.Op;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,6 +71,13 @@ public final class Suspects {
     return anomaly.witness().stream()
         .filter(op -> op.equals(anomaly.breaks()) || clauses.containsKey(op))
         .toList();
+  }
+
+  /** Returns the results that contradict each other, if the anomaly consists of such claims. */
+  public static List<Op> claims(Anomaly anomaly) {
+    return AnomalyTrait.RIVALRY.isOf(anomaly.name())
+        ? anomaly.witness().stream().filter(op -> op.type() == Op.Type.OK).limit(SHOWN).toList()
+        : List.of();
   }
 
   /** Names each result by its process, because indexes, times and functions may be rewritten. */

@@ -1,7 +1,6 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.history.Notation;
@@ -75,7 +74,7 @@ public final class OpLines {
     List<Op> ops = withNemesis(anomaly, faults);
     Note note = Note.of(anomaly);
     var kept =
-        Stream.of(note.at, claims(anomaly), faults.essential())
+        Stream.of(note.at, Suspects.claims(anomaly), faults.essential())
             .flatMap(List::stream)
             .map(ops::indexOf)
             .filter(at -> at >= 0)
@@ -88,16 +87,6 @@ public final class OpLines {
         return lines;
       }
     }
-  }
-
-  /** Returns the results that contradict each other, if the anomaly consists of such claims. */
-  private static List<Op> claims(Anomaly anomaly) {
-    return AnomalyTrait.RIVALRY.isOf(anomaly.name())
-        ? anomaly.witness().stream()
-            .filter(op -> op.type() == Op.Type.OK)
-            .limit(Suspects.SHOWN)
-            .toList()
-        : List.of();
   }
 
   /**
