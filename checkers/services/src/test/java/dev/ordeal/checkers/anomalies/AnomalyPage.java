@@ -27,8 +27,8 @@ final class AnomalyPage {
 
       The column *aliases* has the names from the literature and from other tools, and former or \
       more general names. Codes such as G1a and P4 are those of
-      Adya and of Berenson et al. `assertAnomaly` does not match an alias. It matches the name in \
-      the verdict, and any name that the verdict lists as `other-names`.
+      Adya and of Berenson et al. The aliases only help you to find an anomaly. In \
+      `assertAnomaly`, use the name that the verdict prints.
 
       The tables use these terms, besides those of the [glossary](glossary.md):
 
