@@ -83,7 +83,8 @@ public record SocketSample(
 
   /** Describes an address that belongs to no known node, as a socket of a candidate. */
   static String possible(InetSocketAddress address) {
-    return "possible further address " + text(address) + " (declare it if it is another server)";
+    return "possible further address %s (if that is another server, add it as a Service.running)"
+        .formatted(text(address));
   }
 
   static String text(InetSocketAddress address) {

@@ -554,8 +554,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
   Stream<Procedure> lateRequests() {
     Shape links = Shape.link(Network.CLIENTS, String.join("+", nodes()));
     Fault late = Fault.deliverLate(links).atMost(Procedure.FEW);
-    Procedure held =
-        begin("deliver the requests of the clients late").inject(late, AVOIDABLE);
+    Procedure held = begin("deliver the requests of the clients late").inject(late, AVOIDABLE);
     return Stream.of(held.untilAffected(late).overtaking(late))
         .filter(any -> service.seen().called().contains(service.service().name()))
         .filter(any -> service.fit().offers(Fault.holdRequests(links)));
