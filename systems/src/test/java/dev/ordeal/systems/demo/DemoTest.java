@@ -3,6 +3,7 @@ package dev.ordeal.systems.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.reference.ReferenceSystem;
@@ -47,6 +48,18 @@ class DemoTest {
     for (long seed = 1; seed <= Survey.size(20, 100); seed++) {
       scenario.run(trial.seed(seed), ReferenceSystem::simulated).assertExpected();
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "CORRECT_.*", mode = EnumSource.Mode.MATCH_ALL)
+  void a_busy_machine_may_extend_the_recovery_of_a_correct_version(
+      Scenario scenario, @TempDir Path store) {
+    Trial trial = Trial.named(scenario.name()).store(RunStore.at(store).withoutReports()).quiet();
+
+    Result result = scenario.run(trial.seed(1), ReferenceSystem::simulated);
+
+    FinalHeal heal = FinalHeal.in(result.run().history()).orElseThrow();
+    assertThat(heal.cap()).isGreaterThan(heal.recovery());
   }
 
   @Test

@@ -31,7 +31,7 @@ enum Scenario {
   CORRECT_LOCK("lock-fenced", 3, Scenario::lock),
   BUGGY_RING("ring-sloppy", 4, Scenario::ring, "stale-read"),
   CORRECT_RING("ring-atomic", 4, Scenario::ring),
-  BUGGY_2PC("2pc-forgetful", 3, Scenario::commit, "fractured-commit"),
+  BUGGY_2PC("2pc-forgetful", 3, Scenario::buggyCommit, "fractured-commit"),
   CORRECT_2PC("2pc-durable", 3, Scenario::commit);
 
   private final ReferenceSystem system;
@@ -101,7 +101,6 @@ enum Scenario {
    * partly executed. The coordinator crashes in that state. Many keys avoid waits for locks.
    *
    * <p>The crash can mask a slow probe of that partition, so a short one precedes it on its own.
-   * The buggy version is polled for its lost writes until the recovery time is over.
    */
   private static Trial commit(Trial trial, Client.Connector client) {
     Fault withoutVotes = partition(Shape.link("n2+n3", "n1"));
@@ -113,7 +112,14 @@ enum Scenario {
         .workload(Appends.of(client).keys(600, 0).pace(300).doubts().strictlySerializable())
         .concurrency(150)
         .faults(withoutVotes.once(ofMillis(300)).after(ofMillis(300)).then(crash))
-        .time(ofMillis(6500))
-        .recovery(ofSeconds(6));
+        .time(ofMillis(6500));
+  }
+
+  /**
+   * Lost writes are polled for until the recovery time is over, so that time is short. The correct
+   * version keeps the default, because a busy machine does not extend a time that is set.
+   */
+  private static Trial buggyCommit(Trial trial, Client.Connector client) {
+    return commit(trial, client).recovery(ofSeconds(6));
   }
 }
