@@ -284,7 +284,7 @@ class ReactionTest {
     Run run = named(experiment, list("raft").on(cluster).reactionTime(ofSeconds(1)));
 
     assertThat(with(Status.NOT_RUN, run)).contains(experiment);
-    assertThat(run.text()).contains("it cut no link that was in use");
+    assertThat(run.text()).contains("is INCONCLUSIVE", "it cut no link that was in use");
   }
 
   @Test
