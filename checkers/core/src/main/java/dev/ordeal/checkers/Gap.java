@@ -183,7 +183,9 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      *
      * <p>Fix: If the message names an operation that never succeeded, look at its errors in {@code
      * history.jsonl}, and correct the client. If it names a situation that never arose, run for
-     * longer, raise {@code .pace(...)}, or make the faults last longer.
+     * longer, raise {@code .pace(...)}, or make the faults last longer. If no experiment ran, the
+     * verdict's line {@code not run:} says why. For example, {@code exclude} or {@code
+     * -Dordeal.experiment} may have left out too many.
      */
     NOTHING_TO_CHECK(Category.UNDECIDED, Kind.CHECK, ""),
     /**

@@ -18,8 +18,9 @@ final class AnomalyPage {
       A fix that applies to several anomalies links to its explanation under [Shared \
       fixes](#shared-fixes), at the end of this page.
 
-      A name that is not listed here comes from your own model or checker. In that case, find the \
-      anomaly whose meaning matches the verdict's witness.
+      A name that is not listed here comes from your own model or checker. Search your test code \
+      for that name, and check that the condition under which it is reported is right.
+      If it is, use the fix of the anomaly whose meaning matches the verdict's witness.
 
       An anomaly may also be intended. If your system does not claim the guarantee, [check a \
       weaker one](../writing/workloads.md#choose-the-guarantee).
