@@ -240,6 +240,26 @@ class ReactionTest {
     assertThat(half).contains("n1").doesNotContain("n2", "n3");
   }
 
+  /** After a silent partition, TCP would deliver the writes that the node was meant to lack. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"replace the leader by lagging and crashed nodes", "damage * by truncation"})
+  void a_node_lags_behind_closed_connections(String name) {
+    var rafts = Clusters.simulated(3, Systems.named("raft", Map.of())).toleratesFileDamage();
+    Run run = named("cluster: " + name, list("raft").on(rafts).reactionTime(ofSeconds(1)));
+    String experiment =
+        run.experiments().stream()
+            .map(ExperimentResult::name)
+            .filter(one -> one.matches("cluster: " + name.replace("*", ".*")))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(FaultTimeline.inferred(history(run, experiment)).faults())
+        .filteredOn(one -> one.kind().equals("partition"))
+        .extracting(one -> one.request().parameters().get("cut"))
+        .contains("refuse");
+  }
+
   /** A node that knows only its own shard: n1 to n3, or n4 to n6. */
   private record Independent(NodeProgram program) implements NodeProgram {
     @Override

@@ -128,6 +128,14 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     return Fault.partition(Shape.pair(node, rest.collect(Collectors.joining("+"))));
   }
 
+  /**
+   * Returns a partition that makes some nodes miss writes. It closes their connections, because
+   * after the heal of a silent one, TCP would deliver those writes, even from a killed process.
+   */
+  Fault lag(List<String> some) {
+    return Fault.partition(apart(some), Network.Cut.REFUSE);
+  }
+
   /** Returns a power loss if the service has disks that can lose writes, and otherwise a kill. */
   Fault crash(List<String> some) {
     Targets targets = Targets.named(some.toArray(String[]::new));
@@ -413,7 +421,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
     Collections.rotate(order, -order.indexOf(subject.node));
     List<String> leaving = order.subList(0, minority());
     List<String> lagging = order.subList(order.size() - minority(), order.size());
-    Fault lag = Fault.partition(apart(lagging));
+    Fault lag = lag(lagging);
     Fault crash = crash(order.subList(minority(), order.size() - minority()));
     Procedure behind =
         begin("replace %s by lagging and crashed nodes".formatted(subject.name))

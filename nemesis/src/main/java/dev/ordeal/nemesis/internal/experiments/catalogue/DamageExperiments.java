@@ -126,8 +126,7 @@ record DamageExperiments(ClusterExperiments peers, Cluster cluster, boolean hasS
 
   private Fault lag() {
     List<String> nodes = peers.nodes();
-    return Fault.partition(
-        peers.apart(nodes.subList(nodes.size() - peers.minority(), nodes.size())));
+    return peers.lag(nodes.subList(nodes.size() - peers.minority(), nodes.size()));
   }
 
   private Procedure withLaggingNodes(Procedure begun) {

@@ -6,7 +6,6 @@ import static dev.ordeal.nemesis.internal.experiments.catalogue.ServiceExperimen
 
 import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
-import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.experiments.catalogue.ClusterExperiments.Subject;
@@ -90,12 +89,9 @@ record RecoveryExperiments(ClusterExperiments cluster) {
                 SOURCE_CRASHES)));
   }
 
-  /**
-   * Lets the follower miss writes and return. Its connections close, because the heal of a silent
-   * partition would deliver what it has missed. A long absence may need a snapshot.
-   */
+  /** Lets the follower miss writes and return. A long absence may need a snapshot. */
   private Procedure returned(Procedure begun, Duration absence) {
-    Fault cut = Fault.partition(cluster.apart(List.of(follower().node())), Cut.REFUSE);
+    Fault cut = cluster.lag(List.of(follower().node()));
     return expectingSnapshot(missing(begun.inject(cut).support(slowdown()), absence)).heal(cut);
   }
 
