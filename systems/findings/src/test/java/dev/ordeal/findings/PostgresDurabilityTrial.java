@@ -23,7 +23,6 @@ import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.jdbc.Database;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,11 +114,9 @@ class PostgresDurabilityTrial {
         .assertAnomaly(on(trial, "off").workload(registers).time(ofSeconds(24)), "lost-write");
     Seeds.configured(1).assertValid(on(trial, "on").workload(registers));
     var bank = Bank.of(database).promising(Isolation.SNAPSHOT);
-    // If several transfers are lost, the balances need not show which ones.
-    var losses = Set.of("lost-transfer", "wrong-balances");
     Seeds.configured(1)
         .attempts(3)
-        .assertAnomaly(on(trial, "off").workload(bank).time(ofSeconds(24)), losses, 1);
+        .assertAnomaly(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
     Seeds.configured(1).assertValid(on(trial, "on").workload(bank));
   }
 
