@@ -206,6 +206,29 @@ class BankDurabilityTest {
     assertThat(verdict.anomalies().get(0).witness()).extracting(Op::f).contains("power-loss");
   }
 
+  /** The first read after a crash looks as if the twin were pending, and its original kept. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void a_lost_transfer_is_counted_although_an_equal_one_overlaps_the_next_read(int ambiguous) {
+    var bank = new Branch(1, 40);
+    for (int crash = 0; crash < 3; crash++) {
+      for (int i = 0; i < 20; i++) {
+        bank.transfer(Type.OK, i < 15);
+      }
+      bank.script.fault("power-loss");
+      var twin = bank.acknowledged.get(bank.acknowledged.size() - (crash == ambiguous ? 5 : 9));
+      bank.script.event(1, Type.INVOKE, "transfer", twin);
+      bank.balances.putAll(Branch.moved(bank.balances, twin));
+      bank.read(0, bank.balances);
+      bank.script.event(1, Type.OK, "transfer", twin);
+    }
+    bank.script.heal();
+    bank.read(0, bank.balances);
+
+    assertThat(bank.verdict(Isolation.SNAPSHOT).counts())
+        .containsEntry("lost-transfer", Count.exactly(15));
+  }
+
   @ParameterizedTest
   @CsvSource({"0, UNKNOWN", "5, INVALID"})
   void an_indeterminate_open_can_undo_the_first_transfers_but_no_later_ones(

@@ -197,15 +197,24 @@ public final class BankDurability {
 
   /** Blames the transfers just before each crash, if losing them explains the final balances. */
   private Optional<Verdict> lostInCrashes(Read wrong) {
-    List<Tail> tails = LostTails.of(ledger, ledger.repeatedOpening().orElseThrow(), crashes.all());
-    var balances = new HashMap<>(wrong.balances());
-    List<Transfer> lost = tails.stream().flatMap(tail -> tail.lost().stream()).toList();
-    lost.forEach(one -> IndeterminateTransfers.subtract(balances, one, -one.amount()));
-    if (lost.isEmpty()
-        || mayBeReset(wrong, lost)
-        || !possible(wrong).explain(balances).orElse(false)) {
-      return Optional.empty();
-    }
+    var opening = ledger.repeatedOpening().orElseThrow();
+    return LostTails.find(ledger, opening, crashes.all(), tails -> addsUpWithout(tails, wrong))
+        .filter(tails -> !mayBeReset(wrong, transfers(tails)))
+        .map(tails -> lostTransfers(tails, wrong));
+  }
+
+  private static List<Transfer> transfers(List<Tail> tails) {
+    return tails.stream().flatMap(tail -> tail.lost().stream()).toList();
+  }
+
+  private boolean addsUpWithout(List<Tail> tails, Read read) {
+    var balances = new HashMap<>(read.balances());
+    transfers(tails).forEach(one -> IndeterminateTransfers.subtract(balances, one, -one.amount()));
+    return possible(read).explain(balances).orElse(false);
+  }
+
+  private Verdict lostTransfers(List<Tail> tails, Read wrong) {
+    List<Transfer> lost = transfers(tails);
     Op crash = tails.get(0).crash();
     String because =
         ("%d acknowledged %s lost: the final balances add up only without the last %d before %s%s;"
@@ -219,8 +228,7 @@ public final class BankDurability {
                 BankLaws.words(lost.get(0)));
     var shown = List.of(lost.get(0).operation(), wrong.operation());
     Anomaly anomaly = Crashes.showing(crash, Witness.of(history, LOST, because, shown));
-    return Optional.of(
-        Verdict.of(List.of(anomaly)).withCounts(Map.of(LOST, Count.exactly(lost.size()))));
+    return Verdict.of(List.of(anomaly)).withCounts(Map.of(LOST, Count.exactly(lost.size())));
   }
 
   private Verdict withOtherCause(Read wrong) {
