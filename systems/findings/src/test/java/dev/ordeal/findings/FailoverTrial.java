@@ -176,6 +176,26 @@ class FailoverTrial {
         .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
   }
 
+  private Run shardedRelay(Trial trial, String mistake) {
+    var db = server(Server.REDIS).replicated(SHARDED);
+    Observer stored = node -> RedisRelay.stored(db.connectionString(node));
+    return ExperimentSelection.only(
+        "db: pause the leader", of(trial, RedisRelay.class, mistake, db, stored)::run);
+  }
+
+  @Test
+  @Requires(program = "redis-server", debian = "redis-server")
+  void the_requests_to_other_shards_do_not_hide_a_relay_that_waits(Trial trial) {
+    assertThatThrownBy(shardedRelay(trial, "no timeout")::assertValid)
+        .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
+  }
+
+  @Test
+  @Requires(program = "redis-server", debian = "redis-server")
+  void a_relay_that_follows_its_shard_passes(Trial trial) {
+    shardedRelay(trial, SAFE).assertValid();
+  }
+
   private Trial kafka(Trial trial, String mistake) {
     var db = server(Server.KAFKA).replicated();
     return of(trial, KafkaOrders.class, mistake, db, Topic.of("db", "orders").keys());

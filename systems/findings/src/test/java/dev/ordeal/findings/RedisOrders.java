@@ -81,7 +81,7 @@ final class RedisOrders {
     return URI.create(url).getFragment();
   }
 
-  private static Set<HostAndPort> nodes(String url) {
+  static Set<HostAndPort> nodes(String url) {
     String list = hasSentinels(url) ? URI.create(url).getAuthority() : url;
     return Stream.of(list.split(",", -1)).map(HostAndPort::from).collect(Collectors.toSet());
   }

@@ -23,6 +23,9 @@ final class Cast {
   private Optional<String> deposed = Optional.empty();
   private Set<String> shards = Set.of();
 
+  /** The leaders of the other shards, before any failover. */
+  private List<String> otherLeaders = List.of();
+
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
     return watch.nodes().stream()
@@ -40,7 +43,8 @@ final class Cast {
     List<String> all = watch.nodes();
     if (!watch.wanted().isNew()) {
       int last = all.size();
-      for (String other : claimants.stream().filter(one -> !one.equals(node)).toList()) {
+      otherLeaders = claimants.stream().filter(one -> !one.equals(node)).toList();
+      for (String other : otherLeaders) {
         assign(all, all.get(--last), other);
       }
     } else {
@@ -64,6 +68,19 @@ final class Cast {
   /** Returns the predecessor of the latest leader. */
   Optional<String> deposed() {
     return deposed;
+  }
+
+  /**
+   * Returns the nodes whose requests show that a client has followed the failover. Followers count,
+   * because they may forward a request. If a follower was promoted, the leaders of other shards do
+   * not: they keep receiving their own requests. Otherwise any node may lead or serve any shard.
+   */
+  List<String> substitutes(List<String> service) {
+    boolean isPromoted = leader.filter(otherLeaders::contains).isEmpty();
+    return service.stream()
+        .filter(node -> !deposed.equals(Optional.of(node)))
+        .filter(node -> !(isPromoted && otherLeaders.contains(node)))
+        .toList();
   }
 
   /** Gives a node of a service a role, and its former role to the node that had that. */

@@ -277,10 +277,9 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   private void watchRedirection(Instruction.Redirected wanted, ProcedureRun run) {
     String request = wanted.request().name();
-    var others =
-        wanted.nodes().stream().filter(node -> !cast.deposed().equals(Optional.of(node))).toList();
     InjectionId id = watch(run, EVENT, "another node receives " + request);
-    events.expect(id, new RequestCondition(request, wanted.nodes(), others));
+    events.expect(
+        id, new RequestCondition(request, wanted.nodes(), cast.substitutes(wanted.nodes())));
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
