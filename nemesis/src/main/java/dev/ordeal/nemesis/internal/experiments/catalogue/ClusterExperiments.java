@@ -133,7 +133,11 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
    * after the heal of a silent one, TCP would deliver those writes, even from a killed process.
    */
   Fault lag(List<String> some) {
-    return Fault.partition(apart(some), Network.Cut.REFUSE);
+    return lag(apart(some));
+  }
+
+  private static Fault lag(Shape links) {
+    return Fault.partition(links, Network.Cut.REFUSE);
   }
 
   /** Returns a power loss if the service has disks that can lose writes, and otherwise a kill. */
@@ -386,7 +390,7 @@ record ClusterExperiments(ServiceExperiments service, List<String> dependencies)
    */
   private Procedure killedAlone(Subject subject) {
     String side = subject.node + "+" + String.join("+", dependencies);
-    Fault cut = Fault.partition(Shape.pair(others(List.of(subject.node)), side));
+    Fault cut = lag(Shape.pair(others(List.of(subject.node)), side));
     var reconnected = new AwaitClients(Need.SUCCESS, MEDIUM);
     return outlasted(
         begin("kill %s after it has lost its peers".formatted(subject.name))
