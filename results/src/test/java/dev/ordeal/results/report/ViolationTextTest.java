@@ -181,6 +181,23 @@ class ViolationTextTest {
   }
 
   @Test
+  void a_shortened_witness_keeps_the_write_that_the_explanation_cites() {
+    var text = new StringBuilder();
+    for (int i = 1; i <= 9; i++) {
+      text.append("%1$d.0s p%1$d invoke write %1$d\n%1$d.5s p%1$d ok write %1$d\n".formatted(i));
+    }
+    History history = History.parse(text + "10s p0 invoke read\n11s p0 ok read 1\n");
+    var because = "p0 reads 1, although p5 had written 5 by 5.500s";
+    var stale = new Anomaly("stale-read", because, history.stream().toList());
+    var faults = ActiveFaults.of(FaultTimeline.inferred(history), stale);
+
+    assertThat(OpLines.witness(stale, faults, OpLines.NO_PLACES, 7))
+        .hasSizeLessThanOrEqualTo(7)
+        .anyMatch(line -> line.matches(" *5.500s +p5 +ok +write +5"))
+        .anyMatch(line -> line.endsWith("<- stale-read"));
+  }
+
+  @Test
   void a_line_break_never_separates_a_number_from_its_unit() {
     for (int shift = 0; shift < 12; shift++) {
       var screen = new Screen().paragraph("", "x".repeat(96 + shift) + " took 2.536 s", 3);

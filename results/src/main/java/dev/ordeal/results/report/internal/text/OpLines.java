@@ -57,6 +57,13 @@ public final class OpLines {
           Suspects.of(anomaly),
           names.collect(Collectors.toSet()));
     }
+
+    /** Returns whether the explanation names a result by its client and its time. */
+    boolean cites(Op op) {
+      return op.type().completes()
+          && names.contains(who(op))
+          && names.contains(Notation.moment(op.time()));
+    }
   }
 
   public static String seconds(long nanoseconds) {
@@ -73,8 +80,9 @@ public final class OpLines {
       Anomaly anomaly, ActiveFaults faults, IntFunction<String> places, int most) {
     List<Op> ops = withNemesis(anomaly, faults);
     Note note = Note.of(anomaly);
+    List<Op> cited = ops.stream().filter(note::cites).limit(Suspects.SHOWN).toList();
     var kept =
-        Stream.of(note.at, Suspects.claims(anomaly), faults.essential())
+        Stream.of(note.at, cited, Suspects.claims(anomaly), faults.essential())
             .flatMap(List::stream)
             .map(ops::indexOf)
             .filter(at -> at >= 0)
