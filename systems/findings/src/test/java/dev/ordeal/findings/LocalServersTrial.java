@@ -113,6 +113,9 @@ class LocalServersTrial {
               channel.basicPublish("", "jobs", MessageProperties.PERSISTENT_BASIC, new byte[1]);
             }
             channel.waitForConfirmsOrDie();
+            // Mnesia may log that a declaration has committed only after the broker has synced the
+            // log, and a kill then undoes it. The next declaration syncs the log again.
+            channel.queueDeclare("later", true, false, false, Map.of());
             restart(cluster, node);
           } finally {
             publisher.abort();
