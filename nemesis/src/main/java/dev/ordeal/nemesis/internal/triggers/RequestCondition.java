@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The condition that another service sends a further request of a name to some nodes of a service.
+ * The condition that another service sends a further request of a name to a service after its
+ * failover, and not to its former leader.
  *
  * @param service all nodes of that service
+ * @param bystanders the leaders of other shards. If the former leader ever received the request,
+ *     theirs do not count, because its senders may still be waiting for it.
  */
-public record RequestCondition(String name, List<String> service, List<String> receivers)
+public record RequestCondition(
+    String name, List<String> service, Optional<String> deposed, List<String> bystanders)
     implements Condition {
   private static final Duration POLL = Duration.ofMillis(100);
 
@@ -26,7 +30,13 @@ public record RequestCondition(String name, List<String> service, List<String> r
         "requests",
         () -> {
           var seen = requests.seen();
+          boolean wasUsed = deposed.filter(node -> count(seen, node) > 0).isPresent();
           for (Node node : cluster.nodes()) {
+            if (!service.contains(node.name())
+                || deposed.equals(Optional.of(node.name()))
+                || (wasUsed && bystanders.contains(node.name()))) {
+              continue;
+            }
             long count = count(seen, node.name());
             if (count > before.computeIfAbsent(node.name(), _ -> count)) {
               watch.saw(node, node.name() + " received " + name);
@@ -40,7 +50,7 @@ public record RequestCondition(String name, List<String> service, List<String> r
   private long count(List<LinkRequests.Request> seen, String receiver) {
     return seen.stream()
         .filter(one -> one.name().equals(name) && one.link().to().equals(receiver))
-        .filter(one -> receivers.contains(receiver) && !service.contains(one.link().from()))
+        .filter(one -> !service.contains(one.link().from()))
         .mapToLong(LinkRequests.Request::count)
         .sum();
   }

@@ -101,7 +101,7 @@ public sealed interface Instruction {
    */
   record Elect(List<String> nodes, String role, Leader wanted) implements Instruction {}
 
-  /** Begins to watch for a request to reach a node that can replace the former leader. */
+  /** Begins to watch for a request to reach a node that can replace their former leader. */
   record Redirected(SeenRequest request, List<String> nodes) implements Instruction {}
 
   /** The leader that ends a watch. */

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.schedule.NodeNames;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,7 @@ final class Cast {
   private Optional<String> leader = Optional.empty();
   private Optional<String> deposed = Optional.empty();
   private Set<String> shards = Set.of();
-
-  /** The leaders of the other shards, before any failover. */
-  private List<String> otherLeaders = List.of();
+  private Set<String> inherited = Set.of();
 
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
@@ -43,12 +42,12 @@ final class Cast {
     List<String> all = watch.nodes();
     if (!watch.wanted().isNew()) {
       int last = all.size();
-      otherLeaders = claimants.stream().filter(one -> !one.equals(node)).toList();
-      for (String other : otherLeaders) {
+      for (String other : claimants.stream().filter(one -> !one.equals(node)).toList()) {
         assign(all, all.get(--last), other);
       }
     } else {
       deposed = leader;
+      inherited = shards;
     }
     assign(all, watch.role(), node);
     leader = Optional.of(node);
@@ -60,6 +59,11 @@ final class Cast {
     return shards;
   }
 
+  /** Returns whether some shards are all unaffected by the latest failover. */
+  boolean areUnaffected(Set<String> some) {
+    return !some.isEmpty() && !inherited.isEmpty() && Collections.disjoint(some, inherited);
+  }
+
   /** Returns the node that has the role of another. */
   String actor(String role) {
     return nodes.getOrDefault(role, role);
@@ -68,19 +72,6 @@ final class Cast {
   /** Returns the predecessor of the latest leader. */
   Optional<String> deposed() {
     return deposed;
-  }
-
-  /**
-   * Returns the nodes whose requests show that a client has followed the failover. Followers count,
-   * because they may forward a request. If a follower was promoted, the leaders of other shards do
-   * not: they keep receiving their own requests. Otherwise any node may lead or serve any shard.
-   */
-  List<String> substitutes(List<String> service) {
-    boolean isPromoted = leader.filter(otherLeaders::contains).isEmpty();
-    return service.stream()
-        .filter(node -> !deposed.equals(Optional.of(node)))
-        .filter(node -> !(isPromoted && otherLeaders.contains(node)))
-        .toList();
   }
 
   /** Gives a node of a service a role, and its former role to the node that had that. */

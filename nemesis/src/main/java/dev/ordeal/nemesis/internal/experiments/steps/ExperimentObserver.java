@@ -8,6 +8,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.internal.capabilities.ServerKinds;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -277,9 +278,17 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   private void watchRedirection(Instruction.Redirected wanted, ProcedureRun run) {
     String request = wanted.request().name();
+    boolean isRouted =
+        cluster
+            .capability(ServerKinds.class)
+            .filter(kinds -> kinds.clientsRouteToShards(wanted.request().to()))
+            .isPresent();
+    List<String> bystanders =
+        events.claimants().stream()
+            .filter(node -> isRouted && cast.areUnaffected(events.shardsOf(node)))
+            .toList();
     InjectionId id = watch(run, EVENT, "another node receives " + request);
-    events.expect(
-        id, new RequestCondition(request, wanted.nodes(), cast.substitutes(wanted.nodes())));
+    events.expect(id, new RequestCondition(request, wanted.nodes(), cast.deposed(), bystanders));
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
