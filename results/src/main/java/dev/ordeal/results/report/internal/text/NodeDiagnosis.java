@@ -178,17 +178,18 @@ public final class NodeDiagnosis {
     return kinds;
   }
 
-  /** Returns the console lines: as many as there is room for, but one for each kind of clue. */
+  /** Returns the console lines: as many as there is room for, but up to two for each best clue. */
   public List<String> lines(int room) {
     int most = Math.max(LEAST_LINES, Math.min(LINES, room));
     var screen = new Screen();
     var kinds = kinds();
     int left = kinds.size();
     for (Map.Entry<String, List<Clue>> kind : kinds.entrySet()) {
-      String label = kind.getKey() + ":";
+      String label = kind.getKey() + ":" + " ".repeat(LABEL_WIDTH - kind.getKey().length() - 1);
       String text = kind.getValue().stream().map(Clue::text).collect(Collectors.joining("\n"));
       int share = (most - screen.height() + left - 1) / left;
-      screen.paragraph(label + " ".repeat(LABEL_WIDTH - label.length()), text, share);
+      int best = new Screen().paragraph(label, kind.getValue().getFirst().text(), 2).height();
+      screen.paragraph(label, text, Math.max(share, best));
       left--;
     }
     return screen.text().lines().toList();

@@ -99,6 +99,15 @@ public class NodeDiagnosisTest {
   }
 
   @Test
+  void a_thread_with_a_long_name_keeps_its_location_on_a_full_screen() throws IOException {
+    Files.writeString(run.resolve("threads.json"), "{\"n1\": {\"ended\": [\"relay\"]}}");
+    Files.writeString(run.resolve("n1.threads.txt"), DUMP.replace("poller", "p".repeat(60)));
+
+    assertThat(NodeDiagnosis.of(INFO, orders(), missingOrder3("stalled-effect"), run).lines(0))
+        .anyMatch(line -> line.contains("Poller.run(Poller.java:42)"));
+  }
+
+  @Test
   void a_node_without_a_working_thread_is_called_idle() throws IOException {
     Files.writeString(run.resolve("threads.json"), "{\"n1\": {\"ended\": []}}");
     Files.writeString(run.resolve("n1.threads.txt"), DUMP.substring(0, DUMP.indexOf("\"poller")));
