@@ -300,7 +300,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * did, lengthen it with {@code .lasting(...)}, or reduce the machine's load. If the server did
      * not respond to the probe, set a {@code .probe(...)} to which it responds. If a link carried
      * no traffic, check that its sender uses the link's address. If that link is idle by design,
-     * exclude the experiment, or add {@code withoutTraffic()} to your fault.
+     * exclude the experiment, or add {@code withoutTraffic()} to your fault. If the link is
+     * encrypted, turn off TLS for the test.
      */
     FAULT_UNCONFIRMED(
         Category.FAULT_MISSED,
@@ -354,7 +355,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * <p>Fix: Let the sender use only the link's address. If a thread of your test connects
      * directly, move that work into an observer. If the nodes advertise their own addresses, add
      * {@code packets()} to the backend. If the direct connections belong to some other program,
-     * waive the finding.
+     * waive the finding. If a custom fault cut a link without traffic, let it cut only the links
+     * that the nodes use. A custom backend must offer the capability {@code Traffic} to show that.
      */
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
     /**
