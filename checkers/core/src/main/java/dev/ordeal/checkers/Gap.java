@@ -356,7 +356,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * directly, move that work into an observer. If the nodes advertise their own addresses, add
      * {@code packets()} to the backend. If the direct connections belong to some other program,
      * waive the finding. If a custom fault cut a link without traffic, let it cut only the links
-     * that the nodes use. A custom backend must offer the capability {@code Traffic} to show that.
+     * that the nodes use. A custom backend must report those links with the capability {@code
+     * Traffic}.
      */
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
     /**

@@ -206,7 +206,7 @@ class BankDurabilityTest {
     assertThat(verdict.anomalies().get(0).witness()).extracting(Op::f).contains("power-loss");
   }
 
-  /** The first read after a crash looks as if the twin were pending, and its original kept. */
+  /** The read also fits a shorter loss, in which the overlapping transfer is not yet applied. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void a_lost_transfer_is_counted_although_an_equal_one_overlaps_the_next_read(int ambiguous) {

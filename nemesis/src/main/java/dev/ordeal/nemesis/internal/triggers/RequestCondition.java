@@ -13,8 +13,9 @@ import java.util.Optional;
  * failover, and not to its former leader.
  *
  * @param service all nodes of that service
+ * @param deposed the former leader
  * @param bystanders the leaders of other shards. If the former leader ever received the request,
- *     theirs do not count, because its senders may still be waiting for it.
+ *     requests to these nodes do not count: a sender may still be waiting for the former leader.
  */
 public record RequestCondition(
     String name, List<String> service, Optional<String> deposed, List<String> bystanders)

@@ -23,6 +23,8 @@ final class Cast {
   private Optional<String> leader = Optional.empty();
   private Optional<String> deposed = Optional.empty();
   private Set<String> shards = Set.of();
+
+  /** The shards that the deposed leader led. */
   private Set<String> inherited = Set.of();
 
   /** Returns the nodes whose claim to lead ends a watch. */
@@ -59,7 +61,7 @@ final class Cast {
     return shards;
   }
 
-  /** Returns whether some shards are all unaffected by the latest failover. */
+  /** Returns whether the deposed leader led none of these shards; false if either is unknown. */
   boolean areUnaffected(Set<String> some) {
     return !some.isEmpty() && !inherited.isEmpty() && Collections.disjoint(some, inherited);
   }

@@ -34,7 +34,7 @@ public final class NodeDiagnosis {
   /** The number of console lines that a diagnosis takes if there is room. */
   public static final int LINES = 6;
 
-  /** The number of console lines that it may take in any case: one for each kind of clue. */
+  /** The least room that a diagnosis assumes: one console line for each kind of clue. */
   private static final int LEAST_LINES = 3;
 
   private static final int LABEL_WIDTH = 13;
@@ -178,7 +178,10 @@ public final class NodeDiagnosis {
     return kinds;
   }
 
-  /** Returns the console lines: as many as there is room for, but up to two for each best clue. */
+  /**
+   * Returns as many console lines as there is room for. The best clue of each kind gets up to two
+   * lines in any case.
+   */
   public List<String> lines(int room) {
     int most = Math.max(LEAST_LINES, Math.min(LINES, room));
     var screen = new Screen();
