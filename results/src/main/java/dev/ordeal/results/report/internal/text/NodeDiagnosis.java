@@ -2,6 +2,7 @@ package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
 import dev.ordeal.results.internal.experiments.SessionRun;
@@ -81,8 +82,14 @@ public final class NodeDiagnosis {
         .filter(gap -> anomaly.isPresent() && gap.cause() == Gap.Cause.CONNECTIONS_HUNG)
         .forEach(gap -> diagnosis.waiting.add(new Clue(Long.MIN_VALUE, gap.text(), List.of())));
     Map<String, ?> jvms = jvms(dir);
-    // Of equally ranked clues, those of the nodes that serve clients come first.
-    var nodes = new LinkedHashSet<>(info.cluster().clientsAt());
+    // Equally ranked clues keep this order: the node that failed, those with clients, the others.
+    var nodes = new LinkedHashSet<String>();
+    anomaly
+        .map(Anomaly::breaks)
+        .filter(op -> op.process() >= 0)
+        .flatMap(op -> new ClientNodes(info.cluster().clientsAt()).nodeOf(op.process()))
+        .ifPresent(nodes::add);
+    nodes.addAll(info.cluster().clientsAt());
     nodes.addAll(info.cluster().nodes());
     long lag = DiagnosisFiles.TIMES_INTERVAL.toNanos();
     // After the history of a completed run, the nodes log only their shutdown.

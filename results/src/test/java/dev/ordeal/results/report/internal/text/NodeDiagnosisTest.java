@@ -145,6 +145,20 @@ public class NodeDiagnosisTest {
   }
 
   @Test
+  void the_threads_of_the_node_that_failed_come_first() throws IOException {
+    Files.writeString(
+        run.resolve("threads.json"), "{\"n1\": {\"ended\": []}, \"n2\": {\"ended\": []}}");
+    Files.writeString(run.resolve("n1.threads.txt"), DUMP);
+    Files.writeString(run.resolve("n2.threads.txt"), DUMP);
+    Op request = Op.invoke("order", 4).withProcess(1);
+    var silence = Anomaly.of("no-progress", "n2 did not respond", request);
+    var conclusion = Conclusion.of(Verdict.of(List.of(silence)), Samples.END);
+
+    assertThat(FailureText.render(INFO, orders(), conclusion, run))
+        .contains("threads:     n2 \"poller\"");
+  }
+
+  @Test
   void an_uncaught_exception_counts_only_until_the_next_start() throws IOException {
     Files.writeString(run.resolve("threads.json"), "damaged");
     Files.writeString(
