@@ -61,9 +61,13 @@ final class Cast {
     return shards;
   }
 
-  /** Returns whether the deposed leader led none of these shards; false if either is unknown. */
-  boolean areUnaffected(Set<String> some) {
-    return !some.isEmpty() && !inherited.isEmpty() && Collections.disjoint(some, inherited);
+  /**
+   * Returns whether a node that claims to lead has taken over nothing from the deposed leader.
+   *
+   * @param led the shards that it leads, if its service names them
+   */
+  boolean isUnaffected(String node, Set<String> led) {
+    return !leader.equals(Optional.of(node)) && Collections.disjoint(led, inherited);
   }
 
   /** Returns the node that has the role of another. */

@@ -8,7 +8,6 @@ import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.internal.capabilities.ServerKinds;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -27,6 +26,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
+import dev.ordeal.nemesis.internal.experiments.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
 import dev.ordeal.nemesis.internal.schedule.FaultOps;
@@ -277,18 +277,15 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   }
 
   private void watchRedirection(Instruction.Redirected wanted, ProcedureRun run) {
-    String request = wanted.request().name();
-    boolean isRouted =
-        cluster
-            .capability(ServerKinds.class)
-            .filter(kinds -> kinds.clientsRouteToShards(wanted.request().to()))
-            .isPresent();
+    SeenRequest request = wanted.request();
     List<String> bystanders =
         events.claimants().stream()
-            .filter(node -> isRouted && cast.areUnaffected(events.shardsOf(node)))
+            .filter(node -> cast.isUnaffected(node, events.shardsOf(node)))
             .toList();
-    InjectionId id = watch(run, EVENT, "another node receives " + request);
-    events.expect(id, new RequestCondition(request, wanted.nodes(), cast.deposed(), bystanders));
+    events.expect(
+        watch(run, EVENT, "another node receives " + request.name()),
+        new RequestCondition(
+            request.name(), request.isSpread(), wanted.nodes(), cast.deposed(), bystanders));
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
