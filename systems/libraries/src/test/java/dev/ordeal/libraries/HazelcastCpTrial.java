@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.client.config.ClientConnectionStrategyConfig.ReconnectMode;
 import com.hazelcast.core.server.HazelcastMemberStarter;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The CP subsystem of Hazelcast 5.4.0 issues no id twice. This is the control of the findings'
  * {@code HazelcastTrial}. The open-source edition keeps its Raft log in memory, and a member that
  * has ended cannot rejoin, so the list ends no process.
+ *
+ * <p>The timeouts of the membership are shortened. By default, the members send requests to a
+ * silent leader for 60 s and then remove it. They first look for removed members after 300 s.
  */
 @Tag("long")
 @Tag("real")
@@ -45,11 +49,17 @@ class HazelcastCpTrial {
         properties:
           hazelcast.phone.home.enabled: false
           hazelcast.socket.bind.any: false
+          hazelcast.heartbeat.interval.seconds: 1
+          hazelcast.max.no.heartbeat.seconds: 10
+          hazelcast.merge.first.run.delay.seconds: 2
+          hazelcast.merge.next.run.delay.seconds: 2
       """;
 
   private static Client client(Node node) {
     var config = new ClientConfig().setProperty("hazelcast.logging.type", "none");
     config.getNetworkConfig().addAddress("" + node.hostPort()).setSmartRouting(false);
+    // It would reconnect to the members' own addresses, and so bypass the faults of its link.
+    config.getConnectionStrategyConfig().setReconnectMode(ReconnectMode.OFF);
     var hazelcast = HazelcastClient.newHazelcastClient(config);
     return Clients.ids(() -> hazelcast.getCPSubsystem().getAtomicLong("ids").incrementAndGet())
         .closing(hazelcast::shutdown);
