@@ -141,10 +141,15 @@ class StackPlanTest {
     var db =
         new Member("db", "processes", nodes, List.of(), false, false, false, lossWindow, failsOver);
     var app = new Member("app", "processes", List.of("n1", "n2"), List.of("db"), false, true);
+    return listOfDb(List.of(db, app), Set.of("n1", "n2"), Discoveries.NONE);
+  }
+
+  private List<Procedure> listOfDb(List<Member> services, Set<String> served, Discoveries seen)
+      throws IOException {
     Map<Class<?>, Optional<?>> stack =
         Map.of(
-            Services.class, Optional.of(new Services(List.of(db, app))),
-            Roles.class, Optional.of(new Roles(Map.of(), Set.of("n1", "n2"))));
+            Services.class, Optional.of(new Services(services)),
+            Roles.class, Optional.of(new Roles(Map.of(), served)));
     var list = new ArrayList<Procedure>();
     run(
         "kill n1, once for 1 s",
@@ -152,10 +157,25 @@ class StackPlanTest {
         cluster -> {
           var plan =
               StackExperiments.of(Plan.everything(), new Lacking(cluster, stack), _ -> {}, true);
-          list.addAll(plan.orElseThrow().experiments(Discoveries.NONE));
+          list.addAll(plan.orElseThrow().experiments(seen));
           return cluster;
         });
     return list.stream().filter(one -> one.target().equals("db")).toList();
+  }
+
+  /** After a silent partition, TCP would deliver the writes that the peers were meant to lack. */
+  @Test
+  void a_leader_loses_its_peers_behind_closed_connections() throws IOException {
+    var zk = new Member("zk", "processes", List.of("n4", "n5"), List.of(), false, false);
+    var db = new Member("db", "processes", List.of("n1", "n2", "n3"), List.of("zk"), false, true);
+
+    assertThat(
+            listOfDb(List.of(zk, db), Set.copyOf(db.nodes()), Discoveries.ofClusters(Set.of("db"))))
+        .filteredOn(one -> one.form().endsWith("after it has lost its peers"))
+        .flatMap(Procedure::mainFaults)
+        .filteredOn(fault -> fault.inject().equals("partition"))
+        .isNotEmpty()
+        .allMatch(fault -> fault.aim().containsValue("refuse"));
   }
 
   @Test

@@ -44,7 +44,7 @@ public record Discoveries(
   public static final Discoveries NONE = ofClusters(Set.of());
 
   /** Returns what a run sees of some clusters with leaders, and of nothing else. */
-  static Discoveries ofClusters(Set<String> services) {
+  public static Discoveries ofClusters(Set<String> services) {
     return new Discoveries(
         List.of(),
         List.of(),
