@@ -175,7 +175,8 @@ final class Delivery {
                 run.faults()
                     .silences()
                     .map(names ->
-                        ". Its consumer probably still waits on a connection that met " + names)
+                        ". The effect's consumer probably still waits on a connection that met "
+                            + names)
                     .orElse("")));
   }
 }

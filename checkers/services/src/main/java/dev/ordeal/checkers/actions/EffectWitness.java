@@ -103,7 +103,7 @@ record EffectWitness(
 
   /** Returns the action, its outcome and its counts. */
   String summary() {
-    return "%s, and its counts are %s".formatted(outcome(subject()), places());
+    return "%s (observed effects: %s)".formatted(outcome(subject()), places());
   }
 
   Anomaly anomaly() {
@@ -114,11 +114,12 @@ record EffectWitness(
                 " It ran " + run.faults().during(one.invocation().time(), one.last().time()) + ".")
             .orElse("");
     String because =
-        "%s, but %s.%s Its counts at %s: %s%s%s"
+        "%s, but %s.%s Effects of %s observed at %s: %s%s%s"
             .formatted(
                 outcome(subject()),
                 problem(),
                 ran,
+                title(violation.action()),
                 Notation.moment(breaks.time()),
                 places(),
                 others(),
@@ -156,17 +157,30 @@ record EffectWitness(
     return text.isEmpty() ? "" : ". On the same entity, " + text;
   }
 
+  private String generatedIds() {
+    return entity.generated().stream().map(Notation::value).collect(Collectors.joining(", "));
+  }
+
+  /** Returns a text such as {@code book 100001}, also for an action that was never requested. */
+  private String title(String kind) {
+    Action action = entity.actions().get(kind);
+    if (action != null) {
+      return action.title();
+    }
+    String ids = generatedIds();
+    return kind + " " + (ids.isEmpty() ? Notation.value(entity.id()) : ids);
+  }
+
   /** Returns a text such as {@code book 100001 (id 17) was acknowledged}. */
   private String outcome(String kind) {
-    String ids = entity.generated().stream().map(Notation::value).collect(Collectors.joining(", "));
     Action action = entity.actions().get(kind);
     if (action == null) {
-      return "%s %s %s"
-          .formatted(
-              kind,
-              ids.isEmpty() ? Notation.value(entity.id()) : ids,
-              kind.equals(entity.flow()) ? "is an id that no response had" : "was never requested");
+      return title(kind)
+          + (kind.equals(entity.flow())
+              ? " is an id that no response had"
+              : " was never requested");
     }
+    String ids = generatedIds();
     int attempts = action.attempts().size();
     return action.title()
         + (kind.equals(entity.flow()) && !ids.isEmpty() ? " (id " + ids + ")" : "")

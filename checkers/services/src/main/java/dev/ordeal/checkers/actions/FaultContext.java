@@ -96,7 +96,7 @@ final class FaultContext {
               .filter(later -> active.stream().allMatch(one -> one.prepares(later)))
               .findFirst();
       return "during "
-          + listed(active.stream().map(FaultContext::name).distinct().toList(), " and ")
+          + listed(active.stream().map(FaultContext::name).distinct().toList(), "fault")
           + prepared.map(later -> ", just before " + name(later)).orElse("");
     }
     return faults.stream()
@@ -128,16 +128,25 @@ final class FaultContext {
     return fault.began().time() > to ? fault.began().time() - to : from - fault.healed().time();
   }
 
+  /** Several targets are in parentheses, which separate them from the next fault of a list. */
   private static String name(AppliedFault fault) {
+    boolean isOfLinks = fault.targets().nodes().isEmpty();
     List<String> targets =
-        fault.targets().nodes().isEmpty()
+        isOfLinks
             ? fault.targets().links().stream().map(FaultTargets.Link::name).sorted().toList()
             : fault.targets().nodes();
-    return (fault.kind() + " " + listed(targets, ", ")).strip();
+    String listed = listed(targets, isOfLinks ? "link" : "node");
+    return (fault.kind() + " " + (targets.size() > 1 ? "(" + listed + ")" : listed)).strip();
   }
 
-  private static String listed(List<String> names, String separator) {
-    return String.join(separator, names.subList(0, Math.min(SHOWN, names.size())))
-        + (names.size() > SHOWN ? " and " + (names.size() - SHOWN) + " more" : "");
+  /** Returns a text such as {@code a and b}, or {@code a, b and 2 more links}. */
+  private static String listed(List<String> names, String noun) {
+    int hidden = names.size() - SHOWN;
+    if (hidden <= 0) {
+      return String.join(" and ", names);
+    }
+    return "%s and %d more %s%s"
+        .formatted(
+            String.join(", ", names.subList(0, SHOWN)), hidden, noun, hidden == 1 ? "" : "s");
   }
 }

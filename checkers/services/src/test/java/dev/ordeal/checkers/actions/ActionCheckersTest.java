@@ -132,7 +132,8 @@ class ActionCheckersTest {
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
             "order 7 is indeterminate, but took effect only in part, and is missing from shipments."
-                + " It ran during kill broker. Its counts at 11.951s: charges 1, shipments 0");
+                + " It ran during kill broker. Effects of order 7 observed at 11.951s: charges 1,"
+                + " shipments 0");
     assertThat(verdict.anomalies().get(1).because()).contains("0.199s before kill broker");
   }
 
@@ -149,6 +150,30 @@ class ActionCheckersTest {
 
     assertThat(verdict.anomalies().get(0).because())
         .contains("during hold app->db, just before kill broker");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a       | n1       | kill n1 and hold a->db
+          a b     | n1       | kill n1 and hold (a->db and b->db)
+          a b c   | n1       | kill n1 and hold (a->db, b->db and 1 more link)
+          a b c d | n1       | kill n1 and hold (a->db, b->db and 2 more links)
+          a b c   | n1 n2    | kill n2, kill n1 and 1 more fault
+          a b c   | n1 n2 n3 | kill n3, kill n2 and 2 more faults
+          """)
+  void a_list_of_faults_encloses_their_targets_and_names_what_it_counts(
+      String senders, String killed, String expected) {
+    Script script = order(OK).hold(300, 900, List.of(senders.split(" ")));
+    for (String node : killed.split(" ")) {
+      script.kill(400, 900, node);
+    }
+
+    Verdict verdict = script.effect("charges", EXACTLY_ONCE, round -> times(2)).verdict();
+
+    assertThat(verdict.anomalies().getFirst().because()).contains("during " + expected + ". ");
   }
 
   @Test
@@ -182,7 +207,9 @@ class ActionCheckersTest {
     var script =
         order(OK).order(600, 8, OK).effect("shipments", EXACTLY_ONCE, round -> times(round / 9));
 
-    assertThat(script.verdict().reason()).contains("order 8", "Raise the recovery time");
+    assertThat(script.verdict().reason())
+        .contains(
+            "order 8 was acknowledged (observed effects: shipments 0)", "Raise the recovery time");
   }
 
   @Test

@@ -116,8 +116,13 @@ final class Script {
 
   /** Adds the hold with which an experiment catches a request. */
   Script hold(int from, int to) {
+    return hold(from, to, List.of("app"));
+  }
+
+  /** Adds a hold of the links from several senders to the database. */
+  Script hold(int from, int to, List<String> senders) {
     var id = Map.<String, Object>of("id", "hold #experiment.1.1.1");
-    nemesis(from, "hold", id, Map.of("grudge", Map.of("db", List.of("app")), "id", id.get("id")));
+    nemesis(from, "hold", id, Map.of("grudge", Map.of("db", senders), "id", id.get("id")));
     nemesis(to, "heal-hold", id, id);
     return this;
   }

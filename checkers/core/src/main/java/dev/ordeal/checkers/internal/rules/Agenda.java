@@ -78,9 +78,10 @@ record Agenda(List<RunEvent.Agenda> parts) {
     return texts.contains(fault.id().text());
   }
 
-  static String listed(List<String> all) {
-    int shown = Math.min(MOST_LISTED, all.size());
-    return String.join(", ", all.subList(0, shown))
-        + (shown < all.size() ? " and " + (all.size() - shown) + " more" : "");
+  /** Names the first few faults, and counts the others. */
+  static String listed(List<String> faults) {
+    int hidden = Math.max(0, faults.size() - MOST_LISTED);
+    String more = " and " + hidden + (hidden == 1 ? " more fault" : " more faults");
+    return String.join(", ", faults.subList(0, faults.size() - hidden)) + (hidden > 0 ? more : "");
   }
 }

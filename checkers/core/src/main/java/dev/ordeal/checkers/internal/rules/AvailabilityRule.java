@@ -59,7 +59,7 @@ public final class AvailabilityRule {
                 Goals.seconds(longest),
                 Goals.seconds(survival.limit()));
     int changes = outage.leaderChanges().orElse(0);
-    text += changes > 1 ? ". Its leader changed " + changes + " times" : "";
+    text += changes > 1 ? ". The leader changed " + changes + " times" : "";
     return new Anomaly(ANOMALY, loss + text, witness.isEmpty() ? List.of(mark) : witness);
   }
 }

@@ -42,8 +42,9 @@ record EpisodeText(FaultTimeline timeline) {
     if (others.isEmpty()) {
       return "";
     }
-    String more = others.size() == 1 ? "" : ", and " + (others.size() - 1) + " more";
-    return "; less likely: " + others.get(0) + more;
+    int hidden = others.size() - 1;
+    String more = ", and " + hidden + (hidden == 1 ? " later fault" : " later faults");
+    return "; less likely: " + others.get(0) + (hidden == 0 ? "" : more);
   }
 
   private String name(Episode episode) {

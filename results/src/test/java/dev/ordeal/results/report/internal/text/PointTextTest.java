@@ -75,7 +75,7 @@ class PointTextTest {
     assertThat(suspect(1000L, 7100L))
         .isEqualTo(
             "exception before file write at Log.java:3, on n1 at 2.000s"
-                + "; less likely: crash after file sync at Log.java:9, and 2 more");
+                + "; less likely: crash after file sync at Log.java:9, and 2 later faults");
   }
 
   @Test
