@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Formats the statistics of a run . */
+/** Formats the statistics of a run. */
 public final class StatisticsText {
   private static final int VALUE_WIDTH = 80;
   private static final String CONFIRMED_BY = "confirmed-by";
@@ -61,9 +61,26 @@ public final class StatisticsText {
     }
   }
 
-  /** Formats the statistics of a verdict, or else of its parts. Zeros and lists are omitted. */
+  /**
+   * Formats the statistics of a verdict, or else of its parts. Zeros and lists are omitted. A
+   * statistic that several parts have is shown once if they agree, and else with each part's name.
+   */
   public static String statistics(Verdict verdict) {
+    var checksByValue = new LinkedHashMap<String, Map<String, List<String>>>();
+    collect(verdict, "", checksByValue);
     var texts = new ArrayList<String>();
+    checksByValue.forEach((name, values) ->
+        values.forEach((value, checks) -> {
+          String source = values.size() == 1 ? "" : " (" + String.join(", ", checks) + ")";
+          texts.add(name + " " + value + source);
+        }));
+    return String.join(", ", texts);
+  }
+
+  /** Adds the name of a check under the name and the value of each of its statistics. */
+  private static void collect(
+      Verdict verdict, String check, Map<String, Map<String, List<String>>> checksByValue) {
+    boolean hasOwn = false;
     for (String name : verdict.stats().keySet()) {
       Object value = verdict.stats().get(name);
       boolean isZero = value instanceof Number number && number.longValue() == 0;
@@ -71,13 +88,15 @@ public final class StatisticsText {
           && !Recovery.isStat(name)
           && !JudgedPart.isStat(name)
           && !(value instanceof List)) {
-        texts.add(name + " " + ValueText.of(value, VALUE_WIDTH));
+        hasOwn = true;
+        checksByValue
+            .computeIfAbsent(name, first -> new LinkedHashMap<>())
+            .computeIfAbsent(ValueText.of(value, VALUE_WIDTH), first -> new ArrayList<>())
+            .add(check);
       }
     }
-    if (texts.isEmpty()) {
-      verdict.parts().values().forEach(part -> texts.add(statistics(part)));
-      texts.removeIf(String::isEmpty);
+    if (!hasOwn) {
+      verdict.parts().forEach((name, part) -> collect(part, name, checksByValue));
     }
-    return String.join(", ", texts);
   }
 }
