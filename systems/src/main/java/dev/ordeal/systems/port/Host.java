@@ -72,6 +72,15 @@ public interface Host {
   }
 
   /**
+   * Logs a metric that is no part of a total, as in {@code figure queue was 17}.
+   *
+   * @param name the metric's name, a single word
+   */
+  default void figure(String name, long number) {
+    log("figure " + name + " was " + number);
+  }
+
+  /**
    * Logs a metric of this node's work, as in {@code figure votes was 3 of 5 nodes}. In that example
    * the name is {@code votes}, the number is 3 and the whole is {@code 5 nodes}. Ordeal aggregates
    * these lines into the run's statistics.

@@ -124,8 +124,8 @@ abstract class RedundantDisks extends ServiceNode {
 
   private void report() {
     label().scrub();
-    host().figure("damaged-blocks", damaged, "1 disk");
-    host().figure("room", room(), "100 percent");
+    host().figure("damaged-blocks", damaged);
+    host().figure("space-as-percent-of-data", room());
     damaged = 0;
   }
 

@@ -29,7 +29,8 @@
  *
  * <p>The phase {@code rebuild} is the time to rebuild a disk, and {@code mend} the time to repair a
  * corrupt block. The metric {@code damaged-blocks} counts the corrupt blocks that a scrub found,
- * and {@code room} is the space used as a percentage of the data size.
+ * and {@code space-as-percent-of-data} is the space used on all disks, as a percentage of the data
+ * size.
  */
 @NullMarked
 package dev.ordeal.systems.storage;
