@@ -18,6 +18,18 @@ public final class Frequencies {
   private Frequencies() {}
 
   /**
+   * Returns a count for use after a value, as in {@code contains 0 a total of 3 times}. It does not
+   * begin with a digit, which would read as a part of the value.
+   */
+  public static String timesAfterValue(int count) {
+    return switch (count) {
+      case 1 -> "once";
+      case 2 -> "twice";
+      default -> "a total of " + count + " times";
+    };
+  }
+
+  /**
    * Returns a phrase such as {@code most frequent error (3 times): refused}; empty if there are no
    * errors.
    */

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.anomalies.ValueFlow.Item;
+import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.models.KeyValueStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -185,7 +186,10 @@ final class ValueOrigins {
     String because =
         "%s %s; it was added %s, by %s"
             .formatted(
-                descriptions.shows(one.last(), one.item), times(one.times), sources, likeliest);
+                descriptions.shows(one.last(), one.item),
+                Frequencies.timesAfterValue(one.times),
+                sources,
+                likeliest);
     return descriptions.anomaly("duplicate-element", because, one.completions, possible);
   }
 

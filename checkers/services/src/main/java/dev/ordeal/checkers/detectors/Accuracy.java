@@ -74,7 +74,7 @@ record Accuracy(long within) {
   /** The response of the suspected node proves that it is alive. */
   private static Anomaly anomaly(Op heal, PollResult last, PollResult sign) {
     String because =
-        "%s still suspects the live node %s %.3f s after the final heal"
+        "%s still suspects the live node %s, in a poll %.3f s after the final heal"
             .formatted(last.node(), sign.node(), (last.begin() - heal.time()) / 1e9);
     var witness =
         Stream.of(heal, sign.invocation(), sign.completion(), last.invocation(), last.completion())

@@ -71,7 +71,8 @@ record CacheStaleness(long most) {
       Object key, Versions versions, ClientOperation read, ClientOperation newer) {
     Object value = read.output();
     String because =
-        ("key %s: %s returned %s %.3f s after %s overwrote it with %s; the limit is %.3f s")
+        ("key %s: %s returned %s, although it began %.3f s after %s overwrote that with %s; the"
+                + " limit is %.3f s")
             .formatted(
                 Notation.value(key),
                 read.who(),

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
@@ -124,13 +125,15 @@ record KeptElements(
 
   /** Reports elements in one read that have no source or are duplicated. */
   private void checkUnexpected(ClientOperation read, Sources sources, Findings findings) {
+    var totals = new HashMap<Object, Integer>();
+    read.items().forEach(value -> totals.merge(value, 1, Integer::sum));
     var counts = new HashMap<Object, Integer>();
     for (Object value : read.items()) {
       sources.missing(value, read).ifPresent(anomaly -> findings.add(read.element(value), anomaly));
       int count = counts.merge(value, 1, Integer::sum);
       if (count > 1 && isTooOften(count, sources.of(value))) {
-        String because =
-            "%s contains %s %d times".formatted(read.who(), Notation.value(value), count);
+        String times = Frequencies.timesAfterValue(totals.getOrDefault(value, count));
+        String because = "%s contains %s %s".formatted(read.who(), Notation.value(value), times);
         var witness =
             ClientOperation.witness(Stream.concat(sources.of(value).stream(), Stream.of(read)));
         findings.add(read.element(value), new Anomaly(repeated, because, witness));

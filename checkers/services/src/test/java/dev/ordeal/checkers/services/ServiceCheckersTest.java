@@ -96,6 +96,17 @@ class ServiceCheckersTest {
 
   @ParameterizedTest
   @CsvSource({
+    "set-durable, add 0; read > [0 0], contains 0 twice",
+    "set-durable, add 0; read > [0 0 0], contains 0 a total of 3 times",
+    "cache-stale-for-10ms, write [k 1]; write [k 2]; wait; read [k nil] > [k 1], 'returned 1,"
+        + " although it began'"
+  })
+  void a_number_never_follows_a_value_directly(String checker, String operations, String text) {
+    assertThat(judged(checker, operations).anomalies().getFirst().because()).contains(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "set-linearizable, add 1; add 2 > *; add 3 > no; read > [1 2]; read > [2 1]",
     "log-linearizable, append 1; append 2 > *; read > [1]; read > [1 2]",
     "idempotent, request 7 > *; request 7; request 8; effects > [7 8]",

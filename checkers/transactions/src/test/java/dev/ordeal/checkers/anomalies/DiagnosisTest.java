@@ -232,6 +232,13 @@ class DiagnosisTest {
   }
 
   @Test
+  void the_count_of_a_duplicate_does_not_follow_its_value_directly() {
+    var history = inTurn("append 0 -> ok", "read -> ok [0 0 0]");
+    assertThat(found(Linearizable.of(new AppendLog()), history).because())
+        .contains("contains 0 a total of 3 times; it was added once");
+  }
+
+  @Test
   void a_read_that_some_increments_explain_is_shown_with_one_that_it_lacks() {
     var history = inTurn("increment 4 -> ok", "increment -3 -> ok", "read -> ok 4");
     assertThat(found(Linearizable.of(new Counter()), history).witness())
