@@ -218,8 +218,8 @@ final class InvariantCheck {
           Gap.Cause.STILL_RECOVERING,
           name,
           ("the invariant %s was not seen to settle within the recovery time, and was last"
-                  + " violated by %s. Raise the recovery time")
-              .formatted(name, all));
+                  + " violated by %s. %s")
+              .formatted(name, all, observer.advice(end, "Raise the recovery time")));
       return;
     }
     if (observer.declared().rule() == Rule.CONTENT) {

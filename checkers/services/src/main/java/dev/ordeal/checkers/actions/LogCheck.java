@@ -168,9 +168,9 @@ final class LogCheck {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           name,
-          ("%s was not seen to keep its period after the final heal. Raise"
-                  + " the recovery time well above two of its periods")
-              .formatted(name));
+          "%s was not seen to keep its period after the final heal. %s"
+              .formatted(
+                  name, job.advice(end, "Raise the recovery time well above two of its periods")));
     } else {
       obligations.add(
           obligation("recurrence of ", job).met(since.runs() + " runs after the final heal"));

@@ -128,6 +128,14 @@ final class Observed {
         .findFirst();
   }
 
+  /** Returns the advice to wait longer, unless the observer would have failed in that time too. */
+  String advice(FinalWindow end, String toWaitLonger) {
+    return lateFailure(end).isEmpty()
+        ? toWaitLonger
+        : "Correct the observer %s, which stopped working: %s"
+            .formatted(declared.name(), lastError());
+  }
+
   /** Returns whether an earlier result had an id that the last one lacks. */
   boolean hasDropped(Object id) {
     if (everSeen.isEmpty()) {

@@ -62,9 +62,16 @@ final class ObserverCheck {
     String name = observer.declared().name();
     if (observer.after(end.heal()).isEmpty()) {
       return Optional.of(
-          ("the observer %s did not succeed after the final heal: %s. Check that what it"
-                  + " reads has restarted, or raise the recovery time")
-              .formatted(name, observer.lastError()));
+          failureWithoutFaults(observer)
+              .map(failure ->
+                  ("the observer %s failed without any fault, and has not succeeded since: %s."
+                          + " Correct that error, or raise its observerTimeout if it timed out")
+                      .formatted(name, failure.error()))
+              .orElseGet(() ->
+                  ("the observer %s did not succeed after the final heal: %s. If the observer"
+                          + " causes that error, correct it. Otherwise check that what it reads"
+                          + " has restarted, or raise the recovery time")
+                      .formatted(name, observer.lastError())));
     }
     return observer
         .lateFailure(end)
@@ -72,6 +79,14 @@ final class ObserverCheck {
             ("the observer %s stopped working, so a late change may have been missed: %s,"
                     + " and then: %s. Correct it, or raise its observerTimeout")
                 .formatted(name, tally(observer), observer.lastError()));
+  }
+
+  /** Returns the last failure that came after the last success, and before the first fault. */
+  private Optional<Op> failureWithoutFaults(Observed observer) {
+    return observer.failures().reversed().stream()
+        .filter(failure -> failure.index() > observer.last().index())
+        .filter(failure -> failure.time() < run.firstFault())
+        .findFirst();
   }
 
   private Optional<String> underLoad(Observed observer, FinalWindow end) {

@@ -44,16 +44,20 @@ final class QuietCheck {
     } else if (observed >= quiet) {
       return Verdict.valid();
     }
+    String advice =
+        ("Raise .recovery(...) from %s s to well above %s s, to cover both the time to settle and"
+                + " the quiet period")
+            .formatted(
+                seconds(end.recovery()),
+                seconds(Math.max(end.recovery(), since - end.start() + quiet)));
+    for (Observed observer : run.observers()) {
+      advice = observer.advice(end, advice);
+    }
     return Verdict.unknown(
         Gap.Cause.FINAL_STATE_UNKNOWN,
         ("the results were seen unchanged for only %s s of the quietPeriod of %s s, so a late"
-                + " duplicate may have been missed. Raise .recovery(...) from %s s to well above"
-                + " %s s, to cover both the time to settle and the quiet period")
-            .formatted(
-                seconds(observed),
-                seconds(quiet),
-                seconds(end.recovery()),
-                seconds(Math.max(end.recovery(), since - end.start() + quiet))));
+                + " duplicate may have been missed. %s")
+            .formatted(seconds(observed), seconds(quiet), advice));
   }
 
   private static long lastChange(ActionHistory run, Observed observer, FinalWindow end) {

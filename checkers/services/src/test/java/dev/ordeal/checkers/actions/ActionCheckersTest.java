@@ -232,14 +232,39 @@ class ActionCheckersTest {
 
     assertThat(order(OK).observer(broken, null, round -> null).verdict().reason())
         .contains("shipments never succeeded: no such table", "Remove that cause");
-    assertThat(order(OK).observer(broken, List.of(), round -> null).verdict().reason())
-        .contains("shipments did not succeed after the final heal: no such table");
+    assertThat(order(OK).afterKill().observer(broken, List.of(), round -> null).verdict().reason())
+        .contains("shipments did not succeed after the final heal: no such table", "recovery time");
     assertThat(
             order(OK)
                 .observer(broken, null, round -> null)
                 .effect("charges", EXACTLY_ONCE, round -> times(2))
                 .result())
         .isEqualTo("repeated-effect");
+  }
+
+  @Test
+  void an_observer_that_fails_without_faults_gets_no_advice_to_wait_longer() {
+    var broken = new Declaration("shipments", EXACTLY_ONCE, "order");
+    Script withoutFaults = order(OK);
+    Script beforeKill = order(OK).sample(600, broken, null).kill(700, 900, "db");
+
+    for (Script script : List.of(withoutFaults, beforeKill)) {
+      Verdict verdict = script.observer(broken, List.of(), round -> null).verdict();
+
+      assertThat(verdict.reason())
+          .contains(
+              "the observer shipments failed without any fault, and has not succeeded since: no"
+                  + " such table. Correct that error");
+      assertThat(verdict.evidence().gaps()).noneMatch(gap -> gap.contains("recovery"));
+    }
+  }
+
+  @Test
+  void an_invariant_whose_observer_stops_working_gets_no_advice_to_wait_longer() {
+    var script = order(OK).observer(CACHE, List.of(), round -> round > 2 ? null : List.of(7));
+
+    assertThat(script.verdict().parts().get("invariants").reason())
+        .endsWith("Correct the observer cache, which stopped working: no such table");
   }
 
   @Test
