@@ -223,6 +223,41 @@ class ViolationTextTest {
         .contains("faults then: partition halves (n1 n2 | n3) cut blackhole (since 1.000s)");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3, 7, 25})
+  void the_witness_of_a_repeated_effect_keeps_the_attempts_and_both_copies(int lines) {
+    var ids = new ArrayList<>(LongStream.range(1535300000, 1535300400).boxed().toList());
+    ids.add(380, 1535300360L);
+    History history =
+        History.parse(
+            """
+            1.0s p1 invoke reserve 1535300360
+            1.1s p1 ok reserve 1535300360
+            2.0s p2 invoke order 1535300360
+            2.1s p2 info order 1535300360
+            3.0s p3 invoke order 1535300360
+            3.1s p3 ok order 1535300360
+            4.0s p4 invoke confirm 1535300360
+            4.1s p4 ok confirm 1535300360
+            9.0s p120 invoke observe:shipments
+            9.1s p120 ok observe:shipments %s
+            """
+                .formatted(Notation.value(ids)));
+    var because = "order 1535300360 was acknowledged, but is in shipments more than once";
+    var anomaly = new Anomaly("repeated-effect", because, history.stream().toList());
+    var faults = ActiveFaults.of(FaultTimeline.inferred(history), anomaly);
+
+    var shown = OpLines.witness(anomaly, faults, OpLines.NO_PLACES, lines);
+
+    assertThat(shown).allMatch(line -> line.length() <= Screen.COLUMNS);
+    assertThat(String.join(" ", shown).replaceAll(" +", " "))
+        .containsSubsequence(
+            "p2 info order",
+            "p3 ok order",
+            "p120 ok observe:shipments <- repeated-effect",
+            "1535300360 ... 19 more ... 1535300360");
+  }
+
   @Test
   void the_anomaly_is_printed_in_full_even_with_a_long_trial_name() {
     History history = History.parse(STALE);

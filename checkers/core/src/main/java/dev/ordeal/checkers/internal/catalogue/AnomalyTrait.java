@@ -16,6 +16,8 @@ public enum AnomalyTrait {
   CONTROLLED,
   /** Its witness is a few claims that contradict each other, so a verdict must show them all. */
   RIVALRY,
+  /** Something happened twice, so a verdict must show the operations that did it. */
+  REPETITION,
   /** Other anomalies often cause it. */
   CONSEQUENCE;
 

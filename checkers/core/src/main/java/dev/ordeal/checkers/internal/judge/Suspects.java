@@ -2,8 +2,10 @@ package dev.ordeal.checkers.internal.judge;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
+import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.history.Op;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,6 +80,26 @@ public final class Suspects {
     return AnomalyTrait.RIVALRY.isOf(anomaly.name())
         ? anomaly.witness().stream().filter(op -> op.type() == Op.Type.OK).limit(SHOWN).toList()
         : List.of();
+  }
+
+  /**
+   * Returns the completions of up to two operations that may have caused a repetition, if the
+   * anomaly is one. A witness may also have other steps, so those of the function that the
+   * explanation names first are preferred, and then those that succeeded.
+   */
+  public static List<Op> repetitions(Anomaly anomaly) {
+    if (!AnomalyTrait.REPETITION.isOf(anomaly.name())) {
+      return List.of();
+    }
+    Comparator<Op> byMention =
+        Comparator.comparing(op -> anomaly.because().indexOf(op.f()), Integer::compareUnsigned);
+    return anomaly.witness().stream()
+        .filter(op -> op.type() == Op.Type.OK || op.type() == Op.Type.INFO)
+        .filter(op -> !op.isNemesis() && !Observers.isObservation(op.f()))
+        .filter(op -> !op.equals(anomaly.breaks()))
+        .sorted(byMention.thenComparing(op -> op.type() != Op.Type.OK))
+        .limit(2)
+        .toList();
   }
 
   /** Names each result by its process, because indexes, times and functions may be rewritten. */

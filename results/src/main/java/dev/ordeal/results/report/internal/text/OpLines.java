@@ -82,7 +82,12 @@ public final class OpLines {
     Note note = Note.of(anomaly);
     List<Op> cited = ops.stream().filter(note::cites).limit(Suspects.SHOWN).toList();
     var kept =
-        Stream.of(note.at, cited, Suspects.claims(anomaly), faults.essential())
+        Stream.of(
+                note.at,
+                cited,
+                Suspects.claims(anomaly),
+                Suspects.repetitions(anomaly),
+                faults.essential())
             .flatMap(List::stream)
             .map(ops::indexOf)
             .filter(at -> at >= 0)
@@ -160,7 +165,10 @@ public final class OpLines {
     return rows(ops, Note.NONE, NO_PLACES).stream().flatMap(List::stream).toList();
   }
 
-  /** Returns the lines of each op. An error that does not fit follows its op in full, once. */
+  /**
+   * Returns the lines of each op. An error that does not fit follows its op in full, once. A list
+   * that does not fit beside the mark also follows its op, because its elements are the evidence.
+   */
   private static List<List<String>> rows(List<Op> ops, Note note, IntFunction<String> places) {
     boolean isFile = places != NO_PLACES;
     LongFunction<String> clock =
@@ -197,7 +205,11 @@ public final class OpLines {
       String tail = tail(op, repeatsInput, note.names, room);
       String error = error(op);
       String both = tail.isEmpty() || error.isEmpty() ? tail + error : tail + " " + error;
-      if (error.isEmpty() || both.length() <= room) {
+      if (!end.isEmpty() && error.isEmpty() && isCutList(op, tail)) {
+        String indent = INDENT + INDENT;
+        row.add(text.stripTrailing() + end);
+        row.add(indent + ValueText.of(op.value(), note.names, Screen.COLUMNS - indent.length()));
+      } else if (error.isEmpty() || both.length() <= room) {
         row.add((text + both).stripTrailing() + end);
       } else if (explained.add(error)) {
         row.add((text + tail).stripTrailing() + end);
@@ -209,6 +221,10 @@ public final class OpLines {
       inputs.put(op.process(), op.type() == Op.Type.INVOKE ? op.value() : null);
     }
     return rows;
+  }
+
+  private static boolean isCutList(Op op, String shown) {
+    return !op.isNemesis() && op.value() instanceof List && !shown.endsWith("]");
   }
 
   private static String error(Op op) {
