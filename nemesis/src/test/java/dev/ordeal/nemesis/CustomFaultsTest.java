@@ -232,7 +232,7 @@ class CustomFaultsTest {
     assertThat(runOnOwnBackend(unfelt, Optional.empty()).verdict().evidence().gaps())
         .singleElement()
         .asString()
-        .contains("was not confirmed on n2->n1");
+        .contains("disturbed n2->n1, but no traffic was observed");
   }
 
   @Test

@@ -131,7 +131,10 @@ public final class LinkRule {
     if (ofCustomFaults.isEmpty() || (links.uses().isEmpty() && haveClientsFeltCustomFaults())) {
       return;
     }
-    String why = "a custom fault was not confirmed on %s, where the backend reported no Traffic";
+    String why =
+        "a custom fault disturbed %s, but no traffic was observed on that link. Let the fault"
+            + " disturb only links that the system uses. If the system does use this one, make"
+            + " your backend report its traffic, or waive this finding";
     for (Link link : ofCustomFaults) {
       String subject = links.subject(link.from(), link.to());
       // A user's nemesis may delegate to that of a plan.

@@ -159,6 +159,21 @@ class LinkRuleTest {
   }
 
   @Test
+  void a_custom_fault_on_a_link_without_traffic_gets_a_fix() {
+    var links = List.of(new Link("app", "db"));
+    var use = new LinkUse("app", "queue", 500, List.of(), StrayTraffic.NONE, false, "");
+
+    Evidence evidence = check("", Map.of(), use, new DisturbedProxies(links, links)::addedTo);
+
+    assertThat(evidence.gaps())
+        .contains(
+            "It was not verified that the real traffic uses the link app->db: a custom fault"
+                + " disturbed app->db, but no traffic was observed on that link. Let the fault"
+                + " disturb only links that the system uses. If the system does use this one, make"
+                + " your backend report its traffic, or waive this finding.");
+  }
+
+  @Test
   void direct_connections_do_not_hide_that_no_operation_matched() {
     String fault = "nemesis invoke slow\nnemesis info slow {%s, bit true}\n".formatted(CLIENT_LINK);
     var strays = new StrayTraffic(9, "port 9092", "");
