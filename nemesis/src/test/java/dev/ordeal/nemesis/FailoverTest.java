@@ -64,10 +64,15 @@ class FailoverTest {
           .contains("bit=false", "nothing has connected");
       assertThatThrownBy(() -> inject("failover app gone", cluster))
           .isInstanceOf(SetupFailure.class)
-          .hasMessageContaining(".withHostName()");
+          .hasMessageContaining(
+              "cannot imitate a failover that moves app to another address: no service connects to"
+                  + " app by a host name. If the caller is a Java process on Linux, declare app"
+                  + " with .withHostName().");
       assertThatThrownBy(() -> inject("failover db read-only", cluster))
           .isInstanceOf(SetupFailure.class)
-          .hasMessageContaining("db is not known to be PostgreSQL");
+          .hasMessageContaining(
+              "cannot imitate a failover that makes the connections to db read-only: db is not"
+                  + " known to be PostgreSQL");
     }
   }
 }

@@ -40,7 +40,8 @@ public final class FailoverFault implements Mechanism {
   private FailoverFault() {}
 
   private static Failovers failovers(Cluster cluster) {
-    return Capabilities.require(cluster, Failovers.class, "fail over: that needs real nodes");
+    return Capabilities.require(
+        cluster, Failovers.class, "imitate a failover: that needs real nodes");
   }
 
   private static boolean isGone(Parameters parameters) {
@@ -60,10 +61,14 @@ public final class FailoverFault implements Mechanism {
   @Override
   public void requireSupport(Parameters parameters, Node node, Cluster cluster) {
     var failovers = failovers(cluster);
-    Capabilities.requireNo(
-        cluster,
-        "fail over with an old primary that is " + parameters.text(OLD),
-        isGone(parameters) ? failovers.moveObstacle(node) : failovers.demotionObstacle(node));
+    if (isGone(parameters)) {
+      String what = "imitate a failover that moves " + node.name() + " to another address";
+      Capabilities.requireNo(cluster, what, failovers.moveObstacle(node));
+    } else {
+      String what =
+          "imitate a failover that makes the connections to " + node.name() + " read-only";
+      Capabilities.requireNo(cluster, what, failovers.demotionObstacle(node));
+    }
   }
 
   @Override
@@ -105,7 +110,7 @@ public final class FailoverFault implements Mechanism {
   }
 
   private static ProbeResult demote(InjectionId id, Set<Link> links, Cluster cluster, Undo undo) {
-    var network = Capabilities.require(cluster, Network.class, "fail over");
+    var network = Capabilities.require(cluster, Network.class, "imitate a failover");
     var imposed = network.impose(links, new Network.Disturbance.Demoting());
     undo.addCounted(id, imposed);
     undo.probeAtHeal(() ->

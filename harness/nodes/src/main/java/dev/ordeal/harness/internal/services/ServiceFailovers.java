@@ -24,7 +24,7 @@ record ServiceFailovers(ClusterParts parts) implements Failovers {
 
   private Optional<String> replicas(Node node) {
     return Optional.of(
-            node.name() + " has replicas, which fail over by themselves: kill their leader")
+            node.name() + " has replicas, which fail over by themselves. Kill their leader instead")
         .filter(any -> parts.topology().of(node.name()).nodes().count() > 1);
   }
 
@@ -58,8 +58,9 @@ record ServiceFailovers(ClusterParts parts) implements Failovers {
     return replicas(node)
         .or(() ->
             Optional.of(
-                    ("no service finds %s by a host name; containers do if its port has a"
-                            + " number, and Java processes on Linux if it has .withHostName()")
+                    ("no service connects to %1$s by a host name. If the caller is a Java process"
+                            + " on Linux, declare %1$s with .withHostName(). If the caller is a"
+                            + " container, give %1$s a fixed port with .port(...)")
                         .formatted(node.name()))
                 .filter(any -> namedLinksTo(node).isEmpty()));
   }
