@@ -180,6 +180,31 @@ class ViolationTextTest {
         .contains("others: 1 x kill");
   }
 
+  /** The explanation is the checker's own, so this fails if its wording hides the citation. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1.00", "1.00000", "1.00000000"})
+  void a_shortened_witness_keeps_the_write_that_a_checker_cites(String leadingDigits) {
+    History history =
+        History.parse(
+            """
+            T1s p1 invoke write 1
+            T2s p1 ok write 1
+            T3s p2 invoke write 2
+            T4s p2 ok write 2
+            T5s p0 invoke read
+            T6s p0 ok read 1
+            """
+                .replace("T", leadingDigits));
+    var checker = Checkers.named("linearizable-register").orElseThrow();
+    Anomaly stale = checker.check(history).anomalies().getFirst();
+    var faults = ActiveFaults.of(FaultTimeline.inferred(history), stale);
+
+    assertThat(OpLines.witness(stale, faults, OpLines.NO_PLACES, 3))
+        .as(stale.because())
+        .anyMatch(line -> line.contains("more op"))
+        .anyMatch(line -> line.matches(".* p2 +ok +write +2"));
+  }
+
   @Test
   void a_shortened_witness_keeps_the_write_that_the_explanation_cites() {
     var text = new StringBuilder();
@@ -195,32 +220,6 @@ class ViolationTextTest {
         .hasSizeLessThanOrEqualTo(7)
         .anyMatch(line -> line.matches(" *5.500s +p5 +ok +write +5"))
         .anyMatch(line -> line.endsWith("<- stale-read"));
-  }
-
-  @Test
-  void a_line_break_never_separates_a_number_from_its_unit() {
-    for (int shift = 0; shift < 12; shift++) {
-      var screen = new Screen().paragraph("", "x".repeat(96 + shift) + " took 2.536 s", 3);
-      assertThat(screen.text().lines()).noneMatch(line -> line.endsWith("2.536"));
-    }
-  }
-
-  @Test
-  void a_partition_is_described_by_its_sides() {
-    History history =
-        History.parse(
-            """
-            1s nemesis invoke partition
-            2s nemesis info partition halves {n1 [n3] n2 [n3] n3 [n1 n2]} cut blackhole bit true
-            3s p0 invoke read
-            4s p0 ok read 1
-            """);
-    var anomaly = new Anomaly("stale-read", "1 is old", List.of(history.get(2), history.get(3)));
-    var conclusion = conclude(history, Verdict.of(List.of(anomaly)));
-    assertThat(
-            VerdictText.render(
-                under(Map.of("partition", "mend"), "ring"), history, conclusion, DIR))
-        .contains("faults then: partition halves (n1 n2 | n3) cut blackhole (since 1.000s)");
   }
 
   @ParameterizedTest
@@ -256,6 +255,32 @@ class ViolationTextTest {
             "p3 ok order",
             "p120 ok observe:shipments <- repeated-effect",
             "1535300360 ... 19 more ... 1535300360");
+  }
+
+  @Test
+  void a_line_break_never_separates_a_number_from_its_unit() {
+    for (int shift = 0; shift < 12; shift++) {
+      var screen = new Screen().paragraph("", "x".repeat(96 + shift) + " took 2.536 s", 3);
+      assertThat(screen.text().lines()).noneMatch(line -> line.endsWith("2.536"));
+    }
+  }
+
+  @Test
+  void a_partition_is_described_by_its_sides() {
+    History history =
+        History.parse(
+            """
+            1s nemesis invoke partition
+            2s nemesis info partition halves {n1 [n3] n2 [n3] n3 [n1 n2]} cut blackhole bit true
+            3s p0 invoke read
+            4s p0 ok read 1
+            """);
+    var anomaly = new Anomaly("stale-read", "1 is old", List.of(history.get(2), history.get(3)));
+    var conclusion = conclude(history, Verdict.of(List.of(anomaly)));
+    assertThat(
+            VerdictText.render(
+                under(Map.of("partition", "mend"), "ring"), history, conclusion, DIR))
+        .contains("faults then: partition halves (n1 n2 | n3) cut blackhole (since 1.000s)");
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,12 @@ public final class OpLines {
     private static final Pattern BETWEEN_WORDS =
         Pattern.compile("[^\\p{L}\\p{N}_.-]+|\\.(?=\\s|$)");
 
+    /** The formats of the times in explanations: milliseconds, microseconds and nanoseconds. */
+    private static final List<LongFunction<String>> CLOCKS =
+        Stream.of(MILLISECOND, 1_000L, 1L)
+            .map(unit -> Notation.apart(LongStream.of(0, unit)))
+            .toList();
+
     static Note of(Anomaly anomaly) {
       var names = BETWEEN_WORDS.splitAsStream(anomaly.because()).filter(one -> !one.isEmpty());
       return new Note(
@@ -58,11 +65,14 @@ public final class OpLines {
           names.collect(Collectors.toSet()));
     }
 
-    /** Returns whether the explanation names a result by its client and its time. */
+    /**
+     * Returns whether the explanation names a result by its client and its time, in any precision.
+     * A test with the explanations of a real checker fails if a rewording prevents that.
+     */
     boolean cites(Op op) {
       return op.type().completes()
           && names.contains(who(op))
-          && names.contains(Notation.moment(op.time()));
+          && CLOCKS.stream().anyMatch(clock -> names.contains(clock.apply(op.time())));
     }
   }
 
