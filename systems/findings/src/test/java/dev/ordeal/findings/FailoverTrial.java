@@ -176,6 +176,12 @@ class FailoverTrial {
         .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
   }
 
+  @Test
+  void a_pool_with_timeouts_gives_up_on_a_paused_leader(Trial trial) {
+    var orders = postgres(trial, SAFE, server(Server.POSTGRES).replicated(SYNCHRONOUS));
+    ExperimentSelection.only("db: pause the leader", orders::run).assertValid();
+  }
+
   private Run shardedRelay(Trial trial, String mistake) {
     var db = server(Server.REDIS).replicated(SHARDED);
     Observer stored = node -> RedisRelay.stored(db.connectionString(node));

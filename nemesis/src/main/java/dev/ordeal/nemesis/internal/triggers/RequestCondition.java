@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * The condition that another service has followed a failover: it sends a further request of a name,
- * and not to the former leader.
+ * and not to the former leader. Each such request that was waiting for the former leader must also
+ * have been given up, because other threads of its sender may work while one hangs.
  *
  * <p>The leaders of other shards keep receiving their own requests, even if a sender still waits
  * for the former leader. A request to one of them therefore counts only if it replaces a request to
@@ -33,17 +34,20 @@ public record RequestCondition(
     implements Condition {
   private static final Duration POLL = Duration.ofMillis(100);
 
+  /** What the proxies report at one time. */
+  record Poll(List<LinkRequests.Request> seen, List<LinkRequests.Blocked> blocked) {}
+
   @Override
   public void watch(Cluster cluster, Watch watch) {
     var requests = cluster.capability(LinkRequests.class).orElseThrow();
-    var first = new AtomicReference<List<LinkRequests.Request>>();
+    var first = new AtomicReference<Poll>();
     watch.poll(
         cluster,
         "requests",
         () -> {
-          var seen = requests.seen();
-          first.compareAndSet(null, seen);
-          List<String> receivers = receivers(first.get(), seen);
+          var now = new Poll(requests.seen(), requests.blocked());
+          first.compareAndSet(null, now);
+          List<String> receivers = receivers(first.get(), now);
           var node =
               cluster.nodes().stream().filter(one -> receivers.contains(one.name())).findFirst();
           node.ifPresent(one -> watch.saw(one, one.name() + " received " + name));
@@ -52,9 +56,14 @@ public record RequestCondition(
   }
 
   /** Returns the nodes whose requests between two polls meet the condition. */
-  List<String> receivers(List<LinkRequests.Request> earlier, List<LinkRequests.Request> later) {
-    Map<Link, Long> before = counts(earlier);
-    Map<Link, Long> now = counts(later);
+  List<String> receivers(Poll earlier, Poll later) {
+    if (later.blocked().stream()
+        .filter(earlier.blocked()::contains)
+        .anyMatch(this::awaitsDeposed)) {
+      return List.of();
+    }
+    Map<Link, Long> before = counts(earlier.seen());
+    Map<Link, Long> now = counts(later.seen());
     List<String> displaced =
         now.keySet().stream().filter(this::isToDeposed).map(Link::from).toList();
     return now.keySet().stream()
@@ -67,14 +76,21 @@ public record RequestCondition(
         .toList();
   }
 
+  private boolean awaitsDeposed(LinkRequests.Blocked call) {
+    return isWatched(call.name(), call.link()) && isToDeposed(call.link());
+  }
+
+  private boolean isWatched(String request, Link link) {
+    return request.equals(name) && service.contains(link.to()) && !service.contains(link.from());
+  }
+
   private boolean isToDeposed(Link link) {
     return deposed.equals(Optional.of(link.to()));
   }
 
   private Map<Link, Long> counts(List<LinkRequests.Request> seen) {
     return seen.stream()
-        .filter(one -> one.name().equals(name) && one.count() > 0)
-        .filter(one -> service.contains(one.link().to()) && !service.contains(one.link().from()))
+        .filter(one -> isWatched(one.name(), one.link()) && one.count() > 0)
         .collect(
             Collectors.toMap(LinkRequests.Request::link, LinkRequests.Request::count, Long::sum));
   }

@@ -81,7 +81,7 @@ public record Goals(
     return switch (goal) {
       case SUCCESSOR ->
           ("No other node became the leader of %s, so no failover was tested. Check the leader"
-                  + " query. %s")
+                  + " query; if a node can lead several shards, use .leaderOf(...). %s")
               .formatted(service, DECLARE);
       case SERVICE ->
           ("The new leader of %s served no clients during the fault, so it acknowledged no write"
@@ -89,9 +89,10 @@ public record Goals(
                + " find the new leader. If it needs over a minute, add .reactionTime(...).")
               .formatted(service);
       case APPLICATION_SERVICE ->
-          ("%s failed over, but the application did not use its other nodes, or served no clients,"
-                  + " until the old leader returned. Give it the addresses of all nodes, and a"
-                  + " timeout for each call.")
+          ("%s failed over, but the application did not follow during the fault. It served no"
+                  + " clients, or a call kept waiting for the old leader, or no other node was seen"
+                  + " to get the old leader's requests. Give the application the addresses of all"
+                  + " nodes, and a timeout for each call.")
               .formatted(service);
       case UNREPLICATED_WRITE ->
           ("The application sent no write to %s when its leader was to be cut off, so the failover"

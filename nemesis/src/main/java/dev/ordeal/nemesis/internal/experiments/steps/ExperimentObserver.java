@@ -89,6 +89,9 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   /** Follows the logs for it, if the trial declares their line. */
   private Optional<SnapshotTransfer> snapshot = Optional.empty();
 
+  /** Whether the open watch waits for an application, whose timeouts may be long. */
+  private boolean awaitsRedirection;
+
   private @Nullable Elect election;
   private @Nullable Takeover takeover;
 
@@ -165,9 +168,10 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   @Override
   public Duration timeout(Await await) {
-    return election == null
-        ? await.timeout()
-        : reactions.timeout(election.wanted(), await.timeout());
+    if (election != null) {
+      return reactions.timeout(election.wanted(), await.timeout());
+    }
+    return awaitsRedirection ? reactions.atLeast(await.timeout()) : await.timeout();
   }
 
   @Override
@@ -248,6 +252,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   private InjectionId watch(ProcedureRun run, String name, String condition) {
     election = null;
+    awaitsRedirection = false;
     onHit = (node, time) -> {};
     return run.watch(name, condition, "the experiment");
   }
@@ -286,6 +291,7 @@ final class ExperimentObserver implements ProcedureRun.Observer {
         watch(run, EVENT, "another node receives " + request.name()),
         new RequestCondition(
             request.name(), request.isSpread(), wanted.nodes(), cast.deposed(), bystanders));
+    awaitsRedirection = true;
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
