@@ -131,9 +131,9 @@ class EtcdTrial {
   }
 
   @Test
-  void local_reads_are_stale_under_everything(Trial trial) {
-    var local = on(trial, store(true)).faults(Plan.everything()).time(ofSeconds(60));
-    Seeds.configured(1).assertAnomaly(local, "stale-read", 0.9);
+  void the_list_finds_stale_local_reads(Trial trial) {
+    var list = trial.on(CLUSTER).workload(store(true)).pace(0.3).allExperiments();
+    list.failFast().run().assertAnomaly("stale-read");
   }
 
   @Test
