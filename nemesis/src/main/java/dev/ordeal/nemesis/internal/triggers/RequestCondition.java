@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -46,8 +47,8 @@ public record RequestCondition(
         "requests",
         () -> {
           var now = new Poll(requests.seen(), requests.blocked());
-          first.compareAndSet(null, now);
-          List<String> receivers = receivers(first.get(), now);
+          Poll earlier = Objects.requireNonNullElse(first.compareAndExchange(null, now), now);
+          List<String> receivers = receivers(earlier, now);
           var node =
               cluster.nodes().stream().filter(one -> receivers.contains(one.name())).findFirst();
           node.ifPresent(one -> watch.saw(one, one.name() + " received " + name));
@@ -66,8 +67,10 @@ public record RequestCondition(
     Map<Link, Long> now = counts(later.seen());
     List<String> displaced =
         now.keySet().stream().filter(this::isToDeposed).map(Link::from).toList();
-    return now.keySet().stream()
-        .filter(link -> !isToDeposed(link) && now.get(link) > before.getOrDefault(link, 0L))
+    return now.entrySet().stream()
+        .filter(count -> count.getValue() > before.getOrDefault(count.getKey(), 0L))
+        .map(Map.Entry::getKey)
+        .filter(link -> !isToDeposed(link))
         .filter(link ->
             !bystanders.contains(link.to())
                 || displaced.isEmpty()
