@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
@@ -158,6 +159,13 @@ class JRaftTrial {
           committed.done().run(Status.OK());
         }
       }
+    }
+
+    /** After an error of its storage, such as a full disk, a node is useless until it restarts. */
+    @Override
+    public void onError(RaftException failure) {
+      super.onError(failure);
+      Runtime.getRuntime().halt(1);
     }
 
     @Override
