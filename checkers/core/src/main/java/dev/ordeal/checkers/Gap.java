@@ -301,7 +301,9 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * not respond to the probe, set a {@code .probe(...)} to which it responds. If a link carried
      * no traffic, check that its sender uses the link's address. If that link is idle by design,
      * exclude the experiment, or add {@code withoutTraffic()} to your fault. If the link is
-     * encrypted, turn off TLS for the test.
+     * encrypted, turn off TLS for the test. If a killed node still responds, or a slowed link has
+     * no delay, correct your code that injects the fault, such as the action in {@code .kills(...)}
+     * or your own backend.
      */
     FAULT_UNCONFIRMED(
         Category.FAULT_MISSED,

@@ -20,7 +20,10 @@ final class AnomalyPage {
 
       A name that is not listed here comes from your own model or checker. Search your test code \
       for that name, and check that the condition under which it is reported is right.
-      If it is, use the fix of the anomaly whose meaning matches the verdict's witness.
+      If it is, use the fix of the anomaly whose meaning matches the verdict's witness. For \
+      example, suppose that a read misses an acknowledged write.
+      If later reads in the history return that write, see `stale-read`. If none does, see \
+      `lost-update` if the write overlapped another one, and otherwise `lost-write`.
 
       An anomaly may also be intended. If your system does not claim the guarantee, [check a \
       weaker one](../writing/workloads.md#choose-the-guarantee).
