@@ -13,7 +13,6 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,20 +124,20 @@ record KeptElements(
 
   /** Reports elements in one read that have no source or are duplicated. */
   private void checkUnexpected(ClientOperation read, Sources sources, Findings findings) {
-    var totals = new HashMap<Object, Integer>();
-    read.items().forEach(value -> totals.merge(value, 1, Integer::sum));
-    var counts = new HashMap<Object, Integer>();
+    var counts = new LinkedHashMap<Object, Integer>();
     for (Object value : read.items()) {
       sources.missing(value, read).ifPresent(anomaly -> findings.add(read.element(value), anomaly));
-      int count = counts.merge(value, 1, Integer::sum);
+      counts.merge(value, 1, Integer::sum);
+    }
+    counts.forEach((value, count) -> {
       if (count > 1 && isTooOften(count, sources.of(value))) {
-        String times = Frequencies.timesAfterValue(totals.getOrDefault(value, count));
+        String times = Frequencies.timesAfterValue(count);
         String because = "%s contains %s %s".formatted(read.who(), Notation.value(value), times);
         var witness =
             ClientOperation.witness(Stream.concat(sources.of(value).stream(), Stream.of(read)));
         findings.add(read.element(value), new Anomaly(repeated, because, witness));
       }
-    }
+    });
   }
 
   /** A set may contain an element once. A log may contain it as often as it was appended. */
