@@ -14,7 +14,30 @@ import java.util.regex.Pattern;
 final class Drivers {
   private static final Pattern SCHEME = Pattern.compile("(?:jdbc:)?\\w+:");
 
+  private static final Pattern POSTGRES_HOSTS = Pattern.compile("jdbc:postgresql://[^/]*,");
+
   private Drivers() {}
+
+  /**
+   * Connects to a URL that may list a paused host, for which PostgreSQL's driver would wait without
+   * end. The first attempt therefore gives each host only a second to respond. If that fails, the
+   * hosts may just be slow, so the second has no such limit.
+   */
+  static Connection connectToAnyHost(String url, Properties properties) throws SQLException {
+    if (!POSTGRES_HOSTS.matcher(url).lookingAt() || url.contains("socketTimeout=")) {
+      return connect(url, properties);
+    }
+    var limited = new Properties();
+    limited.putAll(properties);
+    limited.setProperty("socketTimeout", "1");
+    try {
+      Connection connection = connect(url, limited);
+      connection.setNetworkTimeout(Runnable::run, 0);
+      return connection;
+    } catch (SQLException _) {
+      return connect(url, properties);
+    }
+  }
 
   static Connection connect(String url, Properties properties) throws SQLException {
     try {

@@ -89,7 +89,7 @@ public final class Sql {
       ofScripts.setProperty("allowMultiQueries", "true");
     }
     return new Sql(
-        node -> Drivers.connect(address.filled(node), properties),
+        node -> Drivers.connectToAnyHost(address.filled(node), properties),
         node -> Drivers.connect(address.filled(node), ofScripts));
   }
 

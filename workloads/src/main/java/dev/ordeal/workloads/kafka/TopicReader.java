@@ -1,22 +1,29 @@
 package dev.ordeal.workloads.kafka;
 
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.workloads.internal.actions.ObserverContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads whole topics from one broker address, with a consumer that belongs to no group. */
+/** Reads whole topics from the cluster of a broker, with a consumer that belongs to no group. */
 final class TopicReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
+
+  /** In a cluster, another broker can take the place of one that is silent for this long. */
+  private static final int CLUSTER_TIMEOUT_MS = 3_000;
 
   private final HostPort broker;
   private final BrokerRelay relay;
@@ -27,7 +34,13 @@ final class TopicReader implements AutoCloseable {
     this.relay = new BrokerRelay(broker);
     boolean isEncrypted = String.valueOf(settings.get("security.protocol")).endsWith("SSL");
     var all = new HashMap<String, Object>();
-    all.put("bootstrap.servers", (isEncrypted ? broker : relay.address()).toString());
+    var bootstrap = new ArrayList<String>();
+    bootstrap.add((isEncrypted ? broker : relay.address()).toString());
+    if (replicas().size() > 1) {
+      bootstrap.addAll(replicas());
+      all.put("request.timeout.ms", CLUSTER_TIMEOUT_MS);
+    }
+    all.put("bootstrap.servers", bootstrap);
     all.put("isolation.level", "read_committed");
     all.put("allow.auto.create.topics", false);
     all.put("auto.offset.reset", "none");
@@ -42,6 +55,19 @@ final class TopicReader implements AutoCloseable {
       throw failure;
     }
   }
+
+  /**
+   * Returns the addresses of the brokers that have had the observer's topic in this run. A new
+   * consumer needs them if the first broker is down.
+   */
+  private static Set<String> replicas() {
+    return ObserverContext.current()
+        .remembered(
+            Replicas.class, Replicas.class, () -> new Replicas(ConcurrentHashMap.newKeySet()))
+        .addresses();
+  }
+
+  private record Replicas(Set<String> addresses) {}
 
   HostPort broker() {
     return broker;
@@ -60,6 +86,11 @@ final class TopicReader implements AutoCloseable {
                   + " in a setup hook")
               .formatted(topic, new TreeSet<>(topics.keySet())));
     }
+    known.stream()
+        .flatMap(one -> Stream.of(one.replicas()))
+        .filter(replica -> !replica.isEmpty())
+        .forEach(
+            replica -> replicas().add(new HostPort(replica.host(), replica.port()).toString()));
     var partitions = known.stream().map(one -> new TopicPartition(topic, one.partition())).toList();
     consumer.assign(partitions);
     try {
