@@ -262,25 +262,6 @@ class ConnectionFaultsTest {
   }
 
   @Test
-  void a_request_is_blocked_until_its_response_or_until_its_sender_gives_up() throws IOException {
-    server.createContext("/never", _ -> processed.incrementAndGet());
-    var requests = cluster.capability(LinkRequests.class).orElseThrow();
-    try (var answered = connect()) {
-      assertThat(request(answered)).isEqualTo("204");
-      try (var waiting = connect()) {
-        byte[] request = "GET /never HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8);
-        waiting.getOutputStream().write(request);
-        await().until(() -> processed.get() == 2);
-
-        assertThat(requests.blocked())
-            .extracting(LinkRequests.Blocked::name)
-            .containsExactly("GET /never");
-      }
-      await().until(() -> requests.blocked().isEmpty());
-    }
-  }
-
-  @Test
   void a_selection_is_plan_text_and_is_validated() {
     for (Fault fault :
         List.of(

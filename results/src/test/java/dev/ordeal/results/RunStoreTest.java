@@ -191,7 +191,7 @@ class RunStoreTest {
             "[".repeat(100_000),
             "{\"version\":1,\"a\":" + "[".repeat(100_000),
             "x".repeat(5 << 20),
-            good.replace("\"version\": 24", "\"version\": 99"),
+            good.replace("\"version\": 25", "\"version\": 99"),
             good.replace("8837465012", "1e400"),
             good.replace("\"seed\": 8837465012", "\"seed\": \"many\""),
             "{}",
@@ -202,7 +202,7 @@ class RunStoreTest {
           .hasMessageContaining("run.json cannot be read: ")
           .hasMessageNotContaining("null");
     }
-    Files.writeString(file, good.replace("\"version\": 24", "\"version\": 24, \"later\": [{}]"));
+    Files.writeString(file, good.replace("\"version\": 25", "\"version\": 25, \"later\": [{}]"));
     assertThat(stored.info()).isEqualTo(Samples.info("lock"));
   }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class RunJson {
   /** The format version of the run directory. {@code docs/results.md} lists the versions. */
-  static final int VERSION = 24;
+  static final int VERSION = 25;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;

@@ -104,7 +104,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 24,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 25,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -123,7 +123,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 24,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 25,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -156,7 +156,7 @@ class EarlierRunsTest {
       assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
       assertThat(store.resolve(run).resolve("verdict.json"))
           .content()
-          .contains("\"version\": 24,", "obligations", text)
+          .contains("\"version\": 25,", "obligations", text)
           .doesNotContain("\"other\"");
     }
     assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
@@ -300,6 +300,18 @@ class EarlierRunsTest {
     assertThat(out.toString()).doesNotContain("DIFFER");
   }
 
+  /** Commit 842083ba3 stored this run, which did not check the application's work. */
+  @Test
+  void a_run_of_format_24_keeps_the_failover_of_its_dependency() throws IOException {
+    copy(STORED.resolveSibling("format-24"));
+    Path run = store.resolve("failover").toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("show", run.toString())).isZero();
+    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
+    assertThat(run.resolve("report.html")).content().contains("served after");
+    assertThat(out.toString()).doesNotContain("DIFFER");
+  }
+
   @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");
@@ -309,10 +321,10 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", CORRECT)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 25,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 26,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
-        .contains("its version is 25", "versions 1 to 24: use a newer Ordeal");
+        .contains("its version is 26", "versions 1 to 25: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

@@ -95,5 +95,7 @@ class FailoverIT {
         .filteredOn(one -> one.name().equals(KILL))
         .extracting(ExperimentResult::status)
         .containsExactly(ExperimentResult.Status.PASSED);
+    assertThat(run.history().stream().map(op -> String.valueOf(op.value())))
+        .anyMatch(event -> event.contains("work-done"));
   }
 }

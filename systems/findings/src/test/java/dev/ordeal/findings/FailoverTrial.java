@@ -5,7 +5,6 @@ import static dev.ordeal.harness.cluster.services.Replication.SYNCHRONOUS;
 import static dev.ordeal.workloads.Effect.atLeastOnce;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
@@ -62,6 +61,11 @@ class FailoverTrial {
         .contains("failed: db: kill the leader", "db failed over to db-", fix);
   }
 
+  /** The observer must get past the paused node too. The quick list has no pause. */
+  private static void assertFollowsPause(Trial trial) {
+    ExperimentSelection.only("db: pause the leader", trial::run).assertValid();
+  }
+
   private Trial mongo(Trial trial, String mistake) {
     var db = server(Server.MONGODB).replicated();
     Observer stored = node -> MongoOrders.stored(db.connectionString(node));
@@ -80,6 +84,12 @@ class FailoverTrial {
     mongo(trial, SAFE).run().assertValid();
   }
 
+  @Test
+  @Requires(program = "mongod", conda = "mongodb")
+  void mongodb_paused(Trial trial) {
+    assertFollowsPause(mongo(trial, SAFE));
+  }
+
   static Trial redis(Trial trial, String mistake, Service db) {
     Observer stored = node -> RedisOrders.stored(db.connectionString(node));
     return of(trial, RedisOrders.class, mistake, db, stored);
@@ -95,6 +105,12 @@ class FailoverTrial {
   @Requires(program = "redis-server", debian = "redis-server")
   void sentinel_safe(Trial trial) {
     redis(trial, SAFE, server(Server.REDIS).replicated()).run().assertValid();
+  }
+
+  @Test
+  @Requires(program = "redis-server", debian = "redis-server")
+  void sentinel_paused(Trial trial) {
+    assertFollowsPause(redis(trial, SAFE, server(Server.REDIS).replicated()));
   }
 
   @Test
@@ -134,6 +150,12 @@ class FailoverTrial {
     rabbit(trial, SAFE).run().assertValid();
   }
 
+  @Test
+  @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
+  void rabbitmq_paused(Trial trial) {
+    assertFollowsPause(rabbit(trial, SAFE));
+  }
+
   static Trial postgres(Trial trial, String mistake, Service db) {
     Observer stored = Sql.at(db.connectionString()).ids("select id from orders");
     return of(trial, PostgresOrders.class, mistake, db, stored);
@@ -156,50 +178,17 @@ class FailoverTrial {
     postgres(trial, SAFE, server(Server.POSTGRES).replicated(SYNCHRONOUS)).run().assertValid();
   }
 
-  private static Run relay(Trial trial, String mistake, Service db, String experiment) {
-    Observer stored = Sql.at(db.connectionString()).ids("select id from orders");
-    return ExperimentSelection.only(
-        experiment, of(trial, PostgresRelay.class, mistake, db, stored)::run);
-  }
-
   @Test
   void a_rare_write_still_precedes_the_failover(Trial trial) {
-    relay(trial, SAFE, server(Server.POSTGRES).replicated(), "db: kill the leader")
-        .assertAnomaly("lost-effect");
+    var db = server(Server.POSTGRES).replicated();
+    Observer stored = Sql.at(db.connectionString()).ids("select id from orders");
+    var relay = of(trial, PostgresRelay.class, SAFE, db, stored);
+    ExperimentSelection.only("db: kill the leader", relay::run).assertAnomaly("lost-effect");
   }
 
   @Test
-  void a_relay_that_waits_for_the_old_leader_does_not_pass(Trial trial) {
-    var db = server(Server.POSTGRES).replicated(SYNCHRONOUS);
-    Run run = relay(trial, "no timeout", db, "db: pause the leader");
-    assertThatThrownBy(run::assertValid)
-        .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
-  }
-
-  @Test
-  void a_pool_with_timeouts_gives_up_on_a_paused_leader(Trial trial) {
-    var orders = postgres(trial, SAFE, server(Server.POSTGRES).replicated(SYNCHRONOUS));
-    ExperimentSelection.only("db: pause the leader", orders::run).assertValid();
-  }
-
-  private Run shardedRelay(Trial trial, String mistake) {
-    var db = server(Server.REDIS).replicated(SHARDED);
-    Observer stored = node -> RedisRelay.stored(db.connectionString(node));
-    return ExperimentSelection.only(
-        "db: pause the leader", of(trial, RedisRelay.class, mistake, db, stored)::run);
-  }
-
-  @Test
-  @Requires(program = "redis-server", debian = "redis-server")
-  void the_requests_to_other_shards_do_not_hide_a_relay_that_waits(Trial trial) {
-    assertThatThrownBy(shardedRelay(trial, "no timeout")::assertValid)
-        .hasMessageContainingAll("is INCONCLUSIVE", "goal-missed:db/application-service");
-  }
-
-  @Test
-  @Requires(program = "redis-server", debian = "redis-server")
-  void a_relay_that_follows_its_shard_passes(Trial trial) {
-    shardedRelay(trial, SAFE).assertValid();
+  void postgres_paused(Trial trial) {
+    assertFollowsPause(postgres(trial, SAFE, server(Server.POSTGRES).replicated(SYNCHRONOUS)));
   }
 
   private Trial kafka(Trial trial, String mistake) {
@@ -215,5 +204,10 @@ class FailoverTrial {
   @Test
   void kafka_safe(Trial trial) {
     kafka(trial, SAFE).run().assertValid();
+  }
+
+  @Test
+  void kafka_paused(Trial trial) {
+    assertFollowsPause(kafka(trial, SAFE));
   }
 }

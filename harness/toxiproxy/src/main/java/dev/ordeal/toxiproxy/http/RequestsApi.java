@@ -39,9 +39,6 @@ record RequestsApi(Calls calls, Proxies proxies) {
       var held = new JsonArray();
       report.held().forEach(one -> held.add(encode(one)));
       object.add("held", held);
-      var blocked = new JsonArray();
-      report.blocked().forEach(one -> blocked.add(encode(one)));
-      object.add("blocked", blocked);
       all.add(object);
     }
     return Response.json(200, all);
@@ -71,13 +68,6 @@ record RequestsApi(Calls calls, Proxies proxies) {
     var object = new JsonObject();
     object.addProperty("request", held.request());
     object.addProperty("response", held.isResponse());
-    return object;
-  }
-
-  private static JsonObject encode(LinkReport.Blocked call) {
-    var object = new JsonObject();
-    object.addProperty("id", call.connection());
-    object.addProperty("request", call.request());
     return object;
   }
 

@@ -8,7 +8,6 @@ import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
-import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
@@ -348,18 +347,7 @@ final class Clients implements Connection.Owner {
                 .filter(call -> faults.calls().waitOf(call.call()) != Call.Wait.BLOCKING)
                 .ifPresent(call -> unanswered.add(view(id, call))));
     return new LinkReport(
-        proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered, faults.held(), blocked());
-  }
-
-  private List<LinkReport.Blocked> blocked() {
-    CallTable calls = faults.calls();
-    return connections.stream()
-        .filter(one -> one.isSubjectTo(faults) && !one.hasClientEnded())
-        .flatMap(one ->
-            one.exchanges().expectation().pending().stream()
-                .filter(call -> calls.waitOf(call) == Call.Wait.EXCLUSIVE)
-                .map(call -> new LinkReport.Blocked(one.view().id(), calls.nameOf(call))))
-        .toList();
+        proxy, faults.calls().rows(), mostOpen, ids.size(), unanswered, faults.held());
   }
 
   void beginLoad() {

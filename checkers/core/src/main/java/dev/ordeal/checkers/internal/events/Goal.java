@@ -17,8 +17,10 @@ public enum Goal {
   DEPOSED_CLIENTS(true),
   /** An application was writing when the leader lost its followers. */
   UNREPLICATED_WRITE(true),
-  /** After a failover, the application used another node and served, during the fault. */
+  /** After a failover, the application served as it does without faults, during the fault. */
   APPLICATION_SERVICE(true),
+  /** It also finished its background work, during the fault. */
+  APPLICATION_WORK(true),
   /** One other node led after the heal, so the old leader had lost all that it had led. */
   SOLE_LEADER(true),
   /** Other nodes did the work of a silent one, as the leader query or the clients show. */
@@ -70,6 +72,7 @@ public enum Goal {
       case SUCCESSOR, POSSIBLE_SUCCESSOR ->
           seen.contains(Kind.SUCCESSOR) && !seen.contains(Kind.NO_SUCCESSOR);
       case SERVICE, APPLICATION_SERVICE -> seen.contains(Kind.SERVED);
+      case APPLICATION_WORK -> seen.contains(Kind.WORK_DONE);
       case UNREPLICATED_WRITE -> seen.contains(Kind.UNREPLICATED);
       case DEPOSED_CLIENTS -> seen.contains(Kind.DEPOSED_CLIENTS);
       case SOLE_LEADER -> !seen.contains(Kind.SEVERAL_LEADERS) && !seen.contains(Kind.RETURNED);

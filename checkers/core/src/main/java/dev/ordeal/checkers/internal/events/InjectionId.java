@@ -23,6 +23,9 @@ public record InjectionId(String name) {
   /** The text of a watch during which the clients read their data instead of running the load. */
   public static final String READS_WATCH = "reads";
 
+  /** The text of a watch during which the workload checks that the system finishes its work. */
+  public static final String WORK_WATCH = "work";
+
   /** The text of a watch until whose end the clients begin only one operation. */
   public static final String SPARSE_WATCH = "event of one operation";
 

@@ -189,6 +189,14 @@ public sealed interface RunEvent {
       DEPOSED_CLIENTS,
       /** An application sent a change to the cluster while its leader could not replicate. */
       UNREPLICATED,
+      /** A check during the fault found no unfinished work, or the workload leaves none. */
+      WORK_DONE,
+      /** That work was still unfinished after this time. */
+      WORK_UNFINISHED,
+      /** That check could not read the data. The node is the name of the failing observer. */
+      WORK_UNOBSERVED,
+      /** The workload has no check that can run during a fault. */
+      WORK_UNCHECKED,
       /** Several nodes still claimed to lead, this long after the heal. */
       SEVERAL_LEADERS,
       /** The node, which the fault had deposed, was the only leader right after the heal. */

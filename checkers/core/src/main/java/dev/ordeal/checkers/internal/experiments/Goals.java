@@ -8,6 +8,7 @@ import dev.ordeal.checkers.internal.events.Survival;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,10 +36,22 @@ public record Goals(
           Reaction.Kind.TASK_FAILED,
           Reaction.Kind.OVERTAKEN);
 
+  private static final Set<Reaction.Kind> OF_WORK =
+      EnumSet.range(Reaction.Kind.WORK_DONE, Reaction.Kind.WORK_UNCHECKED);
+
   private static final String DECLARE =
       "If it must fail over, add .survivesLossOf(1) to the trial, which makes this an anomaly. If"
           + " it has no failover, add .neverFailsOver(). If it reacts later, add"
           + " .reactionTime(...).";
+
+  private static final String FOLLOW =
+      "Give the application the addresses of all nodes, and a timeout for each call.";
+
+  /** Returns whether a finding says that a goal was missed. */
+  public static boolean isMissed(Goal goal, Gap finding) {
+    return finding.cause() == Gap.Cause.GOAL_MISSED
+        && finding.subject().endsWith("/" + PlainFields.word(goal));
+  }
 
   /** Returns whether the cluster has not survived a loss that it is declared to survive. */
   public boolean isViolated() {
@@ -89,11 +102,10 @@ public record Goals(
                + " find the new leader. If it needs over a minute, add .reactionTime(...).")
               .formatted(service);
       case APPLICATION_SERVICE ->
-          ("%s failed over, but the application did not follow during the fault. It served no"
-                  + " clients, or a call kept waiting for the old leader, or no other node was seen"
-                  + " to get the old leader's requests. Give the application the addresses of all"
-                  + " nodes, and a timeout for each call.")
-              .formatted(service);
+          ("%s failed over, but some requests to the application kept failing while the old leader"
+                  + " was down. %s")
+              .formatted(service, FOLLOW);
+      case APPLICATION_WORK -> unfinishedWork();
       case UNREPLICATED_WRITE ->
           ("The application sent no write to %s when its leader was to be cut off, so the failover"
                   + " could lose none. Let the workload cause such writes more often.")
@@ -167,6 +179,26 @@ public record Goals(
     };
   }
 
+  private String unfinishedWork() {
+    for (Reaction one : seen) {
+      if (one.kind() == Reaction.Kind.WORK_UNOBSERVED) {
+        return ("It is unknown whether the application finished its work after the failover of %s,"
+                + " because the observer %s kept failing while the old leader was down. Give that"
+                + " observer the addresses of all nodes, and a short timeout for each.")
+            .formatted(service, one.node());
+      } else if (one.kind() == Reaction.Kind.WORK_UNCHECKED) {
+        return ("It is unknown whether the application finished its work after the failover of %s,"
+                + " because the final phase of this workload cannot run during a fault. Use"
+                + " Actions, or waive this finding if the application has no background work.")
+            .formatted(service);
+      }
+    }
+    return ("%s failed over, but the application did not finish its work while the old leader was"
+            + " down: effects or data of acknowledged operations were still missing. A background"
+            + " job may have kept using the old leader. %s")
+        .formatted(service, FOLLOW);
+  }
+
   /**
    * Returns a clause for each reaction, such as {@code etcd-2 led after 1.4 s}. The turns of one
    * kind share a clause.
@@ -174,7 +206,9 @@ public record Goals(
   public List<String> clauses() {
     var clauses = new ArrayList<String>();
     var listed = EnumSet.noneOf(Reaction.Kind.class);
-    for (Reaction one : seen) {
+    // The harness records the check of the work before the experiment records its reactions.
+    var ordered = seen.stream().sorted(Comparator.comparing(one -> OF_WORK.contains(one.kind())));
+    for (Reaction one : ordered.toList()) {
       if (!REPEATED.contains(one.kind())) {
         clauses.add(clause(one));
       } else if (listed.add(one.kind())) {
@@ -203,6 +237,10 @@ public record Goals(
       case SERVED -> "served after " + time;
       case DEPOSED_CLIENTS -> "the old leader " + one.node() + " had clients";
       case UNREPLICATED -> "a write arrived that the leader could not replicate";
+      case WORK_DONE -> "finished its work";
+      case WORK_UNFINISHED -> "its work was unfinished " + time + " later";
+      case WORK_UNOBSERVED -> "the observer " + one.node() + " kept failing";
+      case WORK_UNCHECKED -> "its work was not checked";
       case SEVERAL_LEADERS -> "several nodes led " + time + " after the heal";
       case RETURNED -> one.node() + " alone led after the heal";
       case RESTARTED -> "ready after " + time;

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.experiments.Acceptance;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog;
 import dev.ordeal.checkers.internal.experiments.ExperimentLog.Attempt;
@@ -427,7 +428,8 @@ public final class ExperimentJudge {
     for (Session session : log.sessions()) {
       boolean isViolated = violations(session).findAny().isPresent();
       verdict(session).map(evidence::findings).orElse(List.of()).stream()
-          .filter(one -> !(isViolated && one.gap().isOfRecovery()) && codes.add(one.gap().code()))
+          .filter(one ->
+              !(isViolated && followsFromViolation(one.gap())) && codes.add(one.gap().code()))
           .forEach(findings::add);
     }
     List<Anomaly> violations = violations();
@@ -462,6 +464,10 @@ public final class ExperimentJudge {
             counts);
     return Obligations.settled(
         Finding.replacedIn(joined, findings, evidence.settled()), new Waivers(List.of()));
+  }
+
+  private static boolean followsFromViolation(Gap finding) {
+    return finding.isOfRecovery() || Goals.isMissed(Goal.APPLICATION_WORK, finding);
   }
 
   /** Returns why the list is incomplete, although no session has a finding. */

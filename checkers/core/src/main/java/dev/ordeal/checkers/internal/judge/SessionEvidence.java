@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.internal.judge;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Tally;
@@ -8,6 +9,8 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Status;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.events.Goal;
+import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import java.util.Comparator;
@@ -51,6 +54,10 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
   }
 
   private static boolean isConsequence(Gap gap, Verdict session) {
+    if (Goals.isMissed(Goal.APPLICATION_WORK, gap)) {
+      // During the fault, a lost write cannot be distinguished from a late one.
+      return session.anomalies().stream().anyMatch(Anomaly::isDataLoss);
+    }
     // Nothing can be checked on a node that does not start.
     return session.counts().containsKey(FailedRestarts.ANOMALY)
         ? gap.cause().obligation() != Obligation.Kind.LINK

@@ -135,17 +135,6 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         .toList();
   }
 
-  @Override
-  public List<Blocked> blocked() {
-    return reports().stream()
-        .flatMap(report ->
-            report
-                .objects("blocked")
-                .map(one ->
-                    new Blocked(report.link, one.get("request").getAsString(), report.id(one))))
-        .toList();
-  }
-
   private static String constant(JsonObject object, String key) {
     return object.get(key).getAsString().toUpperCase(Locale.ROOT);
   }

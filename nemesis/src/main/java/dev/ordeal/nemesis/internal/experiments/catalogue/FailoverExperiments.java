@@ -4,15 +4,14 @@ import static dev.ordeal.nemesis.internal.experiments.catalogue.ServiceExperimen
 
 import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
+import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Await;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClients;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Mode;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Reached;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure.Category;
 import java.util.List;
@@ -121,17 +120,18 @@ record FailoverExperiments(ServiceExperiments service) {
     return begun.upToSuccessor(nodes(), nodes().get(1), Leader.SUCCESSOR).reaching(Goal.SUCCESSOR);
   }
 
-  /** The clients alone would not show a background job that still waits for the old leader. */
+  /**
+   * The clients alone would not show a background job that still waits for the old leader. After
+   * the check of that work, the load resumes before the old leader returns.
+   */
   private Procedure served(Procedure failedOver) {
-    Procedure led = failedOver.then(new Instruction.EndAtTimeout());
-    return work()
-        .map(request ->
-            led.then(
-                new Instruction.Redirected(request, nodes()),
-                new Await(Instruction.FAILOVER.plus(request.period()), 0, false)))
-        .orElse(led)
-        .then(new AwaitClients(Need.SUCCESS_WITHOUT_DEPOSED, Instruction.FAILOVER))
+    int sample = Thresholds.SAMPLE_PER_NODE * nodes().size();
+    return failedOver
+        .then(new Instruction.EndAtTimeout(), new Instruction.AwaitUsualService(sample))
         .surviving()
-        .reaching(Goal.APPLICATION_SERVICE);
+        .then(new Instruction.CheckWork())
+        .lasting(MOMENT)
+        .reaching(Goal.APPLICATION_SERVICE)
+        .reaching(Goal.APPLICATION_WORK);
   }
 }

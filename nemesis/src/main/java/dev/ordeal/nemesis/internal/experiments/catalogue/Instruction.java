@@ -101,9 +101,6 @@ public sealed interface Instruction {
    */
   record Elect(List<String> nodes, String role, Leader wanted) implements Instruction {}
 
-  /** Begins to watch for a request to reach a node that can replace their former leader. */
-  record Redirected(SeenRequest request, List<String> nodes) implements Instruction {}
-
   /** The leader that ends a watch. */
   enum Leader {
     ANY,
@@ -166,6 +163,20 @@ public sealed interface Instruction {
       return takeovers >= Thresholds.TAKEOVERS || node.equals(nodes.get(nodes.size() - 1));
     }
   }
+
+  /**
+   * Waits until the clients are served as they are without faults, after a failover of a
+   * dependency. One success would not show that, because it may concern another shard.
+   *
+   * @param sample how many operations in a row show it
+   */
+  record AwaitUsualService(int sample) implements Instruction {}
+
+  /**
+   * Lets the workload check that the system finishes its work although faults are active. The
+   * experiment ends instead if the clients have not been served.
+   */
+  record CheckWork() implements Instruction {}
 
   /**
    * Waits for operations that begin from now on. If the preceding wait for an event timed out, no

@@ -248,7 +248,6 @@ public record Procedure(
     return one instanceof Count
         || one instanceof Arm
         || one instanceof Elect
-        || one instanceof Instruction.Redirected
         || one instanceof Instruction.Removal
         || one instanceof Instruction.CatchUp;
   }

@@ -12,25 +12,12 @@ import java.util.List;
  * A kind of request from one service to another.
  *
  * @param period the mean time between two of them
- * @param isSpread whether one node sent it to several nodes, although there was no fault
  */
 public record SeenRequest(
-    String from,
-    String to,
-    String name,
-    Role role,
-    boolean hasResponse,
-    Duration period,
-    boolean isSpread) {
+    String from, String to, String name, Role role, boolean hasResponse, Duration period) {
   private static final Duration LEAST_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration LEAST_WAIT = Duration.ofMillis(250);
   private static final int PERIODS = 8;
-
-  /** Creates a request that each node sends to only one node. */
-  public SeenRequest(
-      String from, String to, String name, Role role, boolean hasResponse, Duration period) {
-    this(from, to, name, role, hasResponse, period, false);
-  }
 
   /** Returns whether it may make a lasting change. */
   boolean isDurable() {
@@ -56,7 +43,7 @@ public record SeenRequest(
 
   /** Returns the requests of this kind that some of the sender's nodes send. */
   public SeenRequest sentBy(String nodes) {
-    return new SeenRequest(nodes, to, name, role, hasResponse, period, isSpread);
+    return new SeenRequest(nodes, to, name, role, hasResponse, period);
   }
 
   /** Returns how long it is worth waiting for, if an experiment can do without it. */

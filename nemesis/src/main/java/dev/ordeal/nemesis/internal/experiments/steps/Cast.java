@@ -4,7 +4,6 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.schedule.NodeNames;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +22,6 @@ final class Cast {
   private Optional<String> leader = Optional.empty();
   private Optional<String> deposed = Optional.empty();
   private Set<String> shards = Set.of();
-
-  /** The shards that the deposed leader led. */
-  private Set<String> inherited = Set.of();
 
   /** Returns the nodes whose claim to lead ends a watch. */
   List<String> candidates(Elect watch) {
@@ -49,7 +45,6 @@ final class Cast {
       }
     } else {
       deposed = leader;
-      inherited = shards;
     }
     assign(all, watch.role(), node);
     leader = Optional.of(node);
@@ -59,15 +54,6 @@ final class Cast {
   /** Returns the shards that the latest leader had when it got its role. */
   Set<String> shards() {
     return shards;
-  }
-
-  /**
-   * Returns whether a node that claims to lead has taken over nothing from the deposed leader.
-   *
-   * @param led the shards that it leads, if its service names them
-   */
-  boolean isUnaffected(String node, Set<String> led) {
-    return !leader.equals(Optional.of(node)) && Collections.disjoint(led, inherited);
   }
 
   /** Returns the node that has the role of another. */

@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.phases.LeaseHolder;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -107,11 +108,12 @@ final class ClientWatch {
   }
 
   /** Begins to measure when the other nodes of a service do the work of one that is now silent. */
-  Takeover awaitTakeover(String silent, int sample, long injected, long now) {
+  Takeover awaitTakeover(String silent, int sample, long injected, long now, Duration timeout) {
     int index = serving.indexOf(silent);
     boolean hasOthers = called.stream().anyMatch(other -> other != index);
     var takeover =
-        new Takeover(injected, now, hasOthers ? sample : 0, frequent(), baselineOutcomes::has);
+        new Takeover(
+            injected, now, timeout, hasOthers ? sample : 0, frequent(), baselineOutcomes::has);
     measurement =
         event -> {
           if (nodes.indexOf(event.process()) != index && !takeover.isComplete()) {

@@ -146,26 +146,18 @@ final class Discovery {
 
   private Map<SeenRequest, Long> counts() {
     var counts = new LinkedHashMap<SeenRequest, Long>();
-    byService().forEach((key, alike) -> counts.put(key, total(alike)));
+    byService()
+        .forEach((key, alike) ->
+            counts.put(key, alike.stream().mapToLong(LinkRequests.Request::count).sum()));
     return counts;
-  }
-
-  private static long total(List<LinkRequests.Request> alike) {
-    return alike.stream().mapToLong(LinkRequests.Request::count).sum();
-  }
-
-  /** Returns whether a node has sent these requests to several nodes. */
-  private static boolean isSpread(List<LinkRequests.Request> alike) {
-    var links = alike.stream().map(LinkRequests.Request::link).distinct().toList();
-    return links.stream().map(Link::from).distinct().count() < links.size();
   }
 
   /** Returns the handshakes, and the requests that the load has caused at least so many times. */
   private List<SeenRequest> requests(int least, long now) {
     var found = new ArrayList<SeenRequest>();
-    byService()
-        .forEach((one, alike) -> {
-          long count = total(alike) - before.getOrDefault(one, 0L);
+    counts()
+        .forEach((one, total) -> {
+          long count = total - before.getOrDefault(one, 0L);
           if (one.role() == Role.HANDSHAKE) {
             found.add(one);
           } else if (count >= least) {
@@ -176,8 +168,7 @@ final class Discovery {
                     one.name(),
                     one.role(),
                     one.hasResponse(),
-                    Duration.ofNanos((now - start) / count),
-                    isSpread(alike)));
+                    Duration.ofNanos((now - start) / count)));
           }
         });
     found.sort(Comparator.comparing(one -> ORDER.indexOf(one.role())));

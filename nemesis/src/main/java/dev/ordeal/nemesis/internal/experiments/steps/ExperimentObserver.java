@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitClient
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitHolder;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitRestart;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitTakeover;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.AwaitUsualService;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.CatchUp;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Count;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Elect;
@@ -26,7 +27,6 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Leader;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Need;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Outlast;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction.Sharing;
-import dev.ordeal.nemesis.internal.experiments.catalogue.SeenRequest;
 import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
 import dev.ordeal.nemesis.internal.schedule.FaultOps;
@@ -36,7 +36,6 @@ import dev.ordeal.nemesis.internal.triggers.CatchUpCondition;
 import dev.ordeal.nemesis.internal.triggers.CatchUpCondition.Swept;
 import dev.ordeal.nemesis.internal.triggers.CatchUpSweep;
 import dev.ordeal.nemesis.internal.triggers.ExperimentEvents;
-import dev.ordeal.nemesis.internal.triggers.RequestCondition;
 import dev.ordeal.nemesis.internal.triggers.SnapshotTransfer;
 import java.time.Duration;
 import java.util.List;
@@ -89,9 +88,6 @@ final class ExperimentObserver implements ProcedureRun.Observer {
   /** Follows the logs for it, if the trial declares their line. */
   private Optional<SnapshotTransfer> snapshot = Optional.empty();
 
-  /** Whether the open watch waits for an application, whose timeouts may be long. */
-  private boolean awaitsRedirection;
-
   private @Nullable Elect election;
   private @Nullable Takeover takeover;
 
@@ -126,15 +122,22 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     if (next instanceof AwaitClients await && !run.hasTimedOut()) {
       clients.begin(cast.deposed().filter(any -> await.need().concernsDeposed()));
     } else if (next instanceof AwaitTakeover await) {
-      long injected = run.injections().injected();
-      takeover =
-          clients.awaitTakeover(cast.actor(await.node()), await.sample(), injected, run.since());
+      awaitTakeover(cast.actor(await.node()), await.sample(), Instruction.FAILOVER, run);
+    } else if (next instanceof AwaitUsualService await) {
+      long failover = run.since() - run.injections().injected();
+      Duration timeout = reactions.atLeast(Instruction.FAILOVER).plusNanos(failover);
+      awaitTakeover(cast.deposed().orElseThrow(), await.sample(), timeout, run);
     }
+  }
+
+  private void awaitTakeover(String lost, int sample, Duration timeout, ProcedureRun run) {
+    long injected = run.injections().injected();
+    takeover = clients.awaitTakeover(lost, sample, injected, run.since(), timeout);
   }
 
   @Override
   public long due(Instruction next, ProcedureRun run, long now) {
-    return next instanceof AwaitTakeover
+    return next instanceof AwaitTakeover || next instanceof AwaitUsualService
         ? Objects.requireNonNull(takeover).due()
         : next instanceof Instruction.Survive && outages.mustSurvive()
             ? outages.due(run.since(), now, reactions)
@@ -168,10 +171,9 @@ final class ExperimentObserver implements ProcedureRun.Observer {
 
   @Override
   public Duration timeout(Await await) {
-    if (election != null) {
-      return reactions.timeout(election.wanted(), await.timeout());
-    }
-    return awaitsRedirection ? reactions.atLeast(await.timeout()) : await.timeout();
+    return election == null
+        ? await.timeout()
+        : reactions.timeout(election.wanted(), await.timeout());
   }
 
   @Override
@@ -240,19 +242,17 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       case Elect elect -> watchLeader(elect, run);
       case CatchUp wanted -> watchCatchUp(wanted, run);
       case Instruction.Removal removal -> watchRemoval(removal, run);
-      case Instruction.Redirected wanted -> watchRedirection(wanted, run);
-      case Instruction.Reread _ -> {
-        events.expectNothing(
-            watch(run, InjectionId.READS_WATCH, "the clients have read their data"));
-        run.insert(List.of(new Await(Duration.ZERO, 0, false)));
-      }
+      case Instruction.Reread _ ->
+          handOver(run, InjectionId.READS_WATCH, "the clients have read their data");
+      case Instruction.CheckWork _ when !reactions.has(Kind.SERVED) -> run.end();
+      case Instruction.CheckWork _ ->
+          handOver(run, InjectionId.WORK_WATCH, "the system has finished its work");
       default -> {}
     }
   }
 
   private InjectionId watch(ProcedureRun run, String name, String condition) {
     election = null;
-    awaitsRedirection = false;
     onHit = (node, time) -> {};
     return run.watch(name, condition, "the experiment");
   }
@@ -281,17 +281,10 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     reactions.elected(elect.wanted(), node, Duration.ofNanos(afterFault), !followsCrashOrHeal);
   }
 
-  private void watchRedirection(Instruction.Redirected wanted, ProcedureRun run) {
-    SeenRequest request = wanted.request();
-    List<String> bystanders =
-        events.claimants().stream()
-            .filter(node -> cast.isUnaffected(node, events.shardsOf(node)))
-            .toList();
-    events.expect(
-        watch(run, EVENT, "another node receives " + request.name()),
-        new RequestCondition(
-            request.name(), request.isSpread(), wanted.nodes(), cast.deposed(), bystanders));
-    awaitsRedirection = true;
+  /** Opens a watch that only marks a period, in which the harness runs the clients. */
+  private void handOver(ProcedureRun run, String name, String condition) {
+    events.expectNothing(watch(run, name, condition));
+    run.insert(List.of(new Await(Duration.ZERO, 0, false)));
   }
 
   private void watchCatchUp(CatchUp wanted, ProcedureRun run) {
@@ -365,6 +358,8 @@ final class ExperimentObserver implements ProcedureRun.Observer {
           run.end();
         }
       }
+      case AwaitUsualService _ when Objects.requireNonNull(takeover).hasRecovered() ->
+          reactions.add(Kind.SERVED, "", takeover.time());
       case Await await when run.isWatching() && election != null ->
           reactions.notElected(election.wanted(), await.timeout(), events.claimants());
       default -> {}

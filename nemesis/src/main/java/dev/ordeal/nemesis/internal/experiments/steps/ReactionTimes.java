@@ -54,6 +54,7 @@ public final class ReactionTimes {
           POSSIBLE_SUCCESSOR,
           SERVICE,
           APPLICATION_SERVICE,
+          APPLICATION_WORK,
           DEPOSED_CLIENTS,
           TAKEOVER,
           POSSIBLE_TAKEOVER ->

@@ -111,7 +111,7 @@ final class Reactions {
 
   /** Records that a fault has outlasted the reaction, or that its time is unknown. */
   void outlasted() {
-    if (seen.stream().anyMatch(one -> one.kind() == Kind.OUTLASTED)) {
+    if (has(Kind.OUTLASTED)) {
       return;
     }
     times.of(service).ifPresent(known -> add(Kind.OUTLASTED, "", known));
@@ -197,9 +197,14 @@ final class Reactions {
     return true;
   }
 
+  /** Returns whether a reaction of a kind has been recorded. */
+  boolean has(Kind kind) {
+    return seen.stream().anyMatch(one -> one.kind() == kind);
+  }
+
   /** Records a reaction without a node or a time, unless an earlier turn has. */
   void addOnce(Kind kind) {
-    if (seen.stream().noneMatch(one -> one.kind() == kind)) {
+    if (!has(kind)) {
       add(kind, "", Duration.ZERO);
     }
   }

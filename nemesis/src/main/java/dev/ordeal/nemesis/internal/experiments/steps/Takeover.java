@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.internal.experiments.steps;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,9 +17,8 @@ import java.util.function.Predicate;
  * class is mutable.
  */
 final class Takeover {
-  private static final long TIMEOUT = Instruction.FAILOVER.toNanos();
-
   private final long began;
+  private final long timeout;
   private final Set<String> frequent;
   private final Predicate<Op> isUsual;
 
@@ -40,12 +38,20 @@ final class Takeover {
    *
    * @param began when the injection of the fault began
    * @param now when it was confirmed, and the first sample begins
+   * @param timeout for how long after the injection a sample may begin
    * @param size the least number of operations in a sample; 0 if the other nodes have no clients
    * @param frequent the functions that must each succeed in it
    * @param isUsual whether a completion also occurs without faults
    */
-  Takeover(long began, long now, int size, Set<String> frequent, Predicate<Op> isUsual) {
+  Takeover(
+      long began,
+      long now,
+      Duration timeout,
+      int size,
+      Set<String> frequent,
+      Predicate<Op> isUsual) {
     this.began = began;
+    this.timeout = timeout.toNanos();
     this.size = size;
     this.frequent = size == 0 ? Set.of() : frequent;
     this.isUsual = isUsual;
@@ -96,15 +102,15 @@ final class Takeover {
 
   /** Returns when the wait ends. A sample that has begun in time gets the timeout for itself. */
   long due() {
-    return isComplete() || sampleBegan > began + TIMEOUT ? 0 : sampleBegan + TIMEOUT;
+    return isComplete() || sampleBegan > began + timeout ? 0 : sampleBegan + timeout;
   }
 
   /** Returns whether the sample is complete, or under a light load has had no failure or hang. */
   boolean hasRecovered() {
     return isComplete()
-        || (sampleBegan <= began + TIMEOUT
+        || (sampleBegan <= began + timeout
             && unserved.isEmpty()
-            && open.values().stream().allMatch(invoked -> invoked > sampleBegan + TIMEOUT / 2));
+            && open.values().stream().allMatch(invoked -> invoked > sampleBegan + timeout / 2));
   }
 
   /** Returns how long it took. An operation may have waited for it, instead of failing. */

@@ -173,11 +173,6 @@ class RestartGuestsTest {
     }
 
     @Override
-    public List<Blocked> blocked() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
     public int mostConnections(Predicate<Link> links) {
       throw new UnsupportedOperationException();
     }

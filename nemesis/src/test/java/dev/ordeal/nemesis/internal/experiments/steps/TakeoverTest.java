@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
 import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -15,7 +16,9 @@ class TakeoverTest {
   /** Runs one client, a share of whose writes fail until the failover. */
   private static Takeover measured(long seed, Duration pace, double share, Duration failover) {
     var random = new SplittableRandom(seed);
-    var takeover = new Takeover(0, 0, 150, Set.of("write"), end -> end.type() == Op.Type.OK);
+    var takeover =
+        new Takeover(
+            0, 0, Instruction.FAILOVER, 150, Set.of("write"), end -> end.type() == Op.Type.OK);
     for (long now = 0; now < takeover.due(); now += pace.toNanos()) {
       Op write = Op.invoke("write").withProcess(0).withTime(now);
       boolean fails = now < failover.toNanos() && random.nextDouble() < share;
@@ -47,7 +50,8 @@ class TakeoverTest {
   @Test
   void the_time_of_the_probes_counts_for_an_operation_that_waited() {
     long confirmed = ofSeconds(1).toNanos();
-    var takeover = new Takeover(0, confirmed, 1, Set.of("write"), end -> true);
+    var takeover =
+        new Takeover(0, confirmed, Instruction.FAILOVER, 1, Set.of("write"), end -> true);
     Op write = Op.invoke("write").withProcess(0).withTime(confirmed);
 
     takeover.record(write);

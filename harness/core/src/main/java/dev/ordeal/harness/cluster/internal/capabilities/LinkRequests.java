@@ -52,14 +52,6 @@ public interface LinkRequests {
   /** A request or response that a fault holds, and for which its sender still waits. */
   record Held(Link link, String name, boolean isResponse) {}
 
-  /**
-   * A request whose sender still waits for the response. Only protocols in which a sender must
-   * close the connection to give up show that, such as HTTP/1.1 and that of PostgreSQL.
-   *
-   * @param connection identifies its connection among those of all links
-   */
-  record Blocked(Link link, String name, String connection) {}
-
   /** Ends the start of the nodes, so that its many names cannot displace those of the load. */
   void beginLoad();
 
@@ -68,9 +60,6 @@ public interface LinkRequests {
 
   /** Returns what the holds with a name are holding now. */
   List<Held> held();
-
-  /** Returns the requests that block their connections now. */
-  List<Blocked> blocked();
 
   /** Returns the greatest number of connections that were open at once on one of some links. */
   int mostConnections(Predicate<Link> links);

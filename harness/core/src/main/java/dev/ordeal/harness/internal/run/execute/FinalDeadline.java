@@ -137,6 +137,11 @@ final class FinalDeadline {
     return isReached && !isViolated;
   }
 
+  /** Returns whether the generator reached its goal. */
+  boolean isReached() {
+    return isReached;
+  }
+
   /** Searches become rarer, but one precedes the first extension. */
   private void planSearch(long now) {
     long due = now + Math.max(window.stability(), now - window.start()) / 2;

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.EventCodec;
+import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.RunEvent;
@@ -18,6 +19,8 @@ import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.phases.Rereadable;
 import dev.ordeal.harness.internal.phases.Resumable;
 import dev.ordeal.harness.internal.run.configure.ListSession;
@@ -77,9 +80,9 @@ final class StepChecks {
   }
 
   /** Returns the deadline of a final phase, tentative or not, that begins now. */
-  private FinalDeadline deadline() {
+  private FinalDeadline deadline(History before) {
     return new FinalDeadline(
-        history.build(),
+        before,
         heal,
         stretch,
         new FinalDeadline.Violations(this::hasCertainViolation, !settings.accepted().isEmpty()));
@@ -102,9 +105,12 @@ final class StepChecks {
 
   /** Returns whether those reads consume data, so that the load must receive their events. */
   boolean consumesData() {
-    return session.isPresent()
-        && settings.workload().finalGenerator() instanceof Rereadable phase
-        && phase.consumes();
+    return session.isPresent() && readsConsume();
+  }
+
+  /** Returns whether the reads of the final phase consume data. */
+  boolean readsConsume() {
+    return settings.workload().finalGenerator() instanceof Rereadable phase && phase.consumes();
   }
 
   /** Returns those reads for a system under a fault, unless they would consume its data. */
@@ -112,6 +118,44 @@ final class StepChecks {
     return settings.workload().finalGenerator() instanceof Rereadable phase && !phase.consumes()
         ? Optional.of(new ReadsUnderFault(phase.reads(), history.build(), now, heal.recovery()))
         : Optional.empty();
+  }
+
+  /** Returns a check for a system under a fault, unless the final phase cannot be repeated. */
+  Optional<TentativeFinalPhase> phaseUnderFault(InjectionId step) {
+    Generator last = settings.workload().finalGenerator();
+    Optional<Generator> repeatable =
+        last instanceof Rereadable phase
+            ? Optional.of(phase.reads())
+            : Optional.of(last).filter(_ -> pausesLoad());
+    return repeatable.map(
+        generator -> new TentativeFinalPhase(deadline(withCheckAt(position(), step)), generator));
+  }
+
+  /** Returns whether the workload has a final phase that may wait for the system's work. */
+  boolean defersWork() {
+    Generator last = settings.workload().finalGenerator();
+    return !(last instanceof LivenessProbe) && !last.equals(Generators.nothing());
+  }
+
+  /** Returns whether the history would be valid if a final phase had begun at a position. */
+  boolean areReadsValid(InjectionId step, int position) {
+    History ended = withCheckAt(position, step);
+    return bounded(() ->
+        Deadline.NONE.judge(settings.workload().checker(), ended).validity() == Validity.VALID);
+  }
+
+  /** Returns the id of the step that contains a watch. */
+  InjectionId stepOf(InjectionId watch) {
+    return Events.all(history.build(), RunEvent.Step.class)
+        .map(step -> step.event().id())
+        .filter(watch::isIn)
+        .toList()
+        .getLast();
+  }
+
+  /** Returns the position of the next event. */
+  int position() {
+    return history.size();
   }
 
   /** Returns the event that begins a check of a step, with or without load. */
@@ -130,7 +174,7 @@ final class StepChecks {
 
   RecoveryCheck begin(long now, boolean isRereading) {
     if (isRereading) {
-      return new TentativeFinalPhase(deadline(), reads.orElseThrow());
+      return new TentativeFinalPhase(deadline(history.build()), reads.orElseThrow());
     }
     if (pausesLoad()) {
       return finalPhase();
@@ -156,7 +200,7 @@ final class StepChecks {
   }
 
   TentativeFinalPhase finalPhase() {
-    return new TentativeFinalPhase(deadline(), settings.workload().finalGenerator());
+    return new TentativeFinalPhase(deadline(history.build()), settings.workload().finalGenerator());
   }
 
   /** Returns the time of the latest event. */
@@ -251,11 +295,23 @@ final class StepChecks {
   }
 
   private History followedBy(Class<? extends RunEvent.Request> event, @Nullable Object result) {
+    return inserting(position(), Op.invoke(EventCodec.function(event)), result);
+  }
+
+  private History withCheckAt(int position, InjectionId step) {
+    return inserting(position, request(step, true).op(), new RunEvent.CheckBegun(false).value());
+  }
+
+  /** Returns a copy of the history with one more operation of the nemesis. */
+  private History inserting(int position, Op request, @Nullable Object result) {
+    History all = history.build();
+    long time = all.time(position - 1);
     var copy = History.builder();
-    history.build().forEach(copy::add);
-    String f = EventCodec.function(event);
-    copy.add(new Op(copy.size(), now(), Op.NEMESIS, Op.Type.INVOKE, f, null, null));
-    copy.add(new Op(copy.size(), now(), Op.NEMESIS, Op.Type.INFO, f, result, null));
+    all.stream().limit(position).forEach(copy::add);
+    copy.add(
+        new Op(position, time, Op.NEMESIS, Op.Type.INVOKE, request.f(), request.value(), null));
+    copy.add(new Op(position + 1, time, Op.NEMESIS, Op.Type.INFO, request.f(), result, null));
+    all.stream().skip(position).forEach(op -> copy.add(op.withIndex(copy.size())));
     return copy.build();
   }
 

@@ -68,6 +68,7 @@ final class StepGate implements Generator {
   private boolean isRereading;
 
   private Optional<ReadsUnderFault> underFault = Optional.empty();
+  private Optional<CheckUnderFault> checkUnderFault = Optional.empty();
   private long begun;
   private long nextSearch;
 
@@ -108,7 +109,10 @@ final class StepGate implements Generator {
   }
 
   private Next open(Context context) {
-    return underFault.flatMap(reads -> reads.next(context, this)).orElseGet(() -> work(context));
+    return underFault
+        .flatMap(reads -> reads.next(context, this))
+        .or(() -> checkUnderFault.flatMap(running -> running.next(context, this)))
+        .orElseGet(() -> work(context));
   }
 
   private Next work(Context context) {
@@ -279,6 +283,13 @@ final class StepGate implements Generator {
     if (underFault.filter(reads -> reads.record(context, event)).isPresent()) {
       return this;
     }
+    Optional<Context> ofCheck = checkUnderFault.flatMap(running -> running.record(context, event));
+    if (ofCheck.isPresent()) {
+      if (checks.pausesLoad() || checks.readsConsume()) {
+        work = work.update(checks.pausesLoad() ? ofCheck.get() : context, event);
+      }
+      return this;
+    }
     Context seen = check == null ? context : check.check().update(context, event);
     if (!isRereading || check == null) {
       work = work.update(seen, event);
@@ -300,6 +311,10 @@ final class StepGate implements Generator {
     } else if (decoded instanceof RunEvent.Watch
         && EventCodec.id(event).text().equals(InjectionId.READS_WATCH)) {
       underFault = checks.readsUnderFault(context.time());
+    } else if (decoded instanceof RunEvent.Watch
+        && EventCodec.id(event).text().equals(InjectionId.WORK_WATCH)) {
+      checkUnderFault =
+          Optional.of(new CheckUnderFault(checks, EventCodec.id(event), context.time()));
     } else if (decoded instanceof Released) {
       check = null;
       timeout = context.time() + checks.timeout().toNanos();

@@ -41,6 +41,11 @@ final class TentativeFinalPhase implements RecoveryCheck {
     return deadline.hasPassed();
   }
 
+  /** Returns whether it has seen all that it waits for, even if there is a violation. */
+  boolean isReached() {
+    return deadline.isReached();
+  }
+
   /** Returns whether any of its operations has succeeded. */
   boolean wasServed() {
     return wasServed;

@@ -15,11 +15,7 @@ public record LinkReport(
     int mostConnections,
     int leftovers,
     List<Unanswered> unanswered,
-    List<Held> held,
-    List<Blocked> blocked) {
-  /** A request that blocks its connection, and whose client has not closed that connection. */
-  public record Blocked(long connection, String request) {}
-
+    List<Held> held) {
   /** A request or response that a fault holds, and for which its client still waits. */
   public record Held(String request, boolean isResponse) {}
 
