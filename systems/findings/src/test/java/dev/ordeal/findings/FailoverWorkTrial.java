@@ -3,10 +3,12 @@ package dev.ordeal.findings;
 import static dev.ordeal.findings.FailoverTrial.SAFE;
 import static dev.ordeal.harness.cluster.services.Replication.SHARDED;
 import static dev.ordeal.harness.cluster.services.Replication.SYNCHRONOUS;
+import static dev.ordeal.workloads.Effect.atMostOnce;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -16,6 +18,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
 import dev.ordeal.testing.ExperimentSelection;
+import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.FinalPolls;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.Sets;
@@ -42,6 +45,8 @@ class FailoverWorkTrial {
   private static final Service SHARDS = Service.redis("db").replicated(SHARDED);
   private static final Service POSTGRES = Service.postgres("db").replicated(SYNCHRONOUS);
 
+  private static final Observer STORED = node -> RedisRelay.stored(SHARDS.connectionString(node));
+
   private static final Workload SET =
       Sets.durable(
           Http.within(ofSeconds(5))
@@ -50,8 +55,7 @@ class FailoverWorkTrial {
                       .on("read", op -> http.get("/stored").complete(op))));
 
   private static Trial sharded(Trial trial, String mistake) {
-    Observer stored = node -> RedisRelay.stored(SHARDS.connectionString(node));
-    return FailoverTrial.of(trial, RedisRelay.class, mistake, SHARDS, stored);
+    return FailoverTrial.of(trial, RedisRelay.class, mistake, SHARDS, STORED);
   }
 
   private static Trial relay(Trial trial, String mistake, String url) {
@@ -100,13 +104,35 @@ class FailoverWorkTrial {
 
   @Test
   void a_job_that_follows_does_not_hide_one_that_retries_the_old_leader(Trial trial) {
-    assertMisses(run(KILL, sharded(trial, "stale route")), WORK, UNFINISHED);
+    assertMisses(run(KILL, sharded(trial, "stale route")), WORK, UNFINISHED + " on orders");
+  }
+
+  private static Run withOptionalEffect(Trial trial, String mistake) {
+    var orders =
+        Actions.of("order", (http, id) -> http.post("/orders/" + id))
+            .eventually(atMostOnce("orders", STORED));
+    return run(KILL, sharded(trial, mistake).workload(orders));
+  }
+
+  @Test
+  void an_optional_effect_that_waits_for_the_old_leader_does_not_pass(Trial trial) {
+    Run run = withOptionalEffect(trial, "stale route");
+    assertMisses(run, WORK, "reached orders only after the old leader had returned");
+    assertThat(run.experiments())
+        .filteredOn(one -> one.name().equals(KILL))
+        .extracting(ExperimentResult::status)
+        .containsExactly(ExperimentResult.Status.INCONCLUSIVE);
+  }
+
+  @Test
+  void an_optional_effect_that_follows_passes(Trial trial) {
+    withOptionalEffect(trial, SAFE).assertValid();
   }
 
   @Test
   void requests_that_succeed_do_not_hide_those_that_keep_failing(Trial trial) {
     Run run = run(KILL, sharded(trial, "stale route, no queue"));
-    assertMisses(run, "goal-missed:db/application-service", "kept failing");
+    assertMisses(run, "goal-missed:db/application-service", "order kept failing");
   }
 
   @Test

@@ -106,6 +106,7 @@ final class EffectCheck {
     var observers =
         run.observers().stream().filter(one -> !one.declared().rule().isInvariant()).toList();
     var usable = new ObserverTrust(run, end, doubts).usable();
+    LateEffects.in(run).forEach(doubts::add);
     observers.stream()
         .filter(one -> !one.after(end.heal()).isEmpty())
         .forEach(one -> prepare(one, end));

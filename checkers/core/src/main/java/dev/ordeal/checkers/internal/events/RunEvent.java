@@ -189,9 +189,13 @@ public sealed interface RunEvent {
       DEPOSED_CLIENTS,
       /** An application sent a change to the cluster while its leader could not replicate. */
       UNREPLICATED,
+      /** An application was not served again in this time. The node is a function that failed. */
+      KEPT_FAILING,
       /** A check during the fault found no unfinished work, or the workload leaves none. */
       WORK_DONE,
-      /** That work was still unfinished after this time. */
+      /**
+       * It was unfinished after this time. The node is an observer that shows that, if any does.
+       */
       WORK_UNFINISHED,
       /** That check could not read the data. The node is the name of the failing observer. */
       WORK_UNOBSERVED,

@@ -44,8 +44,18 @@ public record Goals(
           + " it has no failover, add .neverFailsOver(). If it reacts later, add"
           + " .reactionTime(...).";
 
-  private static final String FOLLOW =
-      "Give the application the addresses of all nodes, and a timeout for each call.";
+  private static final String STUCK_JOB =
+      "Give the job that does this work the addresses of all nodes, and a timeout for each call. If"
+          + " it is only slow, raise .recovery(...).";
+
+  /** Returns the finding about an optional effect of an action that waited for the old leader. */
+  public static Gap lateWork(String cluster, String observer, String action) {
+    return gap(
+        cluster,
+        Goal.APPLICATION_WORK,
+        "%s failed over, but %s reached %s only after the old leader had returned. %s"
+            .formatted(cluster, action, observer, STUCK_JOB));
+  }
 
   /** Returns whether a finding says that a goal was missed. */
   public static boolean isMissed(Goal goal, Gap finding) {
@@ -102,9 +112,9 @@ public record Goals(
                + " find the new leader. If it needs over a minute, add .reactionTime(...).")
               .formatted(service);
       case APPLICATION_SERVICE ->
-          ("%s failed over, but some requests to the application kept failing while the old leader"
-                  + " was down. %s")
-              .formatted(service, FOLLOW);
+          ("%s failed over, but %s kept failing while the old leader was down. Give the application"
+                  + " the addresses of all nodes, and a timeout for each call.")
+              .formatted(service, named(Reaction.Kind.KEPT_FAILING).orElse("some requests"));
       case APPLICATION_WORK -> unfinishedWork();
       case UNREPLICATED_WRITE ->
           ("The application sent no write to %s when its leader was to be cut off, so the failover"
@@ -180,23 +190,32 @@ public record Goals(
   }
 
   private String unfinishedWork() {
-    for (Reaction one : seen) {
-      if (one.kind() == Reaction.Kind.WORK_UNOBSERVED) {
-        return ("It is unknown whether the application finished its work after the failover of %s,"
-                + " because the observer %s kept failing while the old leader was down. Give that"
-                + " observer the addresses of all nodes, and a short timeout for each.")
-            .formatted(service, one.node());
-      } else if (one.kind() == Reaction.Kind.WORK_UNCHECKED) {
-        return ("It is unknown whether the application finished its work after the failover of %s,"
-                + " because the final phase of this workload cannot run during a fault. Use"
-                + " Actions, or waive this finding if the application has no background work.")
-            .formatted(service);
-      }
+    String unknown =
+        "It is unknown whether the application finished its work after the failover of " + service;
+    if (seen.stream().anyMatch(one -> one.kind() == Reaction.Kind.WORK_UNCHECKED)) {
+      return unknown
+          + ", because the final phase of this workload cannot run during a fault. Use Actions, or"
+          + " waive this finding if the application has no background work.";
     }
-    return ("%s failed over, but the application did not finish its work while the old leader was"
-            + " down: effects or data of acknowledged operations were still missing. A background"
-            + " job may have kept using the old leader. %s")
-        .formatted(service, FOLLOW);
+    return named(Reaction.Kind.WORK_UNOBSERVED)
+        .map(observer ->
+            ("%s, because the observer %s kept failing while the old leader was down. Give it, or"
+                 + " the endpoint that it calls, the addresses of all nodes and a short timeout.")
+                .formatted(unknown, observer))
+        .orElseGet(() ->
+            "%s failed over, but the application did not finish its work%s while the old leader was down. %s"
+                .formatted(
+                    service,
+                    named(Reaction.Kind.WORK_UNFINISHED).map(one -> " on " + one).orElse(""),
+                    STUCK_JOB));
+  }
+
+  /** Returns the name in a reaction of a kind, if there is one. */
+  private Optional<String> named(Reaction.Kind kind) {
+    return seen.stream()
+        .filter(one -> one.kind() == kind && !one.node().isEmpty())
+        .map(Reaction::node)
+        .findFirst();
   }
 
   /**
@@ -237,6 +256,7 @@ public record Goals(
       case SERVED -> "served after " + time;
       case DEPOSED_CLIENTS -> "the old leader " + one.node() + " had clients";
       case UNREPLICATED -> "a write arrived that the leader could not replicate";
+      case KEPT_FAILING -> "not served within " + time;
       case WORK_DONE -> "finished its work";
       case WORK_UNFINISHED -> "its work was unfinished " + time + " later";
       case WORK_UNOBSERVED -> "the observer " + one.node() + " kept failing";

@@ -327,6 +327,10 @@ public final class ExperimentJudge {
     } else if (attempt.goals().missed().isPresent()) {
       return missed(passed, attempt.goals(), session);
     }
+    Optional<Gap> late = lateWork(attempt, session);
+    if (late.isPresent()) {
+      return passed.as(Status.INCONCLUSIVE, late.get().text());
+    }
     var pointless =
         verdict(session).stream()
             .flatMap(one -> one.evidence().obligations().stream())
@@ -357,6 +361,17 @@ public final class ExperimentJudge {
         .findFirst()
         .map(gap -> passed.as(Status.INCONCLUSIVE, gap.text()))
         .orElse(passed);
+  }
+
+  /** The checker reports late work for a whole session, so it concerns each of its failovers. */
+  private Optional<Gap> lateWork(Attempt attempt, Session session) {
+    var goal = Optional.of(Goal.APPLICATION_WORK);
+    boolean isUnexplained =
+        session.attempts().stream().noneMatch(one -> one.goals().missed().equals(goal));
+    return findings(session).stream()
+        .filter(gap -> Goals.isMissed(Goal.APPLICATION_WORK, gap))
+        .findFirst()
+        .filter(_ -> isUnexplained && attempt.goals().declared().contains(Goal.APPLICATION_WORK));
   }
 
   /** A verdict lacks the finding of a required goal if the user has waived it. */

@@ -360,6 +360,8 @@ final class ExperimentObserver implements ProcedureRun.Observer {
       }
       case AwaitUsualService _ when Objects.requireNonNull(takeover).hasRecovered() ->
           reactions.add(Kind.SERVED, "", takeover.time());
+      case AwaitUsualService _ ->
+          reactions.add(Kind.KEPT_FAILING, Objects.requireNonNull(takeover).failing(), sinceFault);
       case Await await when run.isWatching() && election != null ->
           reactions.notElected(election.wanted(), await.timeout(), events.claimants());
       default -> {}

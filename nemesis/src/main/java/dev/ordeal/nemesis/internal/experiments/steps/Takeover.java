@@ -32,6 +32,7 @@ final class Takeover {
   private long sampleBegan;
   private long longest;
   private boolean hasFailures;
+  private String failing = "";
 
   /**
    * Begins a measurement.
@@ -75,6 +76,7 @@ final class Takeover {
       // A rare rejection may be ordinary, and would then prolong the sample without end.
       boolean isRejection = event.cause() == null || event.cause() == FailureCause.REJECTED;
       size = isRejection ? size : Math.max(size, Thresholds.SAMPLE_INTERVALS * served);
+      failing = event.f();
       restart(event.time());
       return;
     }
@@ -111,6 +113,11 @@ final class Takeover {
         || (sampleBegan <= began + timeout
             && unserved.isEmpty()
             && open.values().stream().allMatch(invoked -> invoked > sampleBegan + timeout / 2));
+  }
+
+  /** Returns the function of the latest unusual failure; empty if there was none. */
+  String failing() {
+    return failing;
   }
 
   /** Returns how long it took. An operation may have waited for it, instead of failing. */

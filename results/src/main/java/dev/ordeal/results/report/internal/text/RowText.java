@@ -27,7 +27,8 @@ public final class RowText {
     String symptoms = row.symptoms().stream().map(Symptom::text).collect(Collectors.joining(", "));
     String why =
         symptoms + (symptoms.isEmpty() || row.detail().isEmpty() ? "" : ": ") + row.detail();
-    return Stream.of(why, String.join(", ", row.reached()))
+    String first = row.reached().isEmpty() ? why : why.replaceFirst("\\.$", "");
+    return Stream.of(first, String.join(", ", row.reached()))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
   }

@@ -1,9 +1,12 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.InjectionId;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction;
 import dev.ordeal.checkers.internal.events.RunEvent.Reaction.Kind;
+import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generator.Emit;
@@ -13,9 +16,9 @@ import dev.ordeal.harness.generator.Generator.Pending;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,7 @@ final class CheckUnderFault {
   private final Set<Integer> inFlight = new HashSet<>();
 
   /** For each observer that was called, whether its latest completed call has succeeded. */
-  private final Map<String, Boolean> observers = new TreeMap<>();
+  private final SortedMap<String, Boolean> observers = new TreeMap<>();
 
   private @Nullable TentativeFinalPhase phase;
 
@@ -88,15 +91,29 @@ final class CheckUnderFault {
     }
   }
 
-  /** Reads may wait for more than the checker demands, so the checker has the last word on them. */
   private void conclude(TentativeFinalPhase over, long now) {
-    if (over.isReached() || (!checks.pausesLoad() && checks.areReadsValid(step, position))) {
+    if (over.isReached()) {
       end(Kind.WORK_DONE, "", now);
       return;
     }
+    Optional<Verdict> verdict = checks.verdictWithCheckAt(position, step);
     observers.values().removeIf(hasSucceeded -> hasSucceeded);
-    String failing = observers.keySet().stream().findFirst().orElse("");
-    end(failing.isEmpty() ? Kind.WORK_UNFINISHED : Kind.WORK_UNOBSERVED, failing, now);
+    // Reads may wait for more than the checker demands, so the checker has the last word on them.
+    if (!checks.pausesLoad()
+        && verdict.filter(one -> one.validity() == Validity.VALID).isPresent()) {
+      end(Kind.WORK_DONE, "", now);
+    } else if (observers.isEmpty()) {
+      end(Kind.WORK_UNFINISHED, verdict.map(CheckUnderFault::observerIn).orElse(""), now);
+    } else {
+      end(Kind.WORK_UNOBSERVED, observers.firstKey(), now);
+    }
+  }
+
+  private static String observerIn(Verdict verdict) {
+    return verdict.anomalies().stream()
+        .map(anomaly -> Symptom.of(anomaly).observer())
+        .findFirst()
+        .orElse("");
   }
 
   private void end(Kind kind, String observer, long now) {

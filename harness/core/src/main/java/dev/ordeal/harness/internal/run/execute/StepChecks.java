@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -137,11 +139,15 @@ final class StepChecks {
     return !(last instanceof LivenessProbe) && !last.equals(Generators.nothing());
   }
 
-  /** Returns whether the history would be valid if a final phase had begun at a position. */
-  boolean areReadsValid(InjectionId step, int position) {
+  /** Returns the checker's verdict as if a final phase had begun at a position, if it has one. */
+  Optional<Verdict> verdictWithCheckAt(int position, InjectionId step) {
     History ended = withCheckAt(position, step);
-    return bounded(() ->
-        Deadline.NONE.judge(settings.workload().checker(), ended).validity() == Validity.VALID);
+    var verdict = new AtomicReference<Verdict>();
+    bounded(() -> {
+      verdict.set(Deadline.NONE.judge(settings.workload().checker(), ended));
+      return false;
+    });
+    return Optional.ofNullable(verdict.get());
   }
 
   /** Returns the id of the step that contains a watch. */
