@@ -104,7 +104,7 @@ class FailoverWorkTrial {
 
   @Test
   void a_job_that_follows_does_not_hide_one_that_retries_the_old_leader(Trial trial) {
-    assertMisses(run(KILL, sharded(trial, "stale route")), WORK, UNFINISHED + " on orders");
+    assertMisses(run(KILL, sharded(trial, "stale route")), WORK, "as the observer orders shows");
   }
 
   private static Run withOptionalEffect(Trial trial, String mistake) {

@@ -127,6 +127,11 @@ final class Script {
     return this;
   }
 
+  Script event(int millis, RunEvent.Request event) {
+    nemesis(millis, event.op().f(), event.op().value(), null);
+    return this;
+  }
+
   Script silence(int millis, String from, String to) {
     nemesis(millis, "silence", null, Map.of("grudge", Map.of(to, List.of(from))));
     return this;

@@ -45,8 +45,7 @@ public record Goals(
           + " .reactionTime(...).";
 
   private static final String STUCK_JOB =
-      "Give the job that does this work the addresses of all nodes, and a timeout for each call. If"
-          + " it is only slow, raise .recovery(...).";
+      "Give the job that does this work the addresses of all nodes, and a timeout for each call.";
 
   /** Returns the finding about an optional effect of an action that waited for the old leader. */
   public static Gap lateWork(String cluster, String observer, String action) {
@@ -203,10 +202,13 @@ public record Goals(
                  + " the endpoint that it calls, the addresses of all nodes and a short timeout.")
                 .formatted(unknown, observer))
         .orElseGet(() ->
-            "%s failed over, but the application did not finish its work%s while the old leader was down. %s"
+            ("%s failed over, but the application did not finish its work while the old leader was"
+                    + " down%s. %s If it is only slow, raise .recovery(...).")
                 .formatted(
                     service,
-                    named(Reaction.Kind.WORK_UNFINISHED).map(one -> " on " + one).orElse(""),
+                    named(Reaction.Kind.WORK_UNFINISHED)
+                        .map(", as the observer %s shows"::formatted)
+                        .orElse(""),
                     STUCK_JOB));
   }
 
