@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * Finds the optional effects that waited for the return of a dependency's old leader. The check
  * during the fault cannot wait for them, because a correct application may have dropped them.
  *
- * <p>Only the actions that began after the failover count. An earlier one may have left a request
- * with the old leader, which that executes on its return.
+ * <p>Only the actions that began after the failover count. The old leader may still hold the
+ * request of an earlier one, and execute it on its return.
  */
 final class LateEffects {
   private LateEffects() {}

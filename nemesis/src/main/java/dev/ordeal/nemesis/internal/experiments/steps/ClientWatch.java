@@ -123,6 +123,15 @@ final class ClientWatch {
     return takeover;
   }
 
+  /** Returns a function that fails significantly more often in a sample than without faults. */
+  Optional<String> excessIn(List<Op> completions) {
+    var recent = new BaselineOutcomes();
+    completions.forEach(end -> recent.add(end, nodeOf(end.process())));
+    return frequent().stream()
+        .filter(f -> recent.whileServing(f).exceeds(baselineOutcomes.whileServing(f)))
+        .findFirst();
+  }
+
   /** Returns the longest latency before the first fault, in nanoseconds. */
   long usualLatency() {
     return usualLatency;

@@ -126,13 +126,15 @@ final class ExperimentObserver implements ProcedureRun.Observer {
     } else if (next instanceof AwaitUsualService await) {
       long failover = run.since() - run.injections().injected();
       Duration timeout = reactions.atLeast(Instruction.FAILOVER).plusNanos(failover);
-      awaitTakeover(cast.deposed().orElseThrow(), await.sample(), timeout, run);
+      awaitTakeover(cast.deposed().orElseThrow(), await.sample(), timeout, run)
+          .limitUsualFailures(clients::excessIn);
     }
   }
 
-  private void awaitTakeover(String lost, int sample, Duration timeout, ProcedureRun run) {
+  private Takeover awaitTakeover(String lost, int sample, Duration timeout, ProcedureRun run) {
     long injected = run.injections().injected();
     takeover = clients.awaitTakeover(lost, sample, injected, run.since(), timeout);
+    return takeover;
   }
 
   @Override

@@ -4,10 +4,14 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +30,8 @@ final class Takeover {
   private final Map<Integer, Long> open = new HashMap<>();
 
   private final Set<String> unserved = new HashSet<>();
+  private final List<Op> ends = new ArrayList<>();
+  private Function<List<Op>, Optional<String>> excess = _ -> Optional.empty();
   private int size;
   private int sampled;
   private int served;
@@ -60,6 +66,16 @@ final class Takeover {
     unserved.addAll(this.frequent);
   }
 
+  /**
+   * Also rejects a sample in which usual failures are too frequent. The next is twice as large, so
+   * that it does not pass by chance.
+   *
+   * @param failingFunction returns the function that has too many among some completions
+   */
+  void limitUsualFailures(Function<List<Op>, Optional<String>> failingFunction) {
+    excess = failingFunction;
+  }
+
   /** Takes note of an op of a client of the other nodes. */
   void record(Op event) {
     if (!event.type().completes()) {
@@ -83,7 +99,13 @@ final class Takeover {
     served++;
     longest = Math.max(longest, event.time() - invoked);
     unserved.removeIf(f -> event.type() == Op.Type.OK && f.equals(event.f()));
-    if (served == size && !unserved.isEmpty()) {
+    ends.add(event);
+    Optional<String> tooOften = served == size ? excess.apply(ends) : Optional.empty();
+    if (tooOften.isPresent()) {
+      failing = tooOften.get();
+      size *= 2;
+      restart(event.time());
+    } else if (served == size && !unserved.isEmpty()) {
       restart(event.time());
     }
   }
@@ -91,6 +113,7 @@ final class Takeover {
   private void restart(long now) {
     hasFailures = true;
     open.clear();
+    ends.clear();
     unserved.addAll(frequent);
     sampleBegan = now;
     sampled = 0;
@@ -112,6 +135,7 @@ final class Takeover {
     return isComplete()
         || (sampleBegan <= began + timeout
             && unserved.isEmpty()
+            && excess.apply(ends).isEmpty()
             && open.values().stream().allMatch(invoked -> invoked > sampleBegan + timeout / 2));
   }
 

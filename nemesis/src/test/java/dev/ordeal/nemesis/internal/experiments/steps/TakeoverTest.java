@@ -4,10 +4,15 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.internal.events.InjectionId;
+import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Instruction;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -36,6 +41,37 @@ class TakeoverTest {
 
       assertThat(takeover.hasRecovered()).as("seed %d", seed).isTrue();
       assertThat(takeover.time()).as("seed %d", seed).isBetween(ofSeconds(35), ofSeconds(40));
+    }
+  }
+
+  /** One in 50 writes ends in an error without faults, and a share of them after the failover. */
+  private static boolean recoversWithErrors(long seed, double share) {
+    var random = new SplittableRandom(seed);
+    var clients = new ClientWatch(List.of("app"), Optional.empty());
+    for (int i = 0; i < 200; i++) {
+      write(clients, 0, i % 50 == 49);
+    }
+    var kill = RunEvent.FaultRequest.injection("kill", Map.of(), new InjectionId("kill #1"), seed);
+    clients.record(kill.op().withProcess(Op.NEMESIS));
+    Takeover takeover = clients.awaitTakeover("db-1", 150, 0, 0, Instruction.FAILOVER);
+    takeover.limitUsualFailures(clients::excessIn);
+    for (long now = 0; now < takeover.due(); now += ofMillis(20).toNanos()) {
+      write(clients, now, random.nextDouble() < share);
+    }
+    return takeover.hasRecovered();
+  }
+
+  private static void write(ClientWatch clients, long now, boolean fails) {
+    Op write = Op.invoke("write").withProcess(0).withTime(now);
+    clients.record(write);
+    clients.record((fails ? write.info(FailureCause.ERROR, "500") : write.ok()).withTime(now));
+  }
+
+  @Test
+  void errors_that_also_occur_without_faults_must_not_become_more_frequent() {
+    for (long seed = 1; seed <= 20; seed++) {
+      assertThat(recoversWithErrors(seed, 0.02)).as("seed %d", seed).isTrue();
+      assertThat(recoversWithErrors(seed, 0.25)).as("seed %d", seed).isFalse();
     }
   }
 
