@@ -150,6 +150,12 @@ class FailoverTrial {
     rabbit(trial, SAFE).run().assertValid();
   }
 
+  @Test
+  @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
+  void rabbitmq_paused(Trial trial) {
+    assertFollowsPause(rabbit(trial, SAFE));
+  }
+
   static Trial postgres(Trial trial, String mistake, Service db) {
     Observer stored = Sql.at(db.connectionString()).ids("select id from orders");
     return of(trial, PostgresOrders.class, mistake, db, stored);

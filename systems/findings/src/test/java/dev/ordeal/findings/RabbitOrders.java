@@ -14,9 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -42,17 +45,8 @@ final class RabbitOrders {
     factory.setTopologyRecoveryEnabled(!OrderApi.has("no resubscription"));
     Connection broker = factory.newConnection(Address.parseAddresses(OrderApi.url()));
     consume(broker.createChannel());
-    Channel channel = broker.createChannel();
-    channel.confirmSelect();
-    var confirms = new RabbitConfirms(channel);
-    OrderApi.serve(
-            arguments,
-            id -> {
-              var confirm = confirms.publish(QUEUE, ("" + id).getBytes(UTF_8));
-              if (!OrderApi.has("no confirms")) {
-                confirm.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-              }
-            })
+    var publisher = new Publisher(broker);
+    OrderApi.serve(arguments, publisher::publish)
         .createContext(
             "/shipments",
             request -> OrderApi.respond(request, 200, Files.readAllLines(SHIPMENTS).toString()));
@@ -72,6 +66,48 @@ final class RabbitOrders {
   }
 
   /**
+   * Replaces a channel that gets no confirms. In RabbitMQ 3.10, one that was opened while the queue
+   * had no leader can stay so until the old leader returns.
+   */
+  private static final class Publisher {
+    private final Connection broker;
+    private final Semaphore replacing = new Semaphore(1);
+    private volatile RabbitConfirms current;
+
+    Publisher(Connection broker) throws IOException {
+      this.broker = broker;
+      current = new RabbitConfirms(broker.createChannel());
+    }
+
+    void publish(long id)
+        throws IOException, InterruptedException, ExecutionException, TimeoutException {
+      RabbitConfirms used = current;
+      var confirm = used.publish(QUEUE, ("" + id).getBytes(UTF_8));
+      try {
+        if (!OrderApi.has("no confirms")) {
+          confirm.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        }
+      } catch (CancellationException | TimeoutException unconfirmed) {
+        replace(used);
+        throw unconfirmed;
+      }
+    }
+
+    private void replace(RabbitConfirms failed) throws IOException {
+      if (replacing.tryAcquire()) {
+        try {
+          if (current.equals(failed) && broker.isOpen()) {
+            current = new RabbitConfirms(broker.createChannel());
+            failed.channel.abort();
+          }
+        } finally {
+          replacing.release();
+        }
+      }
+    }
+  }
+
+  /**
    * Matches the broker's confirms with the messages. The numbers begin again after a recovery, so
    * the messages that are open when a channel closes fail.
    */
@@ -80,8 +116,9 @@ final class RabbitOrders {
     private final NavigableMap<Long, CompletableFuture<Boolean>> open =
         new ConcurrentSkipListMap<>();
 
-    RabbitConfirms(Channel channel) {
+    RabbitConfirms(Channel channel) throws IOException {
       this.channel = channel;
+      channel.confirmSelect();
       channel.addConfirmListener(
           (tag, isAll) -> take(isAll ? 0 : tag, tag, one -> one.complete(true)),
           (tag, isAll) -> take(isAll ? 0 : tag, tag, one -> one.cancel(false)));
