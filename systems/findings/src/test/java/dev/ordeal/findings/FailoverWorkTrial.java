@@ -78,9 +78,11 @@ class FailoverWorkTrial {
     assertMisses(run, WORK, UNFINISHED);
   }
 
+  /** Its period and its three timeouts on the paused host add up to 21 s. */
   @Test
   void a_rare_relay_with_timeouts_passes(Trial trial) {
-    run(PAUSE, relay(trial, SAFE, POSTGRES.connectionString())).assertValid();
+    Trial relay = relay(trial, SAFE, POSTGRES.connectionString());
+    run(PAUSE, relay.recovery(ofSeconds(45))).assertValid();
   }
 
   @Test
