@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** How the operations of a session have ended before its first fault. This class is mutable. */
@@ -64,6 +65,13 @@ final class BaselineOutcomes {
     return serving.getOrDefault(f, Set.of()).stream()
         .map(node -> tallies.getOrDefault(List.of(node, f), Tally.NONE))
         .reduce(Tally.NONE, Tally::plus);
+  }
+
+  /** Returns one of some functions that fails significantly more often here than usual. */
+  Optional<String> failingMoreThan(BaselineOutcomes usual, Set<String> functions) {
+    return functions.stream()
+        .filter(f -> whileServing(f).exceeds(usual.whileServing(f)))
+        .findFirst();
   }
 
   /** Returns whether any node ends operations like this one without faults. */

@@ -219,6 +219,6 @@ final class ClientCalls {
         recent.add(call.completion, call.node);
       }
     }
-    return frequent.stream().anyMatch(f -> recent.whileServing(f).exceeds(usual.whileServing(f)));
+    return recent.failingMoreThan(usual, frequent).isPresent();
   }
 }

@@ -127,9 +127,7 @@ final class ClientWatch {
   Optional<String> excessIn(List<Op> completions) {
     var recent = new BaselineOutcomes();
     completions.forEach(end -> recent.add(end, nodeOf(end.process())));
-    return frequent().stream()
-        .filter(f -> recent.whileServing(f).exceeds(baselineOutcomes.whileServing(f)))
-        .findFirst();
+    return recent.failingMoreThan(baselineOutcomes, frequent());
   }
 
   /** Returns the longest latency before the first fault, in nanoseconds. */
