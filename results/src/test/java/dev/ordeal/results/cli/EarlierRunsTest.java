@@ -243,25 +243,13 @@ class EarlierRunsTest {
   /** Commit 2460c246b stored this run. */
   @Test
   void a_run_of_format_21_keeps_its_goals_and_its_checks() throws IOException {
-    copy(STORED.resolveSibling("format-21"));
-    Path run = store.resolve("maintenance").toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
-    assertThat(run.resolve("report.html")).content().contains("crashed 0.0 s");
-    assertThat(out.toString()).doesNotContain("DIFFER");
+    assertStaysValid(21, "maintenance", "crashed 0.0 s");
   }
 
   /** Commit cb02799c1 stored this run, whose goals name no server. */
   @Test
   void a_run_of_format_22_keeps_its_failover() throws IOException {
-    copy(STORED.resolveSibling("format-22"));
-    Path run = store.resolve("failover").toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
-    assertThat(run.resolve("report.html")).content().contains("led after");
-    assertThat(out.toString()).doesNotContain("DIFFER");
+    assertStaysValid(22, "failover", "led after");
   }
 
   /** The commit that introduced each format stored a simulated Raft that survives a kill. */
@@ -291,25 +279,13 @@ class EarlierRunsTest {
   /** Commit df3346be1 stored this run, which does not say whether a snapshot was needed. */
   @Test
   void a_run_of_format_23_keeps_its_catch_up() throws IOException {
-    copy(STORED.resolveSibling("format-23"));
-    Path run = store.resolve("catch-up").toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
-    assertThat(run.resolve("report.html")).content().contains("was writing at the fault");
-    assertThat(out.toString()).doesNotContain("DIFFER");
+    assertStaysValid(23, "catch-up", "was writing at the fault");
   }
 
   /** Commit 842083ba3 stored this run, which did not check the application's work. */
   @Test
   void a_run_of_format_24_keeps_the_failover_of_its_dependency() throws IOException {
-    copy(STORED.resolveSibling("format-24"));
-    Path run = store.resolve("failover").toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
-    assertThat(run.resolve("report.html")).content().contains("served after");
-    assertThat(out.toString()).doesNotContain("DIFFER");
+    assertStaysValid(24, "failover", "served after");
   }
 
   @Test
@@ -325,6 +301,17 @@ class EarlierRunsTest {
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
     assertThat(out.toString())
         .contains("its version is 26", "versions 1 to 25: use a newer Ordeal");
+  }
+
+  /** Shows and rechecks a stored run, whose new report must still contain a text. */
+  private void assertStaysValid(int format, String trial, String reported) throws IOException {
+    copy(STORED.resolveSibling("format-" + format));
+    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
+
+    assertThat(ordeal("show", run.toString())).isZero();
+    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
+    assertThat(run.resolve("report.html")).content().contains(reported);
+    assertThat(out.toString()).doesNotContain("DIFFER");
   }
 
   private int ordeal(String command, String... args) {
