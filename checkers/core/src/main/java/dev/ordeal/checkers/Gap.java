@@ -206,6 +206,36 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     CHECKER_DEFECT(Category.INCOMPLETE, Kind.CHECK, ""),
     /**
+     * The checker accepted the history even after Ordeal had changed its results, so it would
+     * accept a broken system too. The message shows one of those changes.
+     *
+     * <p>Fix: Make the model compare {@code call.output()} whenever {@code call.seen()} is true.
+     * Check that the checker uses the same function names as the generator, and that the client
+     * passes the response to {@code op.ok(...)}.
+     */
+    CHECKER_UNCONFIRMED(Category.MISWIRED, Kind.CHECK, ""),
+    /**
+     * A client's handler threw an exception that indicates a programming error, such as a {@code
+     * NullPointerException}. The results of those operations are lost, so the checker could not see
+     * them.
+     *
+     * <p>Fix: Correct the code at the stack frame that the message names.
+     */
+    CLIENT_DEFECT(Category.MISWIRED, Kind.RUN, ""),
+    /**
+     * Calls hung inside the client, so their timeouts say nothing about the system.
+     *
+     * <p>Fix: Find what the client waits for at the stack frame that the message names.
+     */
+    CLIENT_HUNG(Category.MISWIRED, Kind.RUN, ""),
+    /**
+     * The workload's generator stopped invoking a function, or ended, before the faults did.
+     *
+     * <p>Fix: Make the generator endless: add {@code .repeat()} to it, and remove {@code
+     * .limit(...)}. The trial stops it.
+     */
+    GENERATOR_ENDED(Category.UNEXERCISED, Kind.OPERATION, ""),
+    /**
      * A custom checker reported that the run tested too little, and gave only a text and no code.
      * The message is that text. Runs that an earlier version of Ordeal stored can have this code
      * too.
