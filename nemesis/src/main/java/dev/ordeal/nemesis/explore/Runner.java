@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.explore;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.internal.judge.ExplorationJudge;
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
@@ -139,7 +138,7 @@ final class Runner {
 
   /** Returns the names of the anomalies of a run, which is empty if the run has not failed. */
   List<String> failures(Scenario scenario, Run run) {
-    return ExplorationJudge.failures(
+    return Judge.failures(
         run.verdict(),
         run.history(),
         failsOnCrash && crash(run).isPresent(),

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.events.Events;
+import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.rules.ImportRule;
 import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.linearizable.Linearizable;
@@ -153,10 +154,11 @@ final class CheckerChoice {
         Verdict verdict = CheckerRunner.returned(checker.check(history));
         if (hasDefaultInitial()) {
           verdict =
-              ImportRule.withUnknownInitial(
-                  verdict,
-                  new Reads(checker.vocabulary(), history),
-                  value -> wording.on(startingAt(value)));
+              Judge.weigh(
+                  ImportRule.reviewInitial(
+                      verdict,
+                      new Reads(checker.vocabulary(), history),
+                      value -> wording.on(startingAt(value))));
         }
         List<String> notes = notes(checker, renamed, history, verdict);
         return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));

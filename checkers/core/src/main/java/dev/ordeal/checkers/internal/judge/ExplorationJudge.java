@@ -11,12 +11,10 @@ import dev.ordeal.history.History;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -70,26 +68,6 @@ public final class ExplorationJudge<S> {
   /** Returns whether a finding of one run makes the whole exploration inconclusive. */
   public static boolean isDecisive(Gap finding) {
     return VerdictPolicy.inExploration(finding) == InExploration.INCONCLUSIVE;
-  }
-
-  /**
-   * Returns the names of the failures of a run. Any failure makes the exploration invalid.
-   *
-   * @param hasForbiddenCrash whether a node crashed by itself, and the user counts that as a
-   *     failure
-   * @param isPermanent repeats the run to confirm a stall
-   */
-  public static List<String> failures(
-      Verdict verdict, History history, boolean hasForbiddenCrash, BooleanSupplier isPermanent) {
-    if (verdict.validity() == Validity.INVALID) {
-      return List.copyOf(verdict.counts().keySet());
-    }
-    if (hasForbiddenCrash) {
-      return List.of("node crash");
-    }
-    return Judge.stall(verdict, history).isPresent() && isPermanent.getAsBoolean()
-        ? List.of("no recovery")
-        : List.of();
   }
 
   /** Counts a run, with the most serious finding that keeps it from counting as evidence. */

@@ -10,7 +10,6 @@ import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;
 import dev.ordeal.checkers.internal.events.EndedCall;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
-import dev.ordeal.checkers.internal.events.FaultTargets;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.SilencedCall;
@@ -20,9 +19,9 @@ import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
 import dev.ordeal.checkers.internal.progress.Liveness;
+import dev.ordeal.checkers.internal.rules.Doubt;
+import dev.ordeal.checkers.internal.rules.Ruling;
 import dev.ordeal.checkers.internal.rules.StepRule;
-import dev.ordeal.checkers.internal.timeline.FaultTraits;
-import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -48,6 +47,7 @@ public final class HangRule {
   private final RunFacts facts;
   private final Waivers waivers;
   private final List<Anomaly> anomalies = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
   private final Set<String> otherNames = new LinkedHashSet<>();
   private final Set<Gap> gaps = new LinkedHashSet<>();
 
@@ -56,7 +56,8 @@ public final class HangRule {
     this.waivers = waivers;
   }
 
-  static Verdict appliedTo(Verdict verdict, RunFacts facts, Waivers waivers) {
+  /** Returns the verdict with the anomalies and findings of the releases, and their doubts. */
+  static Ruling addedTo(Verdict verdict, RunFacts facts, Waivers waivers) {
     var rule = new HangRule(facts, waivers);
     Events.all(facts.history(), Release.class)
         .forEach(one ->
@@ -70,9 +71,8 @@ public final class HangRule {
       Collections.reverse(alike);
       all = NodeAnomalies.addedTo(all, alike);
     }
-    return OtherNames.add(
-        rule.gaps.isEmpty() ? all : all.withEvidence(Evidence.missing(List.copyOf(rule.gaps))),
-        rule.otherNames);
+    all = all.withEvidence(Evidence.missing(List.copyOf(rule.gaps)));
+    return new Ruling(OtherNames.add(all, rule.otherNames), rule.doubts);
   }
 
   /** Returns whether an anomaly might end if the system is freed. */
@@ -146,13 +146,14 @@ public final class HangRule {
     gaps.add(new Gap(Cause.STILL_STUCK, why + ", so the hang may hide lost data."));
   }
 
+  /** Adds an anomaly, which is in doubt if keep-alive could have ended each of its causes. */
   private void add(Anomaly anomaly, List<EndedCall> causes) {
-    var links = causes.stream().map(one -> one.call().link()).distinct().toList();
-    var doubts = SilenceRule.findings(anomaly, links, facts, waivers);
-    if (doubts.isEmpty() || causes.stream().anyMatch(one -> !one.call().isUndetectable())) {
-      anomalies.add(anomaly);
-    } else {
-      gaps.addAll(doubts);
+    anomalies.add(anomaly);
+    if (causes.stream().allMatch(cause -> cause.call().isUndetectable())) {
+      for (EndedCall cause : causes) {
+        var finding = SilenceRule.finding(cause.call().link(), facts);
+        doubts.add(new Doubt(anomaly.witness()::contains, anomaly::equals, finding));
+      }
     }
   }
 
@@ -167,14 +168,8 @@ public final class HangRule {
 
   private Anomaly hungCall(String link, List<EndedCall> calls, Op done) {
     var witness = new ArrayList<Op>();
-    SilencedCall first = calls.get(0).call();
-    facts.timeline().faults().stream()
+    SilenceRule.silences(calls.getFirst().call().link(), facts).stream()
         .filter(fault -> fault.began().position() < done.index())
-        .filter(fault ->
-            FaultTraits.has(
-                fault.kind(), fault.request().parameters(), FaultTrait.SILENCES_CONNECTIONS))
-        .filter(fault ->
-            fault.targets().links().contains(new FaultTargets.Link(first.from(), first.to())))
         .reduce((earlier, later) -> later.isConfirmed() || !earlier.isConfirmed() ? later : earlier)
         .ifPresent(fault -> witness.add(facts.history().get(fault.began().position())));
     witness.add(done);

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.internal.judge;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -12,6 +13,7 @@ import dev.ordeal.checkers.internal.NodeAssertions;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.rules.AvailabilityRule;
 import dev.ordeal.checkers.internal.rules.BypassedNodes;
+import dev.ordeal.checkers.internal.rules.Doubt;
 import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.checkers.internal.rules.FirstStartRule;
 import dev.ordeal.checkers.internal.rules.Holders;
@@ -22,6 +24,7 @@ import dev.ordeal.checkers.internal.rules.PlanRule;
 import dev.ordeal.checkers.internal.rules.Reads;
 import dev.ordeal.checkers.internal.rules.RecoveryRule;
 import dev.ordeal.checkers.internal.rules.RedirectRule;
+import dev.ordeal.checkers.internal.rules.Ruling;
 import dev.ordeal.checkers.internal.rules.RunEvidence;
 import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
@@ -30,13 +33,20 @@ import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Mapping;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
  * Derives the verdict of a run from its facts and from the result of the workload's checker. Trials
  * and {@code recheck} both call it, and nothing changes the verdict afterwards.
+ *
+ * <p>Rules add anomalies and findings, and may have {@linkplain Doubt doubts}. Only {@link #weigh}
+ * removes an anomaly.
  */
 public final class Judge {
   /** The rules that meet obligations, or find out why they are unmet. */
@@ -67,13 +77,20 @@ public final class Judge {
   public static Verdict verdict(Verdict checked, RunFacts facts) {
     var interruption = facts.recorded().interruption();
     var waivers = new Waivers(interruption.isPresent() ? List.of() : facts.recorded().waivers());
-    Verdict trusted = RedirectRule.appliedTo(checked, facts.timeline());
-    Verdict verdict = CheckRule.addedTo(trusted, waivers).withEvidence(coverage(facts));
+    Ruling redirects = RedirectRule.check(checked, facts.timeline());
+    Verdict verdict =
+        CheckRule.addedTo(checked, waivers)
+            .withEvidence(redirects.found().evidence())
+            .withEvidence(coverage(facts));
     for (var rule : NODES) {
       Verdict found = rule.apply(facts);
       verdict = NodeAnomalies.addedTo(verdict, found.anomalies()).withEvidence(found.evidence());
     }
-    verdict = HangRule.appliedTo(SilenceRule.appliedTo(verdict, facts, waivers), facts, waivers);
+    Ruling hangs = HangRule.addedTo(verdict, facts, waivers);
+    var doubts = new ArrayList<>(redirects.doubts());
+    doubts.addAll(SilenceRule.doubts(verdict.anomalies(), facts));
+    doubts.addAll(hangs.doubts());
+    verdict = weigh(new Ruling(hangs.found(), doubts), waivers);
     if (interruption.isPresent()) {
       verdict = interrupted(verdict, interruption.get());
     }
@@ -92,8 +109,57 @@ public final class Judge {
    */
   public static Verdict verdictOfFile(Mapping.Details file, Checker checker) {
     var reads = new Reads(checker.vocabulary(), file.history());
-    return withMarkedCycles(ImportRule.check(file, checker), reads)
+    Checker ofReading = reading -> weigh(ImportRule.check(reading, file, checker));
+    return withMarkedCycles(weigh(ImportRule.review(file, checker, ofReading)), reads)
         .withEvidence(RunEvidence.imported(file.history()));
+  }
+
+  /** Returns the verdict of a ruling whose findings cannot be waived. */
+  public static Verdict weigh(Ruling ruling) {
+    return weigh(ruling, new Waivers(List.of()));
+  }
+
+  /**
+   * Replaces each anomaly that a doubt weakens by the finding of that doubt, also in the parts of
+   * the verdict. The other anomalies stand. A doubt whose finding is waived weakens nothing.
+   */
+  static Verdict weigh(Ruling ruling, Waivers waivers) {
+    Verdict found = ruling.found();
+    var proved = new ArrayList<Anomaly>();
+    var counts = new LinkedHashMap<>(found.counts());
+    var findings = new LinkedHashMap<Doubt, Gap>();
+    for (Anomaly anomaly : found.anomalies()) {
+      boolean isProved = true;
+      for (Doubt doubt : ruling.doubts()) {
+        if (doubt.weakens(anomaly) && !waivers.cover(doubt.finding().apply(anomaly))) {
+          findings.putIfAbsent(doubt, doubt.finding().apply(anomaly));
+          isProved = false;
+        }
+      }
+      if (isProved) {
+        proved.add(anomaly);
+      } else {
+        // The count of its name includes this anomaly, and perhaps others like it.
+        counts.remove(anomaly.name());
+      }
+    }
+    if (findings.isEmpty()) {
+      return found;
+    }
+    var parts = new LinkedHashMap<>(found.parts());
+    parts.replaceAll((_, part) -> weigh(new Ruling(part, ruling.doubts()), waivers));
+    List<Gap> gaps = findings.values().stream().distinct().toList();
+    boolean isUndecided = proved.isEmpty();
+    // The first finding is the reason of an undecided verdict.
+    var missing = gaps.stream().skip(isUndecided ? 1 : 0).map(Gap::text).toList();
+    return new Verdict(
+        isUndecided ? Validity.UNKNOWN : Validity.INVALID,
+        proved,
+        isUndecided ? gaps.getFirst().text() : found.reason(),
+        new Evidence(Map.of(), Map.of(), missing, List.of(), gaps).and(found.evidence()),
+        found.stats(),
+        parts,
+        counts);
   }
 
   /** Marks every read in the witnesses of a checker that finds cycles, since any may be wrong. */
@@ -135,6 +201,26 @@ public final class Judge {
     return VerdictPolicy.outcome(verdict) == Validity.UNKNOWN
         ? StallRule.check(history)
         : Optional.empty();
+  }
+
+  /**
+   * Returns the names of the failures of a run in an exploration. Any one makes that invalid.
+   *
+   * @param hasForbiddenCrash whether a node crashed by itself, and the user counts that as a
+   *     failure
+   * @param isPermanent repeats the run to confirm a stall
+   */
+  public static List<String> failures(
+      Verdict verdict, History history, boolean hasForbiddenCrash, BooleanSupplier isPermanent) {
+    if (verdict.validity() == Validity.INVALID) {
+      return List.copyOf(verdict.counts().keySet());
+    }
+    if (hasForbiddenCrash) {
+      return List.of("node crash");
+    }
+    return stall(verdict, history).isPresent() && isPermanent.getAsBoolean()
+        ? List.of("no recovery")
+        : List.of();
   }
 
   /** A violation stands. The other findings are dropped, because the early end explains them. */

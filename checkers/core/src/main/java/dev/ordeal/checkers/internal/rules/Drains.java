@@ -76,33 +76,33 @@ final class Drains {
   }
 
   /** Checks a history with a checker that may know dequeues, but no drains. */
-  static Verdict check(History history, Checker checker) {
+  static Ruling check(History history, Checker checker) {
     Vocabulary vocabulary = checker.vocabulary();
     if (!vocabulary.functions().contains(DEQUEUE) || vocabulary.functions().contains(DRAIN)) {
-      return checker.check(history);
+      return new Ruling(checker.check(history));
     }
     int[] own =
         history.invocations().filter(at -> means(vocabulary, history.f(at), DRAIN)).toArray();
     if ((own.length == 0 && !hasBatches(history, vocabulary))
         || !IntStream.of(own).allMatch(at -> isPlain(history, at))) {
-      return checker.check(history);
+      return new Ruling(checker.check(history));
     }
     var read = new Drains(history, vocabulary, true);
     int[] drains = history.invocations().filter(at -> read.isExpanded(history.get(at))).toArray();
     String what = own.length == 0 ? "batch" : DRAIN;
     Verdict verdict = checker.check(read.expanded.build());
     var notes = new ArrayList<String>();
+    var doubts = new ArrayList<Doubt>();
     if (verdict.validity() == Validity.INVALID) {
       if (IntStream.of(drains).allMatch(at -> isSorted(read.results(at)))
           && checker.check(new Drains(history, vocabulary, false).expanded.build()).validity()
-              == Validity.VALID) {
-        return Verdict.unknown(
-            Gap.Cause.UNREADABLE_HISTORY,
-            "the history is invalid only if each "
-                + what
-                + " lists its items in the order of their"
-                + " dequeues, but they are sorted, as in a set: record each dequeue, or use a"
-                + " checker without order");
+              != Validity.INVALID) {
+        String text =
+            "the history is invalid only if each %s lists its items in the order of their dequeues,"
+                + " but they are sorted, as in a set: record each dequeue, or use a checker without"
+                + " order";
+        doubts.add(
+            Doubt.about(_ -> true, new Gap(Gap.Cause.UNREADABLE_HISTORY, text.formatted(what))));
       }
       notes.add(
           "Each " + what + " was read as dequeues, whose processes and times are not in the file.");
@@ -111,8 +111,8 @@ final class Drains {
         .anyMatch(at -> read.results(at).size() > 1 && read.firstProcesses.containsKey(at))) {
       notes.add("The order within a " + what + " that overlaps other operations was not checked.");
     }
-    return Findings.changed(verdict, read::asRecorded)
-        .withEvidence(Evidence.noting(Evidence.NoteKind.LIMITATION, notes));
+    var evidence = Evidence.noting(Evidence.NoteKind.LIMITATION, notes);
+    return new Ruling(Findings.changed(verdict, read::asRecorded).withEvidence(evidence), doubts);
   }
 
   /**

@@ -70,6 +70,10 @@ class SilenceRuleTest {
     assertThat(VerdictPolicy.findings(verdict))
         .extracting(Gap::code)
         .isEqualTo(
-            outcome == Validity.UNKNOWN ? List.of("silence-undetectable:app->db") : List.of());
+            verdict.counts().containsKey("no-progress") || names.isEmpty()
+                ? List.of()
+                : List.of("silence-undetectable:app->db"));
+    assertThat(verdict.counts().containsKey("duplicate-effect"))
+        .isEqualTo(names.contains("duplicate-effect"));
   }
 }
