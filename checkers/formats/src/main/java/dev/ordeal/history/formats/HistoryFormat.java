@@ -55,7 +55,9 @@ import org.jspecify.annotations.Nullable;
  * the final state.
  *
  * <p>JSON or EDN ops may also be the items of one array. In a table, an empty cell, {@code NULL}
- * and {@code NaN} are nil.
+ * and {@code NaN} are nil. A word such as {@code "None"} in quotes is a text if its row has other
+ * texts without quotes. If all texts are quoted, it is nil, and must not be the argument of a
+ * write.
  *
  * <p>If the name of a time field has no unit, whole numbers are nanoseconds, unless they are
  * plausible Unix times in milliseconds or microseconds. If any time has a fraction, all are
@@ -206,7 +208,7 @@ public enum HistoryFormat {
                     : "unrecognised history format; the input begins with \""
                         + EdnPrinter.shown(first.strip())
                         + "\"; the supported formats are ",
-                ". If the input has one of them, specify the format"));
+                ". If the input has one of them, specify the format. " + OpRecords.FREE_TEXT));
   }
 
   /**

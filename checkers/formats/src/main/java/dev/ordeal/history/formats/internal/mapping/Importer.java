@@ -389,6 +389,9 @@ public final class Importer {
     } else if (timed == 0 && requested == Order.TOLD_BY_FILE && !isOwn && !ops.isIndexed()) {
       order.refuseConcatenatedClients();
     }
+    if (!isUnordered && timed > 0 && areTiesKept && !isOwn) {
+      checkResolution(requested);
+    }
     if (isUnordered && ops.size() > 0) {
       notes.add(
           (requested == Order.NONE ? "" : "no invocations and no times, so ")
@@ -397,6 +400,60 @@ public final class Importer {
       for (int at = 0; at < ops.size(); at++) {
         ops.setTime(at, 0);
       }
+    }
+  }
+
+  /**
+   * Looks for times that were rounded, as by a spreadsheet. Operations with equal times count as
+   * concurrent, so such times hide violations.
+   */
+  private void checkResolution(Order requested) {
+    var starts = new ByProcess(RecordedOp.NONE);
+    long first = RecordedOp.NONE;
+    boolean areAllEqual = true;
+    boolean hasDuration = false;
+    boolean hasTie = false;
+    // The last operation that took no time.
+    long instant = RecordedOp.NONE;
+    int client = Clients.NO_CLIENT;
+    for (int at = 0; at < ops.size(); at++) {
+      int process = ops.process(at);
+      long time = ops.time(at);
+      if (!Clients.isClient(process)) {
+        continue;
+      } else if (ops.type(at) == Type.INVOKE) {
+        starts.put(process, time);
+        if (!hasInvocations) {
+          continue;
+        }
+      } else if (starts.get(process) == time || !hasInvocations) {
+        hasTie |= time == instant && process != client;
+        instant = time;
+        client = process;
+      } else {
+        hasDuration = true;
+      }
+      first = first == RecordedOp.NONE ? time : first;
+      areAllEqual &= time == first;
+    }
+    if (!hasTie || mapping.traits().contains(Mapping.Trait.SESSIONS)) {
+      return;
+    }
+    String fix = " Record finer times, or use --order %s";
+    if (areAllEqual) {
+      String question =
+          "all operations were concurrent: their times are all equal, and so order nothing."
+              + fix.formatted("none to check without real time");
+      doubts.add(new Assumption(Stream::empty, question));
+    } else if (hasInvocations && !hasDuration && requested == Order.TOLD_BY_FILE) {
+      String question =
+          "operations with equal times were concurrent, but the times may be rounded: each"
+              + " operation ends when it starts."
+              + fix.formatted("times to accept that");
+      doubts.add(new Assumption(Stream::empty, question));
+    } else if (hasInvocations) {
+      limitations.add(
+          "The times are too coarse to order some operations, which have the same start and end.");
     }
   }
 

@@ -40,6 +40,16 @@ public record FormatGuess(String head, ImportOptions options) {
                 + "|\\[[0-9]{4}-[0-9]{2}-[0-9]{2}[ T]"
                 + "|\\[[^\"{:]*\\bjepsen\\.[a-z.]++\\s*[-:]?\\s");
 
+    /**
+     * Matches a label in brackets that is no op, such as {@code [7]} or {@code (client 3)}: it has
+     * no keyword or string, and it is too short for a tuple, or other text follows it.
+     */
+    static final Pattern LABEL =
+        Pattern.compile(
+            "[\\[({](?![^\\])}]*(?<![^\\s,\\[({]):\\p{Alpha})"
+                + "(\\s*+[^\\s\\[\\](){}\"',]++[\\s,]*+[^\\s\\[\\](){}\"',]*+\\s*+[\\])}]"
+                + "|[^\\[\\](){}\"']++[\\])}][\\s,]*+[^\\[({;#])");
+
     static final Pattern COMMENT = Pattern.compile(";|//|#|```");
   }
 
@@ -90,12 +100,14 @@ public record FormatGuess(String head, ImportOptions options) {
   }
 
   private Optional<HistoryFormat> ofLine(String line, int number, String rest) {
-    if (line.charAt(0) == '{') {
+    boolean isLabelled =
+        !line.startsWith("{:") && !line.startsWith("{\"") && Logs.LABEL.matcher(line).lookingAt();
+    if (line.charAt(0) == '{' && !isLabelled) {
       return Optional.of(ofData(rest));
     } else if (LogLine.STAMP.matcher(line + " ").lookingAt()
         || Logs.BRACKETED.matcher(line).lookingAt()) {
       return Optional.of(HistoryFormat.JEPSEN_LOG);
-    } else if (DATA.matcher(rest).lookingAt()) {
+    } else if (!isLabelled && DATA.matcher(rest).lookingAt()) {
       return Optional.of(ofData(rest));
     } else if (Logs.COMMENT.matcher(line).lookingAt()) {
       return Optional.empty();

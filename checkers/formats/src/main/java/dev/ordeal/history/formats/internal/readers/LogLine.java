@@ -8,6 +8,7 @@ import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -199,7 +200,11 @@ public final class LogLine {
       boolean isMap = brace >= 0 && brace < PREFIX;
       int map = isMap ? map(number, text, brace) : pairs(number, text);
       if (records.current.looksLikeOp(map)) {
-        records.addMap(number, map, date(text, isMap ? brace : text.indexOf('=')));
+        if (isMap) {
+          records.addMap(number, map, date(text, brace));
+        } else {
+          records.addCells(number, map, date(text, text.indexOf('=')), cells);
+        }
         return;
       } else if (map != Tape.ABSENT
           && (largest == Tape.ABSENT || tape.count(map) > tape.count(largest))) {
@@ -245,6 +250,8 @@ public final class LogLine {
    */
   private int pairs(int number, String text) throws IOException {
     var pairs = new LinkedHashMap<String, String>();
+    // The words around the pairs do not show how the logger quotes.
+    var quoted = new HashSet<>(Set.of("logger_thread", "text", "rest"));
     var rest = new StringBuilder();
     int end = -1;
     for (Matcher pair = PAIR.matcher(text); pair.find(); end = pair.end()) {
@@ -259,6 +266,9 @@ public final class LogLine {
         }
         pairs.put("text", String.join(" ", before.replaceAll("[-:|]", " ").strip().split("\\s+")));
       }
+      if (pair.group(2) != null) {
+        quoted.add(pair.group(1));
+      }
       pairs.put(
           pair.group(1),
           pair.group(2) != null
@@ -271,7 +281,7 @@ public final class LogLine {
     if (words.chars().anyMatch(Character::isLetter)) {
       pairs.putIfAbsent("rest", words);
     }
-    return pairs.size() < FEWEST_PAIRS ? Tape.ABSENT : cells.add(pairs, number);
+    return pairs.size() < FEWEST_PAIRS ? Tape.ABSENT : cells.add(pairs, quoted, number);
   }
 
   private void addPrinted(int line, String text, @Nullable Number time) throws IOException {

@@ -26,6 +26,7 @@ import dev.ordeal.history.formats.internal.mapping.RecordedOps;
 import dev.ordeal.history.formats.internal.mapping.Unmapped;
 import dev.ordeal.history.formats.internal.mapping.UnusedFields;
 import dev.ordeal.history.formats.internal.mapping.Words;
+import dev.ordeal.history.formats.internal.syntax.Cells;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.util.Collections;
@@ -47,6 +48,10 @@ public final class OpRecords {
   private static final int PREVIEWED = 4;
   private static final int PREVIEW_WIDTH = 300;
 
+  /** Tells how to check a file in none of the formats. */
+  public static final String FREE_TEXT =
+      "Convert other text to JSON Lines first, for example with jq -R and capture";
+
   final Tape tape = new Tape();
   private final RecordedOp op = new RecordedOp();
   private final Importer importer;
@@ -67,6 +72,9 @@ public final class OpRecords {
 
   /** The position of each process's pending invocation. */
   private final ByProcess pending = new ByProcess(NO_INVOCATION);
+
+  /** See {@link Cells#ambiguous}. */
+  private Map<Integer, String> ambiguous = Map.of();
 
   private int lineWithoutProcess;
 
@@ -145,6 +153,25 @@ public final class OpRecords {
     tape.truncate(size);
   }
 
+  /** Adds the op or the operation in the last record that some cells have read. */
+  void addCells(int line, int map, @Nullable Number logged, Cells cells) {
+    ambiguous = cells.ambiguous();
+    addMap(line, map, logged);
+    ambiguous = Map.of();
+  }
+
+  /** Returns the position of the input. A lost text would pass for a write of nil. */
+  private int input(Role role, boolean isAlone) {
+    int input = current.input(op, role, isAlone);
+    if (role == Role.WRITE && Clients.isClient(op.process) && ambiguous.containsKey(input)) {
+      throw new MalformedHistoryException(
+          ("it is unknown whether the quoted cell \"%s\" writes a text or nil: write nil without"
+                  + " quotes, or replace the text by another throughout the file")
+              .formatted(ambiguous.get(input)));
+    }
+    return input;
+  }
+
   /** Counts a line or a record that holds no op. A map is kept for advice. */
   void skip(int line, int map) {
     firstSkipped = skipped++ == 0 ? ops.lines.number(line) : firstSkipped;
@@ -209,7 +236,7 @@ public final class OpRecords {
     if (isAlone && fields.has(Meaning.START) && Clients.isClient(op.process)) {
       importer.lacksStart(ops.lines.number(line), fields.nameOf(Meaning.START));
     }
-    int input = type == Type.INVOKE || isAlone ? current.input(op, role, isAlone) : ABSENT;
+    int input = type == Type.INVOKE || isAlone ? input(role, isAlone) : ABSENT;
     int value = type == Type.INVOKE ? input : current.output(op, role, invocation);
     if (Clients.isClient(op.process)) {
       unused.observe(op, isAlone, input, value);
@@ -294,7 +321,7 @@ public final class OpRecords {
 
   private void addWhole(Role role, @Nullable Number logged) {
     Type type = op.type;
-    int input = current.input(op, role, true);
+    int input = input(role, true);
     int output = type == Type.OK ? current.output(op, role, NO_INVOCATION) : input;
     boolean isComputed = fields.isDeclared(Meaning.DURATION);
     Number start = isComputed ? knownTime(logged) : current.time(Meaning.START);
@@ -438,8 +465,8 @@ public final class OpRecords {
       throw new Unmapped(
           names.isEmpty()
               ? "no line contains an op: expected a map, pairs such as op=get key=a, or lines such"
-                  + " as INFO jepsen.util - 0 :invoke :read nil. Convert other text to JSON Lines"
-                  + " first"
+                  + " as INFO jepsen.util - 0 :invoke :read nil. "
+                  + FREE_TEXT
               : "no record has a function; the fields are " + names + ". Use --field f=NAME");
     } else if (ops.size() > 0) {
       fields.requireNamedFields();

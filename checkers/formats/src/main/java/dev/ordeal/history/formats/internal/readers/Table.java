@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,9 @@ public final class Table {
   private final char separator;
   private final CommentedOps commented = new CommentedOps();
   private List<String> header = List.of();
-  private boolean isFirstCellQuoted;
+
+  /** The columns that are in quotes in the current row. */
+  private final BitSet quoted = new BitSet();
 
   private Table(OpRecords records, char separator) {
     this.separator = separator;
@@ -57,7 +60,7 @@ public final class Table {
         new FieldModifier() {
           @Override
           public String modify(long line, int column, boolean isQuoted, String cell) {
-            table.isFirstCellQuoted = column == 0 ? isQuoted : table.isFirstCellQuoted;
+            table.quoted.set(column, isQuoted);
             return isQuoted ? cell : cell.strip();
           }
         };
@@ -141,7 +144,7 @@ public final class Table {
     } else if (cells.stream().anyMatch(this::holdsRow)) {
       throw new MalformedHistoryException(
           "a quote is not closed, so its cell would hold the rows after it: close or remove it");
-    } else if (!isFirstCellQuoted && cells.get(0).startsWith("# ")) {
+    } else if (!quoted.get(0) && cells.get(0).startsWith("# ")) {
       records.skip(line, Tape.ABSENT);
       return;
     } else if (cells.size() != header.size()) {
@@ -149,17 +152,21 @@ public final class Table {
           "the row has %d cells, but the header has %d: quote each cell that contains the separator"
               .formatted(cells.size(), header.size()));
     }
-    commented.add(line, isFirstCellQuoted ? "" : cells.get(0));
+    commented.add(line, quoted.get(0) ? "" : cells.get(0));
     tape.truncate(0);
     var named = new LinkedHashMap<String, String>();
+    var inQuotes = new HashSet<String>();
     for (int column = 0; column < cells.size(); column++) {
       String name = header.get(column);
       if (!name.isEmpty() || !cells.get(column).isEmpty()) {
         named.put(name.isEmpty() ? "column " + (column + 1) : name, cells.get(column));
       }
+      if (quoted.get(column)) {
+        inQuotes.add(name);
+      }
     }
-    int row = values.add(named, line);
-    records.addMap(line, row, null);
+    int row = values.add(named, inQuotes, line);
+    records.addCells(line, row, null, values);
   }
 
   private boolean holdsRow(String cell) {

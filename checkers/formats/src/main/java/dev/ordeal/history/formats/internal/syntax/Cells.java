@@ -5,6 +5,7 @@ import dev.ordeal.history.PlainData;
 import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,9 +26,12 @@ public final class Cells {
           "-?(0|[1-9][0-9]{0,30})"
               + "(\\.(0{1,30}|[0-9]{0,30}[1-9])|(\\.[0-9]{1,30})?[eE][-+]?[0-9]{1,3})?");
 
+  private static final Pattern WORD = Pattern.compile("[A-Za-z]++");
+
   private final Tape tape;
   private final EdnReader edn;
   private final EdnReader json;
+  private final Map<Integer, String> ambiguous = new HashMap<>();
 
   public Cells(Tape tape) {
     this.tape = tape;
@@ -44,24 +48,50 @@ public final class Cells {
     }
     var tape = new Tape();
     try {
-      return tape.object(new Cells(tape).add(Map.of("", text), 1) + 2);
+      return tape.object(new Cells(tape).add(Map.of("", text), Set.of(), 1) + 2);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
   }
 
-  /** Adds a record to the tape, and returns its position. */
-  public int add(Map<String, String> cells, int line) throws IOException {
+  /**
+   * Adds a record to the tape, and returns its position. Quotes make a text of a word for nil, such
+   * as {@code None}, unless the writer had to add them or adds them to every text.
+   *
+   * @param quoted the names of the cells that were in quotes
+   */
+  public int add(Map<String, String> cells, Set<String> quoted, int line) throws IOException {
+    ambiguous.clear();
     int row = tape.open(Tape.MAP);
     for (var cell : cells.entrySet()) {
+      String text = cell.getValue();
       tape.addText(cell.getKey());
-      if (!addCollection(cell.getValue(), line)) {
-        tape.add(scalar(cell.getValue(), line));
+      if (quoted.contains(cell.getKey()) && NULLS.contains(text)) {
+        boolean isDeliberate = hasBareWord(cells, quoted, line);
+        boolean isText = isDeliberate && WORD.matcher(text).matches();
+        if (!isText && (isDeliberate || !text.isEmpty())) {
+          ambiguous.put(tape.size(), text);
+        }
+        tape.add(isText ? text : null);
+      } else if (!addCollection(text, line)) {
+        tape.add(scalar(text, line));
       }
     }
     tape.close(row, cells.size());
     tape.roundWholeNumbers(row);
     return row;
+  }
+
+  private static boolean hasBareWord(Map<String, String> cells, Set<String> quoted, int line) {
+    return cells.entrySet().stream()
+        .filter(cell -> !quoted.contains(cell.getKey()))
+        .map(Map.Entry::getValue)
+        .anyMatch(text -> WORD.matcher(text).lookingAt() && scalar(text, line) instanceof String);
+  }
+
+  /** Returns the cells of the last record that became nil but may be texts, by their positions. */
+  public Map<Integer, String> ambiguous() {
+    return ambiguous;
   }
 
   static @Nullable Object scalar(String text, int line) {
