@@ -5,7 +5,8 @@ import java.util.Locale;
 /**
  * The four session guarantees of Terry et al., each expressed as a constraint on the order of a
  * key's versions. The versions that a session has written or read must not be newer than the
- * version that it reads next, and must be older than the version that it writes next.
+ * version that it reads next, and must be older than the version that it writes next. A read that
+ * sees a write also sees the writes to other keys that must be older.
  *
  * @see <a href="https://doi.org/10.1109/PDIS.1994.331722">Session guarantees for weakly consistent
  *     replicated data, 1994</a>

@@ -123,13 +123,16 @@ final class KeyGraph {
     if (broken(component, guarantees) != NONE) {
       return Optional.empty();
     }
-    int[] last = Arrays.copyOf(component, versions);
+    return Optional.of(places(Arrays.copyOf(component, versions)));
+  }
+
+  /** Returns the topological position of each version, given their distinct components. */
+  static int[] places(int[] components) {
+    int[] last = components.clone();
     Arrays.sort(last);
-    int[] place = new int[versions];
-    for (int version = 0; version < versions; version++) {
-      place[version] = versions - 1 - Arrays.binarySearch(last, component[version]);
-    }
-    return Optional.of(place);
+    int[] place = new int[last.length];
+    Arrays.setAll(place, at -> last.length - 1 - Arrays.binarySearch(last, components[at]));
+    return place;
   }
 
   /**

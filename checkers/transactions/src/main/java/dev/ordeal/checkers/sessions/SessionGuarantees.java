@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.sessions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
@@ -16,13 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether a register history satisfies the four session guarantees: read your writes,
- * monotonic reads, monotonic writes and writes follow reads. Each key is checked separately, and
- * each process is one session. Checking takes time linear in the length of the history, and
- * timestamps do not affect the result.
+ * monotonic reads, monotonic writes and writes follow reads. Each process is one session, and
+ * timestamps do not affect the result. Each key is first checked separately, in linear time. The
+ * guarantees about writes also hold across keys: a read that sees a write sees those that it must
+ * follow. {@link CrossKeyGraph} checks that, in time proportional to operations times sessions.
  *
  * <p>A history is valid if the versions of each key can be ordered, starting with the initial
  * version, so that every session satisfies all requested guarantees. This is the black-box form of
@@ -31,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * write. Given a version order, let a read see the version that it returned, the versions that its
  * session saw in earlier reads (monotonic reads) and the session's own writes (read your writes).
  * The returned version is the newest of these if and only if it is not older than any of them, and
- * seeing more can only make a read newer. The two guarantees about writes constrain only the
- * arbitration order.
+ * seeing more can only make a read newer. Within one key, the two guarantees about writes constrain
+ * only the arbitration order.
  *
  * <p>No history can violate monotonic writes alone: a session that sees two writes in the wrong
  * order may simply have moved to a stale replica, which only monotonic reads forbids. An anomaly is
@@ -109,29 +113,58 @@ public final class SessionGuarantees extends RegisterChecker {
     var sessions = new KeyGraph.Sessions(observed.sessions());
     for (int key = 0; key < observed.keys(); key++) {
       var order = KeyGraph.of(observed, key, sessions).order(required);
-      if (order.isEmpty()) {
-        broken.add(key);
-      } else if (broken.isEmpty()) {
-        var objection = SessionReplay.objection(observed, key, order.get(), guarantees);
-        if (objection.isPresent()) {
-          return Verdict.unknown(
-                  Gap.Cause.CHECKER_DEFECT,
-                  "the version order that was found fails verification; please report this as a"
-                      + " bug: "
-                      + objection.get())
-              .withStats(stats);
-        }
+      if (order.isPresent()) {
         orders.add(order.get());
+      } else {
+        broken.add(key);
       }
     }
     stats.put("broken-keys", (long) broken.size());
-    return broken.isEmpty() && observed.impossible().isEmpty()
-        ? holds(observed, orders, stats)
-        : broken(observed, hasKeys, broken, stats);
+    if (!broken.isEmpty() || !observed.impossible().isEmpty()) {
+      return broken(observed, hasKeys, broken, stats);
+    } else if (observed.keys() < 2 || !CrossKeyGraph.linksKeys(required)) {
+      return holds(observed, orders, stats);
+    }
+    return Budget.verdict(() ->
+            CrossKeyGraph.orders(observed, required)
+                .map(across -> holds(observed, across, stats))
+                .orElseGet(() -> Verdict.of(List.of(explainAcrossKeys(observed, required)))))
+        .withStats(stats);
   }
 
-  private static Verdict holds(
+  /** Returns the anomaly of a history in which each key alone satisfies the guarantees. */
+  private static Anomaly explainAcrossKeys(RegisterObservations observed, int required) {
+    var few = SmallerWitness.of(observed, some -> CrossKeyGraph.orders(some, required).isEmpty());
+    int conflict =
+        new Conflicts(required, set -> CrossKeyGraph.orders(few, set).isEmpty())
+            .smallest()
+            .getFirst();
+    var witness = SmallerWitness.of(few, some -> CrossKeyGraph.orders(some, conflict).isEmpty());
+    var violated = NAMING.stream().filter(guarantee -> (guarantee.bit() & conflict) != 0).toList();
+    var operations = IntStream.range(0, witness.operations()).boxed().toList();
+    String because =
+        "no order of the writes satisfies %s across keys: %s"
+            .formatted(
+                violated.stream().map(Guarantee::kebab).collect(Collectors.joining(" and ")),
+                operations.stream()
+                    .limit(MOST_SHRUNK)
+                    .map(operation -> witness.describe(operation, true))
+                    .collect(Collectors.joining(", ")));
+    return new Anomaly(violated.getFirst().kebab(), because, witness.ops(Set.copyOf(operations)));
+  }
+
+  private Verdict holds(
       RegisterObservations observed, List<int[]> orders, Map<String, @Nullable Object> stats) {
+    for (int key = 0; key < observed.keys(); key++) {
+      var objection = SessionReplay.objection(observed, key, orders.get(key), guarantees);
+      if (objection.isPresent()) {
+        return Verdict.unknown(
+                Gap.Cause.CHECKER_DEFECT,
+                "the version order that was found fails verification; please report this as a bug: "
+                    + objection.get())
+            .withStats(stats);
+      }
+    }
     if (observed.doubt().isPresent()) {
       return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, observed.doubt().get()).withStats(stats);
     }

@@ -103,10 +103,10 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
         int known = firsts.written.size() + firsts.read.size();
         // A repeated access adds no constraint unless the session accessed a new version in
         // between.
-        if (done.add(List.of(observed.session()[operation], version, known))) {
+        boolean isWrite = observed.isWrite()[operation];
+        if (isWrite || done.add(List.of(observed.session()[operation], version, known))) {
           addHops(graph, observed, operation, firsts, guarantees);
         }
-        boolean isWrite = observed.isWrite()[operation];
         (isWrite ? firsts.written : firsts.read).putIfAbsent(version, operation);
       }
     }

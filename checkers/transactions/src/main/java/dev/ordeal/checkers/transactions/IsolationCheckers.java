@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.checkers.models.TransactionShapes;
 import dev.ordeal.checkers.transactions.internal.InitialValue;
+import dev.ordeal.checkers.transactions.internal.SingleSteps;
 import dev.ordeal.checkers.transactions.internal.isolation.Order;
 import dev.ordeal.checkers.vocabulary.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -142,14 +143,17 @@ public final class IsolationCheckers {
    * Returns a checker that checks the given isolation level but not durability, for transactions on
    * lists, registers or both. If the last reads miss committed writes and the level allows that,
    * the checker only adds a note to the verdict.
+   *
+   * <p>A {@code read}, {@code write} or {@code append} of {@code [key value]} counts as a
+   * transaction of one step. So does a {@code read} or {@code write} of a single register.
    */
   public static Checker any(Isolation level) {
     var txn = words("r", "w", APPEND);
-    // Some Jepsen tests give read-only and write-only transactions their own functions.
-    var words = at(level, txn.or(txn.renaming("read", TXN).renaming("write", TXN)));
-    return Durability.noting(
-        TransactionCheckers.judging(words, history -> IsolationChecker.judge(history, level)),
-        level);
+    return SingleSteps.of(
+        at(level, SingleSteps.vocabulary(txn)),
+        Durability.noting(
+            TransactionCheckers.judging(txn, history -> IsolationChecker.judge(history, level)),
+            level));
   }
 
   /**

@@ -79,7 +79,7 @@ class LargeHistoriesTest {
         ops.add(read.ok(seen));
       }
       var history = History.of(ops);
-      assertThat(SessionGuarantees.ofKeys().check(history).validity()).isEqualTo(Validity.VALID);
+      shows(SessionGuarantees.ofKeys().check(history), 10);
       var verdict = SequentialConsistency.ofKeys().check(history);
       assertThat(verdict.stats()).containsEntry("algorithm", "saturation");
       shows(verdict, 10);

@@ -7,8 +7,11 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.testing.PropertyTests;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,44 @@ class SessionDifferentialTest {
       }
       agrees(chosen, HISTORIES / 10);
     }
+  }
+
+  /** Random reads rarely keep the guarantees within each key, so these histories are made to. */
+  @Test
+  void guarantees_across_keys() {
+    int acrossKeys = 0;
+    for (int seed = 1; seed <= HISTORIES; seed++) {
+      var random = new Random(seed);
+      var lines = new StringBuilder();
+      int keys = 2 + random.nextInt(3);
+      var steps = new ArrayList<String>();
+      for (int key = 0; key < keys; key++) {
+        steps.add("write [%d 1]".formatted(key));
+        steps.add("read [%d 1]".formatted(key));
+        steps.add("read [%d %s]".formatted(key, random.nextBoolean() ? "nil" : "1"));
+      }
+      steps.add("write [0 2]");
+      steps.add("read [0 2]");
+      Collections.shuffle(steps, random);
+      for (String step : steps) {
+        lines.append("p%1$d invoke %2$s\np%1$d ok %2$s\n".formatted(random.nextInt(4), step));
+      }
+      var history = History.parse(lines.toString());
+      var chosen = EnumSet.allOf(Guarantee.class);
+      int omitted = random.nextInt(15);
+      chosen.removeIf(guarantee -> (omitted & guarantee.bit()) != 0);
+      Verdict verdict = checker(chosen).check(history);
+      assertThat(verdict.validity())
+          .as("seed %d", seed)
+          .isEqualTo(TextbookSessions.holds(history, chosen) ? Validity.VALID : Validity.INVALID);
+      for (var anomaly : verdict.anomalies()) {
+        if (anomaly.because().contains("across keys")) {
+          assertWitness(anomaly, chosen, seed);
+          acrossKeys++;
+        }
+      }
+    }
+    assertThat(acrossKeys).isGreaterThan(HISTORIES / 50);
   }
 
   private static void agrees(Set<Guarantee> guarantees, int histories) {

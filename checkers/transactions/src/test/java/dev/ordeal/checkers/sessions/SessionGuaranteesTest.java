@@ -183,7 +183,13 @@ class SessionGuaranteesTest {
   }
 
   @Test
-  void keys_are_checked_independently() {
+  void repeated_reads_of_a_later_own_write_are_explained() {
+    assertThat(register("p0 read 1\np0 read 1\np0 write 1").validity())
+        .isEqualTo(Verdict.Validity.INVALID);
+  }
+
+  @Test
+  void a_read_that_sees_a_write_sees_the_earlier_writes_to_other_keys() {
     var history =
         done(
             """
@@ -192,7 +198,12 @@ class SessionGuaranteesTest {
             p1 read [y 1]
             p1 read [x nil]
             """);
-    holds(SessionGuarantees.ofKeys().check(history));
+    assertThat(SessionGuarantees.ofKeys().check(history).counts())
+        .containsOnlyKeys("monotonic-writes");
+    holds(
+        SessionGuarantees.ofKeys()
+            .only(Guarantee.READ_YOUR_WRITES, Guarantee.MONOTONIC_READS)
+            .check(history));
     breaks(
         SessionGuarantees.ofKeys()
             .check(

@@ -5,33 +5,27 @@ import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test oracle for session guarantees as defined by Viotti and Vukolic. It tries every subset of
- * the indeterminate writes, every arbitration order, and every set of writes visible to each read.
- * It is slow but simple enough to trust.
+ * A test oracle for session guarantees as defined by Terry et al. It tries every subset of the
+ * indeterminate writes, every arbitration order, and every set of writes visible to each read. It
+ * is slow but simple enough to trust.
  */
 final class TextbookSessions {
 
   private TextbookSessions() {}
 
   static boolean holds(History history, Set<Guarantee> guarantees) {
-    Map<Object, List<Operation>> keys =
+    List<Operation> all =
         history
             .operations()
             .filter(op -> op.outcome() != Type.FAIL)
             .filter(op -> isWrite(op) || op.outcome() == Type.OK)
-            .collect(Collectors.groupingBy(op -> Objects.requireNonNull(pair(op).get(0))));
-    return keys.values().stream().allMatch(one -> keyHolds(one, guarantees));
-  }
-
-  private static boolean keyHolds(List<Operation> all, Set<Guarantee> guarantees) {
+            .toList();
     var open = all.stream().filter(op -> op.outcome() != Type.OK).toList();
     return IntStream.range(0, 1 << open.size())
         .anyMatch(lost -> {
@@ -50,13 +44,15 @@ final class TextbookSessions {
       List<Operation> happened,
       Set<Guarantee> guarantees) {
     if (order.size() == writes.size()) {
-      return happened.stream()
-          .map(Operation::process)
-          .distinct()
-          .allMatch(process -> {
-            var session = happened.stream().filter(op -> op.process() == process).toList();
-            return sessionHolds(order, session, 0, 0, guarantees);
-          });
+      int[] dependencies = dependencies(order, happened, guarantees);
+      return IntStream.range(0, order.size()).allMatch(at -> dependencies[at] >> at == 0)
+          && happened.stream()
+              .map(Operation::process)
+              .distinct()
+              .allMatch(process -> {
+                var session = happened.stream().filter(op -> op.process() == process).toList();
+                return sessionHolds(order, dependencies, session, 0, 0, guarantees);
+              });
     }
     for (Operation write : writes) {
       if (!order.contains(write)) {
@@ -71,14 +67,41 @@ final class TextbookSessions {
   }
 
   /**
-   * Returns whether the rest of a session can satisfy the guarantees. Sets of writes are bit sets
-   * indexed by position in the arbitration order.
+   * Returns, for each write, those that must precede it and be visible with it. Sets of writes are
+   * bit sets indexed by position in the arbitration order.
+   */
+  private static int[] dependencies(
+      List<Operation> order, List<Operation> happened, Set<Guarantee> guarantees) {
+    int[] dependencies = new int[order.size()];
+    for (int at = 0; at < order.size(); at++) {
+      Operation write = order.get(at);
+      for (Operation earlier : happened.subList(0, happened.indexOf(write))) {
+        var guarantee =
+            isWrite(earlier) ? Guarantee.MONOTONIC_WRITES : Guarantee.WRITES_FOLLOW_READS;
+        if (earlier.process() == write.process() && guarantees.contains(guarantee)) {
+          dependencies[at] |= writesOf(pair(earlier), order);
+        }
+      }
+    }
+    return dependencies;
+  }
+
+  private static int writesOf(List<?> pair, List<Operation> order) {
+    return IntStream.range(0, order.size())
+        .filter(at -> pair(order.get(at)).equals(pair))
+        .map(at -> 1 << at)
+        .sum();
+  }
+
+  /**
+   * Returns whether the rest of a session can satisfy the guarantees.
    *
    * @param own the session's writes so far
-   * @param seen the writes visible to its reads so far
+   * @param seen the writes that its reads have returned so far
    */
   private static boolean sessionHolds(
       List<Operation> order,
+      int[] dependencies,
       List<Operation> session,
       int own,
       int seen,
@@ -86,23 +109,26 @@ final class TextbookSessions {
     if (session.isEmpty()) {
       return true;
     }
-    var now = session.get(0);
+    var now = session.getFirst();
     var rest = session.subList(1, session.size());
+    int version = writesOf(pair(now), order);
     if (isWrite(now)) {
-      int place = order.indexOf(now);
-      int before = (1 << place) - 1;
-      return (!guarantees.contains(Guarantee.MONOTONIC_WRITES) || (own & ~before) == 0)
-          && (!guarantees.contains(Guarantee.WRITES_FOLLOW_READS) || (seen & ~before) == 0)
-          && sessionHolds(order, rest, own | 1 << place, seen, guarantees);
+      return sessionHolds(order, dependencies, rest, own | version, seen, guarantees);
     }
     for (int visible = 0; visible < 1 << order.size(); visible++) {
-      int newest = 31 - Integer.numberOfLeadingZeros(visible);
-      Object value = newest < 0 ? null : pair(order.get(newest)).get(1);
-      if (Objects.equals(value, pair(now).get(1))
-          && (!guarantees.contains(Guarantee.MONOTONIC_READS) || (seen & ~visible) == 0)
-          && (!guarantees.contains(Guarantee.READ_YOUR_WRITES) || (own & ~visible) == 0)
-          && sessionHolds(order, rest, own, seen | visible, guarantees)) {
-        return true;
+      Object value = null;
+      int needed =
+          (guarantees.contains(Guarantee.MONOTONIC_READS) ? seen : 0)
+              | (guarantees.contains(Guarantee.READ_YOUR_WRITES) ? own : 0);
+      for (int at = 0; at < order.size(); at++) {
+        if ((visible >> at & 1) != 0) {
+          needed |= dependencies[at];
+          var written = pair(order.get(at));
+          value = Objects.equals(written.get(0), pair(now).get(0)) ? written.get(1) : value;
+        }
+      }
+      if (Objects.equals(value, pair(now).get(1)) && (needed & ~visible) == 0) {
+        return sessionHolds(order, dependencies, rest, own, seen | version, guarantees);
       }
     }
     return false;

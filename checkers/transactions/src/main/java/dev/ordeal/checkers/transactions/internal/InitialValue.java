@@ -13,6 +13,7 @@ import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,11 @@ public final class InitialValue {
         } else if (!step.isRead() || txn.isOk() && initial.equals(step.value()) && !isEmptyList()) {
           registers.add(step.key());
         }
+      }
+    }
+    for (Op op : history) {
+      if (op.f().equals("append") && op.value() instanceof List<?> pair && pair.size() == 2) {
+        lists.add(pair.getFirst());
       }
     }
     registers.removeAll(lists);
@@ -77,16 +83,19 @@ public final class InitialValue {
 
   private Op renamed(Op op) {
     boolean isResult = op.type() == Type.OK;
-    if (!isResult && op.type() != Type.INVOKE || !(op.value() instanceof List<?> parts)) {
+    boolean isSingle = op.f().equals("write") || op.f().equals("read") && isResult;
+    if (!isResult && op.type() != Type.INVOKE) {
       return op;
+    }
+    if (!(op.value() instanceof List<?> parts)) {
+      return isSingle && !(op.value() instanceof Map) ? op.withValue(swapped(op.value())) : op;
     }
     if (op.f().equals("txn")) {
       boolean isFailed = !isResult && history.outcome(op.index()) == Type.FAIL;
       List<?> steps = isFailed ? Txn.failedWrites(parts) : parts;
       return op.withValue(steps.stream().map(step -> renamed((List<?>) step, isResult)).toList());
     }
-    boolean isSingle = op.f().equals("write") || op.f().equals("read") && isResult;
-    return isSingle && parts.size() == 2
+    return isSingle && parts.size() == 2 && !lists.contains(parts.getFirst())
         ? op.withValue(Arrays.asList(parts.get(0), swapped(parts.get(1))))
         : op;
   }
