@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * first fault, by comparing them with the control.
  *
  * <ul>
- *   <li>The control excuses a row by one with the same id. It excuses rows with varying ids only if
- *       it wrote exactly as many of their form, and all at once.
+ *   <li>The control excuses a row only by one with the same id. Rows whose ids vary may be as many
+ *       as in the control, and still be other ones: a lost row and a duplicate, for example.
  *   <li>A change is an anomaly if it outlasted a recovery time, and nothing like it happens without
  *       faults.
  *   <li>Anything else is undecided, until the user declares the rows.
@@ -211,7 +211,7 @@ final class ForeignRowCheck {
     return RowKind.of(observer.declared().name(), id);
   }
 
-  /** Empty ids all look alike, so they can only be counted. */
+  /** Returns whether the control has each of some rows. An empty id identifies no row. */
   private boolean excuses(ControlRows control, Change change, List<ForeignRow> rows) {
     if (change.direction() == Direction.REMOVED) {
       var removed = new ArrayList<>(control.removed());
@@ -224,12 +224,7 @@ final class ForeignRowCheck {
             .filter(row -> row.action().isEmpty() && row.form().equals(change.form()));
     var own = Stream.concat(early, beyond(control.perAction(), rows).stream()).toList();
     var others = new ArrayList<>(control.added());
-    others.removeIf(id -> !form(id).equals(change.form()));
-    boolean isBatch =
-        own.size() == others.size()
-            && control.recurring().stream().map(this::form).noneMatch(change.form()::equals);
     return own.isEmpty()
-        || isBatch
         || (change.form().type() != RowKind.Type.EMPTY
             && own.stream().allMatch(row -> others.remove(row.id())));
   }

@@ -47,7 +47,7 @@ class ControlComparisonTest {
   @CsvSource({
     // seed data, rows at the end, new rows of the control, result
     ",        UUIDa,             ,                  unexplained-effect",
-    ",        UUIDa UUIDb,       UUIDc UUIDd,       valid",
+    ",        UUIDa UUIDb,       UUIDc UUIDd,       unknown",
     ",        UUIDa UUIDb UUIDe, UUIDc UUIDd,       unknown",
     ",        UUIDa UUIDb UUIDe UUIDf, UUIDc UUIDd, unknown",
     ",        UUIDa,             UUIDc UUIDd,       unknown",
@@ -56,6 +56,8 @@ class ControlComparisonTest {
     ",        tick tick,         tick,              unknown",
     ",        tick junk,         tick,              unexplained-effect",
     ",        null,              null null,         unknown",
+    ",        null,              null,              unknown",
+    ",        row-1 row-1,       row-1 row-2,       unknown",
     ",        qwerty,            asdfgh,            unknown",
     ",        1003-retry,        ,                  unexplained-effect",
     "welcome, welcome welcome,   ,                  unknown",
@@ -64,14 +66,6 @@ class ControlComparisonTest {
   })
   void a_control_excuses_rows_one_for_one(String seed, String end, String added, String result) {
     assertThat(compared(run(seed, end), "added", added).result()).isEqualTo(result);
-  }
-
-  @Test
-  void rows_whose_ids_vary_are_not_counted_if_they_keep_coming() {
-    var control = Map.of("added", List.of(UUID + "c"), "recurring", List.of(UUID + "c"));
-
-    assertThat(run(null, "UUIDa").controlled(List.of(), Map.of("rows", control)).result())
-        .isEqualTo("unknown");
   }
 
   @Test
