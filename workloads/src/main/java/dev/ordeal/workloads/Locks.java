@@ -112,7 +112,9 @@ public final class Locks {
    * lock until the service rejects other clients. After a crash, it keeps the lock until they have
    * been rejected or blocked for a few seconds, so that a restarted server must remember its
    * holder. Unless one of them then gets the lock at the release, the run is inconclusive ({@code
-   * check-undecided:lock-state}). If {@code acquire} blocks, inject at least two crashes.
+   * check-undecided:lock-state}). If {@code acquire} blocks, one crash suffices only if the hold is
+   * 400 times as long as that handover. A holder that the end of the load finds in its first hold
+   * across a crash therefore keeps the lock for most of the recovery time. Otherwise inject two.
    *
    * <p>The clean-up on the same client consists of up to three releases, which the history does not
    * show. The later release passes the old process's number as {@code op.process()}. Whether a
@@ -159,7 +161,7 @@ public final class Locks {
         new WatchesFaults(eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat())))),
         new LivenessProbe(
             eachPhase.apply(finalPhase(release, acquire().whenOk(release))),
-            ReleaseGate.during(WindDown.afterLoad())),
+            ReleaseGate.windDown()),
         checkerName,
         checker);
   }
@@ -230,18 +232,20 @@ public final class Locks {
    * A client gives up a release after 10 rejections, because its lease may have expired.
    *
    * <p>If a duplicate release wrongly frees the lock, the history shows an <em>early grant</em>: a
-   * client acquires the lock before the holder has released it. One early grant proves nothing,
-   * because the holder's lease may have expired. The checker reports {@code release-by-non-owner}
-   * only if all of these conditions hold:
+   * client acquires the lock before the holder has released it. An expired lease looks the same, so
+   * the checker reports {@code release-by-non-owner} only if the periods without faults show all of
+   * this:
    *
    * <ul>
-   *   <li>At least three early grants directly follow a successful release with an old token.
-   *   <li>They are at least three times as frequent as releases with an old token that leave the
-   *       lock held.
-   *   <li>Other holders kept the lock at least twice as long as those that lost it early, which
-   *       rules out a short lease. Only a rejected {@code acquire} shows that the lock was still
-   *       held, so a blocking {@code acquire} gives no such evidence.
+   *   <li>An early grant directly follows a successful release with an old token.
+   *   <li>No release with an old token leaves the lock held.
+   *   <li>Another holder kept the lock for longer, and none lost it as soon without such a release,
+   *       which rules out a short lease. Only a rejected {@code acquire} shows that the lock was
+   *       still held, so a blocking {@code acquire} gives no such evidence.
    * </ul>
+   *
+   * <p>If an early grant that the lease does not explain proves less, the run is inconclusive
+   * ({@code check-undecided:stale-release}).
    */
   public static Workload fenced(Client.Connector connector) {
     Generator turn = acquire().whenOk(held -> sequence(use(held), releaseOrLose(held)));

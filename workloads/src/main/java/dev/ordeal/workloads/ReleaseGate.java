@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  * other faults. The checker does not rely on this class: it reports each crash whose effect on a
  * hold went unseen.
  *
+ * <p>If the load ends during the first hold across a crash, no second crash can confirm the
+ * handover. Only the length of the hold can then show that the release, and not the end of a grace
+ * period, has let a blocked client in. So the holder uses all the time that the wind-down has.
+ *
  * @param turns the generator of all operations
+ * @param isWindingDown whether {@code turns} is the {@link WindDown}
  * @param grant the latest successful acquire, unless the lock may have been released since
  * @param lastRejection when an acquire was last rejected; {@link #NEVER} if none is expected
  * @param acquires the invocation time of each acquire in flight, by process
@@ -30,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReleaseGate(
     Generator turns,
+    boolean isWindingDown,
     @Nullable Op grant,
     long lastRejection,
     Map<Integer, Long> acquires,
@@ -43,8 +49,18 @@ record ReleaseGate(
 
   /** Returns {@code turns} with these delays. A final phase continues from its history. */
   static Generator during(Generator turns) {
+    return of(turns, false);
+  }
+
+  /** Returns the {@link WindDown} with these delays. */
+  static Generator windDown() {
+    return of(WindDown.afterLoad(), true);
+  }
+
+  private static Generator of(Generator turns, boolean isWindingDown) {
     return context -> {
-      var state = new ReleaseGate(turns, null, NEVER, Map.of(), null, CrashWatch.START);
+      var state =
+          new ReleaseGate(turns, isWindingDown, null, NEVER, Map.of(), null, CrashWatch.START);
       for (Op op : Locks.earlierHistory(context)) {
         state = state.after(op);
       }
@@ -125,9 +141,12 @@ record ReleaseGate(
     boolean isUncertain = lastRejection == NEVER || !crashes.outages().others().isEmpty();
     long hold = crashes.hold().length(isUncertain, context.finalPhase().isPresent());
     if (lastRejection == NEVER) {
-      return crashes.outages().active().isEmpty()
-          ? Math.min(latest, Math.max(release.due(), crashes.lastTrouble()) + hold)
-          : latest;
+      long due = Math.max(release.due(), crashes.lastTrouble()) + hold;
+      if (isWindingDown && crashes.hold().isFirst()) {
+        // A usual hold lasts for many handovers, so the blocked clients still get their turns.
+        due = Math.max(due, latest + RESERVE - crashes.hold().usual());
+      }
+      return crashes.outages().active().isEmpty() ? Math.min(latest, due) : latest;
     }
     // A fault that is being injected may take effect at any moment, but a restart can take long.
     boolean isNemesisBusy = context.disturbed() == context.time();
@@ -160,6 +179,7 @@ record ReleaseGate(
       boolean isOfHolder = grant != null && grant.process() == event.process();
       return new ReleaseGate(
           turns,
+          isWindingDown,
           grant,
           lastRejection,
           acquires,
@@ -175,7 +195,8 @@ record ReleaseGate(
         event.type() == Op.Type.OK
             && lastRejection < grant.time()
             && event.time() - grant.time() >= Locks.LONG_HOLD.toNanos();
-    return new ReleaseGate(turns, null, blocks ? NEVER : lastRejection, acquires, delayed, crashes);
+    return new ReleaseGate(
+        turns, isWindingDown, null, blocks ? NEVER : lastRejection, acquires, delayed, crashes);
   }
 
   /** A crash or a restart begins the wait again. */
@@ -185,7 +206,7 @@ record ReleaseGate(
     if (release != null && isOfHolder(release) && next.outages().changed() == event.time()) {
       release = DelayedRelease.of(release.process(), event.time());
     }
-    return new ReleaseGate(turns, grant, lastRejection, acquires, release, next);
+    return new ReleaseGate(turns, isWindingDown, grant, lastRejection, acquires, release, next);
   }
 
   private ReleaseGate afterAcquire(Op event) {
@@ -193,7 +214,7 @@ record ReleaseGate(
     var open = new HashMap<>(acquires);
     if (!event.type().completes()) {
       open.put(event.process(), now);
-      return new ReleaseGate(turns, grant, lastRejection, open, delayed, crashes);
+      return new ReleaseGate(turns, isWindingDown, grant, lastRejection, open, delayed, crashes);
     }
     open.remove(event.process());
     long invoked = acquires.getOrDefault(event.process(), now);
@@ -209,6 +230,7 @@ record ReleaseGate(
     Op latest = event.type() == Op.Type.OK ? event : grant;
     return new ReleaseGate(
         turns,
+        isWindingDown,
         latest,
         isRejected ? now : lastRejection,
         open,
@@ -222,10 +244,10 @@ record ReleaseGate(
   }
 
   private ReleaseGate with(DelayedRelease release) {
-    return new ReleaseGate(turns, grant, lastRejection, acquires, release, crashes);
+    return new ReleaseGate(turns, isWindingDown, grant, lastRejection, acquires, release, crashes);
   }
 
   private ReleaseGate with(Generator rest) {
-    return new ReleaseGate(rest, grant, lastRejection, acquires, delayed, crashes);
+    return new ReleaseGate(rest, isWindingDown, grant, lastRejection, acquires, delayed, crashes);
   }
 }

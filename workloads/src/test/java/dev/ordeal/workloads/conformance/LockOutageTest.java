@@ -72,6 +72,7 @@ class LockOutageTest {
     final long seed;
     int holder = FREE;
     int crashes;
+    Duration clientTimeout = ofSeconds(8);
 
     Server(long seed, boolean isDurable) {
       this.seed = seed;
@@ -189,9 +190,9 @@ class LockOutageTest {
       return node -> client;
     }
 
-    /** Waits for the server and the lock, for 8 s at most. */
+    /** Waits for the server and the lock, but not for longer than the clients' timeout. */
     CompletionStage<Op> waiting(Op op, BooleanSupplier isServed) {
-      long timeout = testbed.now() + ofSeconds(8).toNanos();
+      long timeout = testbed.now() + clientTimeout.toNanos();
       var completion = new CompletableFuture<Op>();
       Runnable attempt =
           new Runnable() {
@@ -366,6 +367,29 @@ class LockOutageTest {
               .time(ofSeconds(25));
         },
         Run::assertValid);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 20", "5, 20", "20, 20", "50, 40"})
+  void one_crash_in_a_short_run_decides_a_blocking_lock(int latency, int recovery) {
+    Function<Server, Trial> trial =
+        server -> {
+          server.clientTimeout = ofSeconds(60);
+          AsyncClient slow =
+              op ->
+                  server
+                      .waiting(op, () -> true)
+                      .thenCompose(result -> server.delayed(result, ofMillis(latency)));
+          var kill =
+              new Outage(server.testbed, server.testbed.nodes(), ofMillis(1500), ofMillis(200), 1);
+          return server
+              .trial(_ -> slow)
+              .faults(kill)
+              .time(ofSeconds(3))
+              .recovery(ofSeconds(recovery));
+        };
+    assertEachRun(true, trial, Run::assertValid);
+    assertEachRun(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
   }
 
   /** The server would grant the lock to a call that Ordeal has abandoned. */

@@ -1,7 +1,10 @@
 package dev.ordeal.checkers.lock;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.thresholds.Thresholds;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.internal.timeline.FaultWindows;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
@@ -21,19 +24,18 @@ import org.jspecify.annotations.Nullable;
  * token, frees the lock although it is now held under a newer token.
  *
  * <p>The symptom is a <em>takeover</em>: the lock is granted before the previous holder has begun
- * to release it. One takeover proves nothing, because the holder's lease may have expired. The bug
- * is therefore reported only if all of these conditions hold:
+ * to release it. An expired lease looks the same, so a takeover that directly follows a successful
+ * stale release is compared with the rest of the history. It is <em>early</em> if the lease is
+ * known to be longer: another holder kept clients out at a greater age, and without faults and
+ * stale releases, no holder lost the lock as soon.
  *
- * <ul>
- *   <li>At least three takeovers directly follow a successful stale release.
- *   <li>Such takeovers are at least three times as frequent as stale releases that left the lock
- *       held. This rules out faults that happen to coincide with a release.
- *   <li>Other clients were rejected while a holder had kept the lock for twice as long as in those
- *       takeovers. Such rejections must be far more frequent than takeovers without a stale
- *       release. This rules out a short lease.
- * </ul>
+ * <p>An early takeover is a violation if neither it nor that longer hold met a fault, and no stale
+ * release left the lock held. If one did, something else may have ended the hold, and the check is
+ * undecided. It is also undecided if faults met all those holds, unless a stale release was seen to
+ * be harmless.
  */
 final class FreedByStaleRelease {
+  private static final String SUBJECT = "stale-release";
 
   /**
    * A takeover that directly follows a stale release.
@@ -42,37 +44,58 @@ final class FreedByStaleRelease {
    */
   private record Takeover(Op grant, Op release, Op next, long age) {}
 
+  /** What some holds have shown. Ages are in nanoseconds. This class is mutable. */
+  private static final class Holds {
+    final List<Takeover> takeovers = new ArrayList<>();
+
+    /** The greatest age that a grant is known to have had when another client was rejected. */
+    long longest = -1;
+
+    /** The least age at which a holder lost the lock without a stale release. */
+    long expiry = Long.MAX_VALUE;
+
+    boolean hasHarmlessRelease;
+
+    Optional<Takeover> earliest(long limit) {
+      return takeovers.stream()
+          .min(Comparator.comparingLong(Takeover::age))
+          .filter(takeover -> takeover.age < Math.min(longest, limit));
+    }
+  }
+
   private final History history;
+  private final FaultWindows faults;
 
   /** The processes that ever got the lock. The rejections of a standby do not show a holder. */
   private final Set<Integer> served;
 
-  private final List<Takeover> takeovers = new ArrayList<>();
+  private final Holds all = new Holds();
+  private final Holds faultFree = new Holds();
 
-  /** For each rejected acquire, the least age that the current grant had, in nanoseconds. */
-  private final List<Long> exclusions = new ArrayList<>();
-
-  private int harmlessReleases;
-  private int expiries;
-
-  private FreedByStaleRelease(History history) {
-    this.history = history;
+  private FreedByStaleRelease(FaultTimeline timeline) {
+    this.history = timeline.history();
+    this.faults = timeline.windows();
     this.served = history.oks("acquire").map(Op::process).collect(Collectors.toSet());
   }
 
-  /** Returns the anomaly, if a history whose tokens grow has it. */
-  static Optional<Anomaly> in(History history) {
-    var search = new FreedByStaleRelease(history);
-    List<Op> grants = history.oks("acquire").toList();
+  /** Returns the anomaly or the finding of a history whose tokens grow, if it has one. */
+  static Verdict check(FaultTimeline timeline) {
+    var search = new FreedByStaleRelease(timeline);
+    List<Op> grants = timeline.history().oks("acquire").toList();
     for (int i = 0; i + 1 < grants.size(); i++) {
-      if (isOlder(grants.get(i), grants.get(i + 1))) {
-        search.add(grants.get(i), grants.get(i + 1));
+      Op grant = grants.get(i);
+      Op next = grants.get(i + 1);
+      if (isOlder(grant, next)) {
+        search.add(grant, next, search.all);
+        if (!search.faults.meet(search.history.invocation(grant).time(), next.time())) {
+          search.add(grant, next, search.faultFree);
+        }
       }
     }
-    return search.anomaly();
+    return search.verdict();
   }
 
-  private void add(Op grant, Op next) {
+  private void add(Op grant, Op next, Holds holds) {
     int end = endOfHold(grant, next);
     int quietUntil = Math.min(end, history.partner(next.index()));
     Op release = null;
@@ -83,19 +106,22 @@ final class FreedByStaleRelease {
       hasStaleRelease |= stale != null;
       if (stale != null && stale.type() == Type.OK && op.type() == Type.INVOKE) {
         release = at > grant.index() ? stale : release;
+      } else if (op.f().equals("acquire") && op.type() == Type.INFO) {
+        // That acquire may have taken the lock, and may cause the later rejections.
+        quietUntil = Math.min(quietUntil, at);
       } else if (at < quietUntil && isExcluded(op) && history.partner(at) > grant.index()) {
-        exclusions.add(history.invocation(op).time() - grant.time());
+        holds.longest = Math.max(holds.longest, history.invocation(op).time() - grant.time());
         if (release != null && history.partner(at) > release.index()) {
-          harmlessReleases++;
+          holds.hasHarmlessRelease = true;
           release = null;
         }
       }
     }
+    long age = next.time() - history.invocation(grant).time();
     if (end == next.index() && release != null) {
-      long age = next.time() - history.invocation(grant).time();
-      takeovers.add(new Takeover(grant, release, next, age));
+      holds.takeovers.add(new Takeover(grant, release, next, age));
     } else if (end == next.index() && !hasStaleRelease) {
-      expiries++;
+      holds.expiry = Math.min(holds.expiry, age);
     }
   }
 
@@ -137,30 +163,47 @@ final class FreedByStaleRelease {
     return token != null && otherToken != null && token < otherToken;
   }
 
-  private Optional<Anomaly> anomaly() {
-    if (takeovers.size() < Thresholds.STALE_TAKEOVERS * Math.max(1, harmlessReleases)) {
-      return Optional.empty();
+  private Verdict verdict() {
+    Takeover early = faultFree.earliest(faultFree.expiry).orElse(null);
+    if (early != null) {
+      return faultFree.hasHarmlessRelease
+          ? undecided(
+              early, "Another stale release left the lock held, so find what ended this hold")
+          : Verdict.of(List.of(anomaly(early)));
     }
-    takeovers.sort(Comparator.comparingLong(Takeover::age));
-    long age = takeovers.get(Thresholds.STALE_TAKEOVERS - 1).age();
-    long longer = exclusions.stream().filter(held -> held >= 2 * age).count();
-    return longer < Thresholds.STALE_TAKEOVERS * (1L + expiries)
-        ? Optional.empty()
-        : Optional.of(anomaly(takeovers.get(0)));
+    early = all.earliest(faultFree.expiry).orElse(null);
+    return early == null || all.hasHarmlessRelease
+        ? Verdict.valid()
+        : undecided(early, "A fault may have caused that: leave more time between the faults");
+  }
+
+  private Verdict undecided(Takeover shown, String why) {
+    String text =
+        "p%d acquired the lock at %s, after p%d's release of a stale token, and before its holder"
+            + " p%d released it. %s";
+    return Verdict.unknown(
+        Gap.Cause.CHECK_UNDECIDED,
+        SUBJECT,
+        text.formatted(
+            shown.next().process(),
+            Notation.moment(shown.next().time()),
+            shown.release().process(),
+            shown.grant().process(),
+            why));
   }
 
   private Anomaly anomaly(Takeover shown) {
     String because =
         ("p%d's release of the stale token %d frees p%d's lock, and p%d acquires it at most %s"
-                + " after that grant. This happens %d times, while other grants last at least"
-                + " twice as long")
+                + " after that grant. No fault is active, another grant lasts at least %s, and no"
+                + " stale release leaves the lock held")
             .formatted(
                 shown.release().process(),
                 NonHolderReleases.token(history.invocation(shown.release())),
                 shown.grant().process(),
                 shown.next().process(),
                 Notation.moment(shown.age()),
-                takeovers.size());
+                Notation.moment(faultFree.longest));
     List<Op> witness =
         Stream.of(shown.grant(), shown.release(), shown.next())
             .flatMap(op -> Stream.of(history.invocation(op), op))

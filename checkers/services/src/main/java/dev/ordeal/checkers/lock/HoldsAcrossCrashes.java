@@ -44,7 +44,8 @@ final class HoldsAcrossCrashes {
       "Nothing shows that the lock was still held after the %s of %s at %s: %s";
   private static final String ONE_LENGTH =
       "a blocked client got it at the release, but a slow restart or a grace period of %s would"
-          + " look the same. Inject this crash at least twice, 10 s or more apart.";
+          + " look the same. Inject this crash at least twice, 10 s or more apart. Or end the load"
+          + " just after it, and raise .recovery(...), which then lengthens the hold.";
 
   private final History history;
   private final List<AppliedFault> crashes;

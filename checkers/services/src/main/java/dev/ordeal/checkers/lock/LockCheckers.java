@@ -101,22 +101,28 @@ public final class LockCheckers {
         safety.vocabulary().spokenBy("lock-fenced"),
         reading -> {
           History plain = reading.plain();
-          Verdict verdict = explained(safety.judge(reread(reading, withoutStale(plain))), plain);
-          return withCrashes(verdict, FaultTimeline.inferred(plain), true);
+          var timeline = FaultTimeline.inferred(plain);
+          Verdict verdict = explained(safety.judge(reread(reading, withoutStale(plain))), timeline);
+          return withCrashes(verdict, timeline, true);
         },
         PROGRESS);
   }
 
   /** Explains a violation by the law of token order that it breaks, or checks stale releases. */
-  private static Verdict explained(Verdict verdict, History history) {
-    // The graph confirmed the linearization, and not an anomaly of stale releases.
+  private static Verdict explained(Verdict verdict, FaultTimeline timeline) {
+    if (verdict.validity() == Validity.INVALID) {
+      return TokenLaws.broken(timeline.history())
+          .map(law -> with(List.of(law), verdict))
+          .orElse(verdict);
+    }
+    Verdict releases = FreedByStaleRelease.check(timeline);
+    if (releases.validity().compareTo(verdict.validity()) <= 0) {
+      return verdict.withEvidence(releases.evidence());
+    }
+    // The graph confirmed the linearization, and says nothing about stale releases.
     var stats = new LinkedHashMap<>(verdict.stats());
     stats.remove(Confirmation.STAT);
-    return verdict.validity() == Validity.INVALID
-        ? TokenLaws.broken(history).map(law -> with(List.of(law), verdict)).orElse(verdict)
-        : FreedByStaleRelease.in(history)
-            .map(freed -> Verdict.of(List.of(freed)).withStats(stats))
-            .orElse(verdict);
+    return releases.withStats(stats);
   }
 
   private static Checker withProgress(

@@ -68,6 +68,7 @@ class AnomalyTableTest {
           "most-moved-of-ideal",
           "optimistic-repeatable-read",
           "pessimistic-repeatable-read",
+          "stale-release",
           "power-loss",
           "real-time-guess",
           "rolling-restart",

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,6 +186,58 @@ class LockCheckersTest {
       assertThat(Notation.printAligned(exclusive(rejected + rest).anomalies().get(0).witness()))
           .containsPattern("p1 +fail +release");
     }
+  }
+
+  /**
+   * Each word is a hold. Another client is rejected for 3 s in a {@code long} one. In a {@code
+   * harmless} one, that follows a stale release. After 1 s, a {@code freed} one is taken over after
+   * a stale release, and an {@code expired} one without. A {@code !} adds a fault.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "long freed, release-by-non-owner",
+    "long harmless! freed, release-by-non-owner",
+    "long freed! freed! freed!, check-undecided:stale-release",
+    "long! freed freed freed, check-undecided:stale-release",
+    "harmless freed freed freed, check-undecided:stale-release",
+    "harmless freed! freed! freed!, ''",
+    "long expired freed, ''",
+    "expired freed freed freed, ''"
+  })
+  void a_stale_release_is_blamed_only_for_a_takeover_that_nothing_else_explains(
+      String holds, String expected) {
+    var lines = new StringBuilder();
+    int[] millis = {0};
+    BiConsumer<String, String> add =
+        (invocation, completion) -> {
+          lines.append((millis[0] += 10) / 1e3 + "s " + invocation + "\n");
+          lines.append((millis[0] += 10) / 1e3 + "s " + completion + "\n");
+        };
+    int token = 0;
+    for (String hold : ("long! " + holds + " long!").split(" ", -1)) {
+      String holder = "p" + ++token % 2;
+      String other = "p" + (token + 1) % 2;
+      add.accept(holder + " invoke acquire", holder + " ok acquire token " + token);
+      if (hold.endsWith("!")) {
+        add.accept("nemesis invoke pause [n1]", "nemesis info pause [n1]");
+        add.accept("nemesis invoke resume [n1]", "nemesis info resume [n1]");
+      }
+      if (hold.startsWith("harmless") || hold.startsWith("freed")) {
+        add.accept(other + " invoke release token " + (token - 1), other + " ok release");
+      }
+      if (hold.startsWith("long") || hold.startsWith("harmless")) {
+        millis[0] += token == 1 ? 0 : 3_000;
+        add.accept(other + " invoke acquire", other + " fail acquire ! held");
+        add.accept(holder + " invoke release token " + token, holder + " ok release");
+      } else {
+        millis[0] += hold.startsWith("freed") ? 1_000 : 900;
+      }
+    }
+    Verdict verdict = fenced(lines.toString());
+
+    var findings = verdict.evidence().causes().stream().map(Gap::code);
+    assertThat(Stream.concat(verdict.counts().keySet().stream(), findings).toList())
+        .isEqualTo(expected.isEmpty() ? List.of() : List.of(expected));
   }
 
   @Test

@@ -336,12 +336,6 @@ public final class Thresholds {
   public static final Duration CANDIDACY = Duration.ofMillis(300);
 
   /**
-   * Fewer takeovers of a lock after a stale release, or a lower ratio, may be expired leases. Can
-   * cause {@code release-by-non-owner}.
-   */
-  public static final int STALE_TAKEOVERS = 3;
-
-  /**
    * A lock must change hands within this part of the time for which it was held after a crash. An
    * outage of unknown length ends in that interval by chance in at most 5 % of the cases, so a
    * blocked client needs a second observation, or a handover that is shorter by this factor again.
