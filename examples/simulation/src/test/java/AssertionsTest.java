@@ -13,6 +13,7 @@ import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -78,7 +79,7 @@ class AssertionsTest {
 
   @Test
   void one_token_circulates_without_faults(Trial trial) {
-    trial.workload(PINGS).run().assertValid();
+    trial.faults(Plan.calm()).workload(PINGS).run().assertValid();
   }
 
   @Test

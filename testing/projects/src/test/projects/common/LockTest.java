@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Locks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -81,7 +82,7 @@ class LockTest {
     void buggy(Trial trial) {
       trial
           .on(application("--lock.buggy=true"))
-          .workload(LOCK)
+          .workload(LOCK).faults(Plan.calm())
           .time(ofSeconds(2))
           .run()
           .assertValid();

@@ -16,9 +16,10 @@ import java.util.function.Consumer;
  * The plan that covers the faults that a correct system should tolerate. It waits for the system to
  * recover after each, and so adapts to the system's recovery time.
  *
- * <p>On a stack, or with {@link dev.ordeal.harness.Trial#allExperiments}, it is a finite list of
- * experiments, each with its own result. The trial's time caps that list. Otherwise it repeats a
- * fixed series of rounds. The verdict lists the faults that the cluster does not support.
+ * <p>On a stack, in a trial without a time, or with {@link
+ * dev.ordeal.harness.Trial#allExperiments}, it is a finite list of experiments, each with its own
+ * result. The trial's time caps that list. Otherwise it repeats a fixed series of rounds. The
+ * verdict lists the faults that the cluster does not support.
  *
  * <p>For the rounds, which {@link Plan#everything()} describes, set the trial's time to at least 20
  * s in simulation, and to at least a minute on real nodes. If the system needs 10 s to recover from

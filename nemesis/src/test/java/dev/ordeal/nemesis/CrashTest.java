@@ -70,6 +70,7 @@ class CrashTest {
             "progress",
             new Progress(FINISH, "a response"));
     return Trial.named("crash")
+        .faults(Plan.calm())
         .store(RunStore.at(folder.resolve("store")))
         .quiet()
         .seed(7)

@@ -48,7 +48,11 @@ class FileFaultsTest {
   }
 
   private Run list(String experiments) {
-    Trial list = trial().on(replicas.backend().toleratesFileDamage()).allExperiments();
+    Trial list =
+        trial()
+            .on(replicas.backend().toleratesFileDamage())
+            .faults(Plan.everything())
+            .allExperiments();
     return ExperimentSelection.only(experiments, list::run);
   }
 
@@ -199,7 +203,11 @@ class FileFaultsTest {
   void an_experiment_has_no_result_before_its_final_phase() {
     replicas.atDamage = host -> replicas.down.addAll(host.nodes());
     var backend = replicas.backend().toleratesFileDamage();
-    Trial list = Replicas.printing(store, replicas.down).on(backend).allExperiments();
+    Trial list =
+        Replicas.printing(store, replicas.down)
+            .on(backend)
+            .faults(Plan.everything())
+            .allExperiments();
     var console = new ByteArrayOutputStream();
     PrintStream former = System.out;
     System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
@@ -217,7 +225,9 @@ class FileFaultsTest {
 
   @Test
   void without_the_declaration_the_verdict_lists_the_damage_as_not_tested() {
-    Run run = ExperimentSelection.only("baseline", trial().allExperiments()::run);
+    Run run =
+        ExperimentSelection.only(
+            "baseline", trial().faults(Plan.everything()).allExperiments()::run);
 
     assertThat(damage(run)).isEmpty();
     assertThat(run.details()).contains("Damage to the files of cluster was left out: declare");

@@ -137,7 +137,7 @@ class ForbiddenLogLinesTest {
           }
         };
     String kills = "cluster: kill n* for *";
-    Trial list = trial().forbidLogLine("panic").allExperiments();
+    Trial list = trial().forbidLogLine("panic").faults(Plan.everything()).allExperiments();
 
     assertThat(ExperimentSelection.only(kills, list::run).assertAnomaly(ANOMALY).experiments())
         .filteredOn(one -> one.status() == Status.FAILED)

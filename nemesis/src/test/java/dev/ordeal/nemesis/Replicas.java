@@ -56,6 +56,7 @@ final class Replicas {
             "progress",
             new Progress("ask", "a response"));
     return Trial.named("replicas")
+        .faults(Plan.calm())
         .store(RunStore.at(store))
         .seed(7)
         .workload(workload)

@@ -84,6 +84,7 @@ class DeterminismTest {
 
   private static Trial trial(String name, String root, int seconds) {
     return Trial.named(name)
+        .faults(Plan.calm())
         .store(RunStore.at(Path.of(root)).withoutReports())
         .time(ofSeconds(seconds))
         .recovery(ofSeconds(2));

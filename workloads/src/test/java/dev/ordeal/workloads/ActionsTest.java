@@ -26,6 +26,7 @@ import dev.ordeal.harness.cluster.simulated.LatencyDistribution;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -96,6 +97,7 @@ class ActionsTest {
 
   private Trial trial(Actions actions) {
     return Trial.named("shop")
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(2, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(actions)
         .time(ofSeconds(1))

@@ -9,6 +9,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.running.RunningBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
@@ -47,6 +48,7 @@ class ClientsTest {
   private void judge(Workload workload, Validity expected) {
     var run =
         Trial.named(workload.name())
+            .faults(NoFaults.PLAN)
             .on(RunningBackend.inThisJvm())
             .workload(workload)
             .time(ofMillis(300))
@@ -65,6 +67,7 @@ class ClientsTest {
         node -> Clients.store(key -> null, (key, value) -> {}).servedBy(() -> "n3");
     var run =
         Trial.named("redirected")
+            .faults(NoFaults.PLAN)
             .on(RunningBackend.inThisJvm(2))
             .workload(Stores.of(forgetful).linearizable())
             .time(ofMillis(300))
@@ -95,6 +98,7 @@ class ClientsTest {
     var data = new ConcurrentHashMap<Long, Long>();
     var trial =
         Trial.named("redirected")
+            .faults(NoFaults.PLAN)
             .on(RunningBackend.inThisJvm(1))
             .workload(
                 Stores.of(node -> Clients.store(data::get, data::put).servedBy(refused))

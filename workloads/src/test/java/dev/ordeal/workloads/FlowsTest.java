@@ -24,6 +24,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
@@ -166,6 +167,7 @@ class FlowsTest {
     Client.Connector connector =
         node -> plain.connector().connect(new Proxy(node, server.getAddress()));
     return Trial.named("bookings")
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(2, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(
             new Workload(

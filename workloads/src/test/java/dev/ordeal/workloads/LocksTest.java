@@ -11,6 +11,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.simulated.LatencyDistribution;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -287,6 +288,7 @@ class LocksTest {
 
   private Trial trial(Workload workload, long seed) {
     return Trial.named("lock")
+        .faults(NoFaults.PLAN)
         .on(idle())
         .workload(workload)
         .concurrency(CLIENTS)

@@ -16,6 +16,7 @@ import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.MemoryLock.Defect;
 import java.io.IOException;
@@ -91,6 +92,7 @@ class OddResponsesTest {
     Client.Connector connector =
         node -> plain.connector().connect(new Proxy(node.name(), server.getAddress()));
     return Trial.named("orders")
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(1, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(
             new Workload(

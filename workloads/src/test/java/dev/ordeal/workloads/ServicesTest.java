@@ -9,6 +9,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.MemoryLock.Defect;
@@ -151,6 +152,7 @@ class ServicesTest {
 
   private Run run(Workload workload) {
     return Trial.named(workload.name())
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(1, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(workload)
         .time(Duration.ofSeconds(1))

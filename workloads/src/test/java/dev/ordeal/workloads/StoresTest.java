@@ -8,6 +8,7 @@ import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -196,6 +197,7 @@ class StoresTest {
         SimulatedBackend.of(
             5, name -> new LockNode(MemoryLock.withoutLease(MemoryLock.Defect.NONE)));
     return Trial.named("store")
+        .faults(NoFaults.PLAN)
         .on(idle)
         .workload(workload)
         .time(Duration.ofSeconds(2))

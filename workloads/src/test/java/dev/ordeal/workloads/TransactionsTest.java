@@ -12,6 +12,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.MemoryTransactions.Defect;
@@ -195,6 +196,7 @@ class TransactionsTest {
 
   private Run run(String workload, Defect defect, long seed) {
     return Trial.named(workload)
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(1, name -> new MemoryTransactions(defect)))
         .workload(workload(workload))
         .time(Duration.ofSeconds(4))

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.MemoryLock.Defect;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ final class Trio {
   /** Runs a workload for one second without faults. */
   static Run run(Workload workload, Path store) {
     return Trial.named(workload.name())
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(3, name -> new LockNode(MemoryLock.withoutLease(Defect.NONE))))
         .workload(workload)
         .time(Duration.ofSeconds(1))

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,7 +85,7 @@ public final class Trial {
   private @Nullable Backend backend;
   private @Nullable Cluster cluster;
   private @Nullable RunFolder folder;
-  private FaultPlan faults = NoFaults.PLAN;
+  private @Nullable FaultPlan faults;
   private final Optional<String> configured;
   private Optional<FaultPlan> replay;
   private int concurrency = 10;
@@ -201,8 +202,10 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial that uses the given fault plan. The default is no faults. {@code
-   * -Dordeal.plan} overrides this setting.
+   * Returns a copy of this trial that uses the given fault plan. The default is {@linkplain
+   * #allExperiments all experiments} of the default plan; {@code Plan.calm()} injects no faults.
+   * Unless a {@link #time(Duration)} is set, {@code Plan.everything()} runs all experiments too.
+   * {@code -Dordeal.plan} overrides this setting.
    */
   public Trial faults(FaultPlan plan) {
     return with(trial -> trial.faults = plan);
@@ -291,8 +294,31 @@ public final class Trial {
    * again.
    */
   public Trial allExperiments() {
-    Trial planned = faults == NoFaults.PLAN ? faults(PlanReader.plan("everything")) : this;
+    Trial planned = faults == null ? faults(defaultPlan()) : this;
     return planned.with(trial -> trial.experiments = experiments.whole());
+  }
+
+  private FaultPlan defaultPlan() {
+    return ServiceLoader.load(PlanReader.class)
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                ("trial %s needs the default plan, which is not on the class path: add the"
+                        + " dependency ordeal-nemesis, or pass a plan of your own to faults(...)")
+                    .formatted(name)))
+        .read("everything");
+  }
+
+  /** Returns a copy that runs all experiments, unless a plan or a time rules that out. */
+  private Trial planned() {
+    if (experiments.isWhole() || isDerived) {
+      return this;
+    }
+    boolean isUnlimitedList =
+        explicitTime().isEmpty()
+            && faults().nemesis() instanceof ListRun.Source plan
+            && plan.isList();
+    return faults == null || isUnlimitedList ? allExperiments() : this;
   }
 
   /**
@@ -437,7 +463,7 @@ public final class Trial {
   }
 
   Trial unsharded() {
-    return with(trial -> trial.experiments = experiments.unsharded());
+    return planned().with(trial -> trial.experiments = trial.experiments.unsharded());
   }
 
   /**
@@ -476,10 +502,10 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial in which clients run under faults for the given time. The default
-   * is 20 seconds. A simulation measures it in virtual time. With faults on real nodes, the time
-   * restarts at the first successful operation. While a planned fault has not taken effect, the run
-   * continues for up to twice the time, or four times on a busy machine. {@code -Dordeal.time}
-   * overrides this setting.
+   * is 20 seconds for a plan of your own, and no limit for the default plan. A simulation measures
+   * it in virtual time. With faults on real nodes, the time restarts at the first successful
+   * operation. While a planned fault has not taken effect, the run continues for up to twice the
+   * time, or four times on a busy machine. {@code -Dordeal.time} overrides this setting.
    *
    * <p>The time caps a list of experiments. Starts and restarts do not count, and each link and
    * service gets one experiment in any case.
@@ -572,16 +598,25 @@ public final class Trial {
   }
 
   /**
-   * Runs this trial, checks the history, and stores the run. A violation does not make this method
+   * Runs this trial, checks the history, and stores the run. A trial without a {@linkplain #faults
+   * plan} runs {@linkplain #allExperiments all experiments}. A violation does not make this method
    * throw; call an assertion such as {@link Run#assertValid} on the result.
    *
    * @throws dev.ordeal.harness.cluster.SetupFailure if the cluster cannot be started, or does not
    *     support the faults
    * @throws HarnessFailure if the test itself failed before any violation occurred
-   * @throws IllegalStateException if the trial has no workload or no cluster; nothing is stored in
-   *     that case
+   * @throws IllegalStateException if the trial has no workload or no cluster, or has an option that
+   *     its plan would ignore; nothing is stored in that case
    */
   public Run run() {
+    workload();
+    if (cluster == null) {
+      requiredBackend();
+    }
+    return planned().runAsPlanned();
+  }
+
+  private Run runAsPlanned() {
     TrialSettings settings = settings();
     Optional<String> stored = Setting.RECHECK.find();
     if (stored.isPresent()) {
@@ -590,8 +625,9 @@ public final class Trial {
       observer().ended(run);
       return run;
     }
+    Nemesis nemesis = settings.faults().nemesis();
     Optional<ListRun> list =
-        settings.faults().nemesis() instanceof ListRun.Source plan
+        nemesis instanceof ListRun.Source plan
             ? plan.asList(
                 settings,
                 experiments,
@@ -601,7 +637,8 @@ public final class Trial {
     if (list.isPresent()) {
       return Run.of(this, list.get());
     } else if (configured.isEmpty()) {
-      experiments.requireUnset(name);
+      experiments.requireUnset(
+          name, nemesis instanceof ListRun.Source plan && plan.hasNestedList(settings));
     }
     return Run.of(this, settings);
   }
@@ -675,7 +712,7 @@ public final class Trial {
   }
 
   FaultPlan faults() {
-    return replay.orElse(faults);
+    return replay.orElse(faults == null ? NoFaults.PLAN : faults);
   }
 
   ExperimentOptions experimentOptions() {

@@ -16,6 +16,7 @@ import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.Tracing;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
@@ -99,6 +100,7 @@ class FailureDiagramTest {
     var puts = invoke("put").repeat().stagger(ofMillis(100));
     var connector = RpcClient.connector(ofSeconds(1));
     return Trial.named("diagram")
+        .faults(NoFaults.PLAN)
         .on(SimulatedBackend.of(4, name -> new Relay(background)))
         .workload(new Workload("puts", connector, puts, Generators.nothing(), "own", checker))
         .concurrency(1)

@@ -20,6 +20,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.trials.OddBackend;
 import dev.ordeal.harness.trials.Outage;
 import dev.ordeal.harness.trials.StallingNode;
@@ -83,6 +84,7 @@ class RecoveryTrialTest {
 
   private Trial trial(Workload workload) {
     return Trial.named("stall")
+        .faults(NoFaults.PLAN)
         .workload(workload)
         .concurrency(5)
         .seed(7)

@@ -20,6 +20,7 @@ import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ class SimulatedAssertionsTest {
   private Trial trial(SimulatedBackend backend) {
     var pings = invoke("ping").repeat().stagger(ofMillis(50));
     return Trial.named("assertions")
+        .faults(NoFaults.PLAN)
         .on(backend)
         .workload(
             new Workload(

@@ -290,6 +290,15 @@ class TrialOutcomesTest {
   }
 
   @Test
+  void a_trial_without_a_plan_fails_if_the_default_plan_is_not_on_the_class_path() {
+    var planless = Trial.named("half").on(Registers.backend()).workload(Registers.workload());
+
+    assertThatThrownBy(planless.store(trial().store())::run)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("add the dependency ordeal-nemesis");
+  }
+
+  @Test
   void a_trial_without_a_cluster_or_workload_fails_with_a_hint_and_stores_nothing() {
     var named = Trial.named("half").store(trial().store()).observed(witness);
     assertThatThrownBy(() -> named.workload(Registers.workload()).run())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
@@ -51,6 +52,7 @@ class TrialRecheckTest {
     trial(history -> Verdict.valid()).run();
     Trial other =
         Trial.named("other")
+            .faults(NoFaults.PLAN)
             .on(Registers.backend())
             .workload(Registers.workload())
             .store(RunStore.at(store));

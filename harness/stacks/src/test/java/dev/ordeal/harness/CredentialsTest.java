@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.disks.Fuse;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -89,6 +90,7 @@ class CredentialsTest {
         history -> Verdict.of(List.of(Anomaly.of("odd", "it is odd", history.get(0))));
     Run run =
         Trial.named("careless")
+            .faults(NoFaults.PLAN)
             .on(Stack.of(configured))
             .workload(
                 new Workload(

@@ -210,7 +210,7 @@ class ShrinkingTest {
 
   @Test
   void only_an_invalid_run_can_be_shrunk() {
-    Run run = trial(false).run();
+    Run run = trial(false).faults(Plan.calm()).run();
     assertThatThrownBy(() -> Counterexample.shrink(run)).hasMessageContaining("this one is valid");
   }
 

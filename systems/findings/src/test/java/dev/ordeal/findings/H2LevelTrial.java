@@ -8,6 +8,7 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.jdbc.Database;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,7 @@ class H2LevelTrial {
   @Test
   void they_read_snapshots(Trial trial) {
     var snapshots = appends.promising(Isolation.SNAPSHOT);
-    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1)
+        .assertValid(trial.faults(Plan.calm()).workload(snapshots).time(ofSeconds(3)));
   }
 }

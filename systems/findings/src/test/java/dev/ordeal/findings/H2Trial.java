@@ -8,6 +8,7 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.jdbc.Database;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class H2Trial {
   @Test
   void is_not_serializable(Trial trial) {
     var appends = Appends.of(database).promising(Isolation.SERIALIZABLE);
-    var brief = trial.workload(appends).time(ofSeconds(3));
+    var brief = trial.faults(Plan.calm()).workload(appends).time(ofSeconds(3));
     Seeds.configured(1).attempts(100).assertAnomaly(brief, "write-skew");
   }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.jdbc.Database;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,8 @@ class HsqldbTrial {
   @Test
   void locks_keep_transactions_apart(Trial trial) {
     Seeds.configured(1)
-        .assertValid(trial.workload(locks.strictlySerializable()).time(ofSeconds(3)));
+        .assertValid(
+            trial.faults(Plan.calm()).workload(locks.strictlySerializable()).time(ofSeconds(3)));
   }
 
   @Test
@@ -38,7 +40,8 @@ class HsqldbTrial {
   @Tag("real")
   void versions_are_snapshots(Trial trial) {
     var snapshots = versions.promising(Isolation.SNAPSHOT);
-    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1)
+        .assertValid(trial.faults(Plan.calm()).workload(snapshots).time(ofSeconds(3)));
   }
 
   @Test
@@ -48,6 +51,7 @@ class HsqldbTrial {
     var serializable = versions.promising(Isolation.SERIALIZABLE);
     Seeds.configured(1)
         .attempts(3)
-        .assertAnomaly(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
+        .assertAnomaly(
+            trial.faults(Plan.calm()).workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.jdbc.Database;
@@ -40,6 +41,7 @@ class MariaDbTrial {
   static Trial trial(Trial trial, String isOfSnapshots) {
     return trial
         .on(server(isOfSnapshots))
+        .faults(Plan.calm())
         .workload(Appends.of(DATABASE).promising(Isolation.SNAPSHOT))
         .time(ofSeconds(8));
   }

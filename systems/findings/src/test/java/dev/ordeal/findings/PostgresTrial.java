@@ -112,7 +112,7 @@ class PostgresTrial {
   }
 
   private static Trial on(Trial trial, String version, Workload workload) {
-    return trial.on(server(version)).workload(workload).time(ofSeconds(5));
+    return trial.on(server(version)).workload(workload).faults(Plan.calm()).time(ofSeconds(5));
   }
 
   static ProcessBackend server(String version) {

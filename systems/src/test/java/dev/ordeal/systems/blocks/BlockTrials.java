@@ -63,7 +63,10 @@ public final class BlockTrials {
 
   /** Runs transfers without faults. */
   public static Trial faultFree(Trial trial) {
-    return trial.workload(Bank.of(CLIENT).strictlySerializable()).time(ofSeconds(5));
+    return trial
+        .workload(Bank.of(CLIENT).strictlySerializable())
+        .time(ofSeconds(5))
+        .faults(Plan.calm());
   }
 
   /** Combines restarts, pauses and partitions. */

@@ -100,6 +100,7 @@ public final class CommitTrials {
   /** For the variant that holds no locks while in doubt: needs no faults. */
   static Trial unlocked(Trial trial) {
     return trial
+        .faults(Plan.calm())
         .workload(Registers.updates(CLIENT, ofMillis(1)))
         .concurrency(20)
         .time(ofSeconds(4));

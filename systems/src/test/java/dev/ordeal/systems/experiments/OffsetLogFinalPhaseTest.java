@@ -10,6 +10,7 @@ import dev.ordeal.checkers.logs.LogAnomaly;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Outcomes;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;
@@ -180,6 +181,7 @@ class OffsetLogFinalPhaseTest {
             .connector(node -> Clients.offsetLog(new Session(bug, node.name())));
     var workload = OffsetLogs.of(connector).groups().allowing(allowed);
     return Trial.named("logs")
+        .faults(Plan.calm())
         .seed(1)
         .store(RunStore.at(folder).withoutReports())
         .quiet()

@@ -37,6 +37,7 @@ public final class LockTrials {
   /** For the per-node mutex: needs no faults. */
   public static Trial local(Trial trial) {
     return trial
+        .faults(Plan.calm())
         .workload(Locks.exclusive(Clusters.CLIENT))
         .time(ofSeconds(3))
         .recovery(ofSeconds(3));

@@ -12,6 +12,7 @@ import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Outcome;
@@ -181,7 +182,7 @@ class SurvivalTest {
   @Test
   void a_declaration_that_nothing_would_test_is_rejected() {
     assertThatIllegalStateException()
-        .isThrownBy(trial(3, CORRECT).survivesLossOf(1)::run)
+        .isThrownBy(trial(3, CORRECT).faults(Plan.calm()).survivesLossOf(1)::run)
         .withMessageContaining("survivesLossOf");
     assertThatThrownBy(list(1, CORRECT).survivesLossOf(1)::run)
         .isInstanceOf(SetupFailure.class)

@@ -16,6 +16,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Bank;
 import dev.ordeal.workloads.Locks;
@@ -135,6 +136,9 @@ class ReferenceSystemTest {
   }
 
   private static Trial trial(ReferenceSystem system) {
-    return Trial.named("ReferenceSystemTest").on(system.simulated()).time(ofSeconds(3));
+    return Trial.named("ReferenceSystemTest")
+        .faults(Plan.calm())
+        .on(system.simulated())
+        .time(ofSeconds(3));
   }
 }

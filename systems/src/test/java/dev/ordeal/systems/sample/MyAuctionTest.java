@@ -17,6 +17,7 @@ import dev.ordeal.harness.client.http.HttpSession;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.FinalPolls;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class MyAuctionTest {
   void loses_bids_that_come_at_once(Trial trial) throws IOException {
     try (var service = new MyService(true)) {
       var backend = RunningBackend.at(service.address());
-      var run = trial.workload(AUCTION).on(backend).time(ofSeconds(30)).run();
+      var run = trial.faults(Plan.calm()).workload(AUCTION).on(backend).time(ofSeconds(30)).run();
       run.assertAnomaly("lost-bid");
     }
   }

@@ -12,6 +12,7 @@ import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Caches;
 import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.Ids;
@@ -150,6 +151,7 @@ class MyServiceTest {
     try (var service = new MyService(isBuggy)) {
       return trial
           .workload(workload)
+          .faults(Plan.calm())
           .on(RunningBackend.at(service.address()))
           .time(ofSeconds(20))
           // A service that lost data is polled until this time is over.

@@ -9,6 +9,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -214,6 +215,7 @@ class CoordinationTest {
 
   private Run run(Testbed where, Workload workload) {
     return Trial.named(workload.name())
+        .faults(NoFaults.PLAN)
         .on(where.cluster)
         .workload(workload)
         .time(Testbed.TIME)

@@ -12,6 +12,7 @@ import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.interpreter.Interpreter;
 import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
@@ -60,6 +61,7 @@ class FinalPhaseTest {
 
   private Trial trial(Workload workload) {
     return Trial.named("final")
+        .faults(NoFaults.PLAN)
         .on(testbed.cluster)
         .workload(workload)
         .time(Testbed.TIME)
@@ -393,6 +395,7 @@ class FinalPhaseTest {
         Generators.sequence(usual.generator().timeLimit(Testbed.TIME), Generators.sleep(idle));
     History history =
         Trial.named("idle")
+            .faults(NoFaults.PLAN)
             .on(new VirtualCluster(1))
             .workload(
                 new Workload(

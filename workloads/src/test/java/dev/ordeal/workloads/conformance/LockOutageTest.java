@@ -9,6 +9,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -249,6 +250,7 @@ class LockOutageTest {
 
     Trial withoutFaults(Client.Connector connector) {
       return Trial.named("lock")
+          .faults(NoFaults.PLAN)
           .on(testbed.cluster)
           .workload(Locks.exclusive(connector))
           .concurrency(CLIENTS)

@@ -10,6 +10,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Clients;
@@ -46,6 +47,7 @@ class StuckOrSlowTest {
 
   private Trial trial(Workload workload) {
     return Trial.named("slow")
+        .faults(NoFaults.PLAN)
         .on(testbed.cluster)
         .workload(workload)
         .time(ofSeconds(4))

@@ -10,6 +10,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -165,6 +166,7 @@ class UnservedClientsTest {
 
   private Run run(Workload workload, int clients) {
     return Trial.named(workload.name())
+        .faults(NoFaults.PLAN)
         .on(testbed.cluster)
         .workload(workload)
         .concurrency(clients)

@@ -8,6 +8,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.workloads.Appends;
@@ -49,6 +50,7 @@ class WriteProbeTest {
 
   private Trial trial(Workload workload) {
     return Trial.named("final")
+        .faults(NoFaults.PLAN)
         .on(testbed.cluster)
         .workload(workload)
         .time(Testbed.TIME)

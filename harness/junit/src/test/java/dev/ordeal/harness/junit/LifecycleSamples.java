@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.trials.OddBackend;
 import dev.ordeal.harness.trials.Registers;
 import java.time.Duration;
@@ -38,7 +39,13 @@ final class LifecycleSamples {
   private LifecycleSamples() {}
 
   static void run(Trial trial) {
-    trial.workload(Registers.workload()).time(SHORT).quiet().run().assertValid();
+    trial
+        .workload(Registers.workload())
+        .faults(NoFaults.PLAN)
+        .time(SHORT)
+        .quiet()
+        .run()
+        .assertValid();
     SEEN.add(trial.name());
   }
 
@@ -91,7 +98,12 @@ final class LifecycleSamples {
           dynamicTest(
               "forgets",
               () ->
-                  trial.workload(Registers.workload()).time(Duration.ofMillis(500)).quiet().run()));
+                  trial
+                      .workload(Registers.workload())
+                      .faults(NoFaults.PLAN)
+                      .time(Duration.ofMillis(500))
+                      .quiet()
+                      .run()));
     }
   }
 
@@ -103,7 +115,7 @@ final class LifecycleSamples {
 
     @BeforeEach
     void prepare(Trial trial) {
-      prepared = trial.workload(Registers.workload()).time(SHORT).quiet();
+      prepared = trial.workload(Registers.workload()).faults(NoFaults.PLAN).time(SHORT).quiet();
     }
 
     @Test

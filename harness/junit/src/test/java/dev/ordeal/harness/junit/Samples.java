@@ -9,6 +9,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.OddBackend;
 import dev.ordeal.harness.trials.Registers;
@@ -38,7 +39,13 @@ final class Samples {
 
     @Test
     void is_valid(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run().assertValid();
+      trial
+          .workload(Registers.workload())
+          .faults(NoFaults.PLAN)
+          .time(SHORT)
+          .quiet()
+          .run()
+          .assertValid();
     }
   }
 
@@ -48,7 +55,13 @@ final class Samples {
 
     @Test
     void is_invalid(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run().assertValid();
+      trial
+          .workload(Registers.workload())
+          .faults(NoFaults.PLAN)
+          .time(SHORT)
+          .quiet()
+          .run()
+          .assertValid();
     }
   }
 
@@ -58,7 +71,13 @@ final class Samples {
 
     @Test
     void has_the_expected_anomaly(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run().assertAnomaly("stale-read");
+      trial
+          .workload(Registers.workload())
+          .faults(NoFaults.PLAN)
+          .time(SHORT)
+          .quiet()
+          .run()
+          .assertAnomaly("stale-read");
     }
   }
 
@@ -69,7 +88,7 @@ final class Samples {
     @Test
     void is_inconclusive(Trial trial) {
       var workload = Registers.judgedBy(history -> Verdict.unknown("out of steps"));
-      trial.workload(workload).time(SHORT).quiet().run().assertValid();
+      trial.workload(workload).faults(NoFaults.PLAN).time(SHORT).quiet().run().assertValid();
     }
   }
 
@@ -80,7 +99,7 @@ final class Samples {
 
     @Test
     void does_not_come_up(Trial trial) {
-      trial.workload(Registers.workload()).quiet().run().assertValid();
+      trial.workload(Registers.workload()).faults(NoFaults.PLAN).quiet().run().assertValid();
     }
   }
 
@@ -94,7 +113,7 @@ final class Samples {
           Registers.judgedBy(history -> {
             throw new IllegalStateException("boom");
           });
-      trial.workload(workload).time(SHORT).quiet().run().assertValid();
+      trial.workload(workload).faults(NoFaults.PLAN).time(SHORT).quiet().run().assertValid();
     }
   }
 
@@ -104,7 +123,7 @@ final class Samples {
 
     @Test
     void asserts_nothing(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run();
+      trial.workload(Registers.workload()).faults(NoFaults.PLAN).time(SHORT).quiet().run();
     }
   }
 
@@ -114,7 +133,7 @@ final class Samples {
 
     @Test
     void asserts_one_of_two(Trial trial) {
-      var short1 = trial.workload(Registers.workload()).time(SHORT).quiet();
+      var short1 = trial.workload(Registers.workload()).faults(NoFaults.PLAN).time(SHORT).quiet();
       short1.on(Registers.backend()).run().assertValid();
       short1.run();
     }
@@ -126,7 +145,7 @@ final class Samples {
 
     @Test
     void has_a_reason_of_its_own(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run();
+      trial.workload(Registers.workload()).faults(NoFaults.PLAN).time(SHORT).quiet().run();
       throw new IllegalStateException("my own reason");
     }
   }
@@ -174,7 +193,7 @@ final class Samples {
               invoke("look"),
               "none",
               history -> Verdict.valid());
-      trial.workload(workload).time(SHORT).quiet().run().assertValid();
+      trial.workload(workload).faults(NoFaults.PLAN).time(SHORT).quiet().run().assertValid();
       SEEN.add(trial.name());
     }
   }
@@ -187,6 +206,7 @@ final class Samples {
       trial
           .on(Registers.backend())
           .workload(Registers.workload())
+          .faults(NoFaults.PLAN)
           .time(SHORT)
           .quiet()
           .run()
@@ -212,7 +232,7 @@ final class Samples {
     static final OrdealExtension ORDEAL = OrdealExtension.on(Registers.brokenBackend());
 
     private static Trial ready(Trial trial) {
-      return trial.workload(Registers.workload()).time(SHORT).quiet();
+      return trial.workload(Registers.workload()).faults(NoFaults.PLAN).time(SHORT).quiet();
     }
 
     @Test

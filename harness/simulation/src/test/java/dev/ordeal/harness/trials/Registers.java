@@ -13,6 +13,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ public final class Registers {
   /** Returns a one-second trial of five clients on the correct register, stored in this folder. */
   public static Trial trial(Path store) {
     return Trial.named("register")
+        .faults(NoFaults.PLAN)
         .on(backend())
         .workload(workload())
         .concurrency(5)

@@ -19,6 +19,7 @@ import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
 import dev.ordeal.harness.internal.containers.swarm.Machine;
 import dev.ordeal.harness.internal.containers.swarm.SwarmEngines;
 import dev.ordeal.harness.internal.reaper.Ownership;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.trials.RunningTrial;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
@@ -110,6 +111,7 @@ class SwarmIT {
               history -> Verdict.valid());
       var run =
           Trial.named("lost")
+              .faults(NoFaults.PLAN)
               .on(TestNodes.backend(2).on(Swarm.of(SOCKETS.get(0), proxy.address())))
               .workload(pings)
               .time(Duration.ofMinutes(1))

@@ -16,6 +16,13 @@ import java.util.function.UnaryOperator;
 public interface ListRun {
   /** The nemesis of a plan that may be such a list. */
   interface Source {
+
+    /** Returns whether this is the default plan, possibly without some faults or nodes. */
+    boolean isList();
+
+    /** Returns whether a trial with these settings runs experiments as a part of this plan. */
+    boolean hasNestedList(TrialSettings settings);
+
     /**
      * Prepares the run of a trial with this plan, if that is a list.
      *

@@ -7,6 +7,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ class LeaderLogTest {
               });
       var run =
           Trial.named("leaders")
+              .faults(NoFaults.PLAN)
               .store(RunStore.at(folder).withoutReports())
               .quiet()
               .on(backend)

@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
 import java.io.IOException;
@@ -117,6 +118,7 @@ class SetupHookTest {
             new Progress("ask", "a response"));
     var run =
         Trial.named("hook")
+            .faults(NoFaults.PLAN)
             .store(RunStore.at(folder))
             .quiet()
             .on(RunningBackend.inThisJvm())

@@ -271,6 +271,14 @@ public final class ExperimentRunner implements ListRun {
                   + " list has no such experiment. Remove the call, or add replicas."));
       return;
     }
+    if (options.reaction().snapshotLine().isPresent()
+        && planner.list().all().stream().noneMatch(one -> one.has(Experiment.Trait.OF_CLUSTER))) {
+      abort(
+          new SetupFailure(
+              "snapshotLogLine needs a cluster whose nodes catch up with each other, but the list"
+                  + " has no experiment of a cluster. Remove the call, or add replicas."));
+      return;
+    }
     var due = planner.list().selected();
     if (!hasAnnounced
         && !due.isEmpty()

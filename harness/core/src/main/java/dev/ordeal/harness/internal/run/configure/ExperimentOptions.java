@@ -197,16 +197,16 @@ public record ExperimentOptions(
    * Throws an {@code IllegalStateException} if a trial that is no list has set an option of one. A
    * declared reaction describes the cluster, and also applies to a list within another plan.
    */
-  public void requireUnset(String trial) {
+  public void requireUnset(String trial, boolean hasNestedList) {
     if (reaction.tolerance().isPresent()
         || reaction.snapshotLine().isPresent()
-        || !reacting(Declared.NOTHING).equals(DEFAULT)) {
+        || !(hasNestedList ? reacting(Declared.NOTHING) : this).equals(DEFAULT)) {
       throw new IllegalStateException(
           "trial "
               + trial
               + " has no list of experiments, which allExperiments, quick, accept, exclude,"
-              + " survivesLossOf, snapshotLogLine, failFast and copies need: add allExperiments(),"
-              + " and use no plan other than Plan.everything()");
+              + " survivesLossOf, snapshotLogLine, reactionTime, neverFailsOver, failFast and"
+              + " copies need: remove that option, or else faults(...)");
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.ordeal.history.Op;
 import java.util.Map;
 import java.util.Set;
 
-/** The default fault plan, which injects no faults, and its nemesis. */
+/** A plan that injects no faults and needs no other module, and its nemesis. */
 public final class NoFaults implements FaultPlan, Nemesis {
 
   public static final FaultPlan PLAN = new NoFaults();
